@@ -63,14 +63,28 @@ final class H2Prepared {
      */
     boolean undo(BranchId branch, H2Session session, Deadline deadline) throws SQLException {
         try (Connection connection = source.plainConnection()) {
-            if (!session.end(connection, deadline)) {
-                return false;
-            }
-            if (lists(connection, branch)) {
-                finish(connection, H2Names.of(branch), false);
-            }
-            return !lists(connection, branch);
+            return session.end(connection, deadline) && rollBackIfListed(connection, branch);
         }
+    }
+
+    /**
+     * Rolls back a branch whose session is gone, and returns whether it is not prepared any more. A session that ends
+     * by itself leaves the list before it rolls its branch back. If that is quicker, H2 answers that the database has
+     * been closed, though only the transaction is; so the prepared list counts, and not the error.
+     */
+    boolean rollBackIfListed(Connection connection, BranchId branch) throws SQLException {
+        if (!lists(connection, branch)) {
+            return true;
+        }
+        try {
+            finish(connection, H2Names.of(branch), false);
+        } catch (SQLException e) {
+            if (lists(branch)) {
+                throw e;
+            }
+            return true;
+        }
+        return !lists(connection, branch);
     }
 
     /**
