@@ -14,9 +14,7 @@ import java.time.Duration;
  * @param commandsWaitingMax commands waiting to be proposed; more are refused
  * @param commandsPerEntryMax commands put into one entry
  * @param entriesInFlightMax entries proposed and not yet applied; at this limit commands gather for the next one
- * @param entriesApart shortest time between two entries while many commands are under way. Commands that arrive within
- *     it share the next entry. Each entry costs every member a forced write and a dozen hand-overs between threads,
- *     however many commands are in it, so on few cores entries in close succession hold each other up
+ * @param entriesApart longest time that commands of many callers wait for others to share their entry
  * @param versions the versions of the ledger that this node knows
  */
 public record LedgerNodeConfig(
@@ -35,6 +33,11 @@ public record LedgerNodeConfig(
     /** How many events of transactions a node remembers: none where no operator can ask. */
     int eventsRemembered() {
         return endSessionsAtStart ? 0 : EVENTS_REMEMBERED;
+    }
+
+    /** Number of commands for which an entry waits at most. An entry costs a group more than a single process. */
+    int commandsEnough() {
+        return endSessionsAtStart ? 8 : 32;
     }
 
     /** Defaults for a node of a group. */
@@ -61,7 +64,7 @@ public record LedgerNodeConfig(
                 100_000,
                 1_024,
                 2,
-                Duration.ZERO,
+                Duration.ofMillis(5),
                 LedgerVersions.OURS);
     }
 

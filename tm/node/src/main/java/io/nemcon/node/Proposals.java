@@ -19,9 +19,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches commands into log entries. While few commands are under way the next entry is sent at once; while many are,
- * commands that arrive soon after each other share one. Commands that may wait ({@link Patience}) go along with others.
- * Thread-safe.
+ * Batches commands into log entries. The command of a single caller is sent at once; those of many share entries
+ * ({@link Gathering}). Commands that may wait ({@link Patience}) go along with others. Thread-safe.
  *
  * <p>Futures complete on the log's apply thread or, where many share an entry, on {@link Answers}' thread; those of
  * refused commands on the caller's. Futures of {@link #proposeOwn} always complete on the apply thread.
@@ -34,11 +33,7 @@ final class Proposals {
     /** Largest sum of the commands in one entry, far below what any log takes. */
     private static final int ENTRY_BYTES_MAX = 512 * 1024;
 
-    /**
-     * Number of commands under way from which entries are spaced out. With fewer the next entry is sent at once: a
-     * thread that has just released a lock and takes another one waits for its own entry alone. With more, further
-     * entries cost more than they give (measured with 1 to 32 threads on two cores).
-     */
+    /** Number of commands that are worth an entry, though each of them may wait. */
     private static final int COMMANDS_MANY = 8;
 
     /** Time that a command may wait for another one to take it along: this long at least, and at most twice that. */
@@ -46,24 +41,35 @@ final class Proposals {
 
     /** @param patient whether the command may still wait, see {@link Patience} */
     private record Waiting(
-            LoggedCommand command, long term, CompletableFuture<Result> result, boolean own, BooleanSupplier patient) {}
+            LoggedCommand command, long term, CompletableFuture<Result> result, boolean own, BooleanSupplier patient) {
+
+        boolean isAwaited() {
+            return !patient.getAsBoolean();
+        }
+    }
 
     private final Host host;
     private final EntryTime time;
     private final LedgerNodeConfig config;
     private final GuardedLog log;
     private final Answers answers;
+    private final Host.Timer timer;
 
     private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waitingCount = new AtomicInteger();
     private final AtomicInteger inFlight = new AtomicInteger();
-    private final AtomicInteger commandsInFlight = new AtomicInteger();
+
+    /** Commands in the entries under way that callers wait for. */
+    private final AtomicInteger awaitedInFlight = new AtomicInteger();
 
     /** Entries that the log has and has not answered, in order. */
     private final Queue<Sent> underWay = new ConcurrentLinkedQueue<>();
 
-    /** When the last entry was sent. Written only by the thread that is sending. */
-    private volatile long sentNs;
+    /** Used by the thread that is sending. */
+    private final Gathering gathering;
+
+    /** Whether the timer is set for the end of a gathering. */
+    private volatile boolean timed;
 
     private final NeededTimer patienceEnds;
 
@@ -84,6 +90,9 @@ final class Proposals {
         this.config = config;
         this.log = log;
         this.answers = answers;
+        this.timer = timer;
+        this.gathering =
+                new Gathering(config.commandsEnough(), config.entriesApart().toNanos(), host.nanoTime());
         this.patienceEnds = new NeededTimer(timer, PATIENCE_NS, () -> !waiting.isEmpty(), this::press);
     }
 
@@ -145,7 +154,7 @@ final class Proposals {
             return waiting.isEmpty();
         }
         for (Waiting one : waiting) {
-            if (!one.patient().getAsBoolean()) {
+            if (one.isAwaited()) {
                 return false;
             }
         }
@@ -162,15 +171,45 @@ final class Proposals {
     }
 
     /**
-     * Whether the next entry may be sent now. If not, the next command or the end of an entry under way checks again.
+     * Whether the next entry may be sent now. If not, the next command, the end of an entry under way or the timer
+     * checks again.
      */
     private boolean mayGo() {
-        int underWay = inFlight.get();
-        return underWay == 0
-                || underWay < config.entriesInFlightMax()
-                        && (commandsInFlight.get() < COMMANDS_MANY
-                                || host.nanoTime() - sentNs
-                                        >= config.entriesApart().toNanos());
+        if (inFlight.get() >= config.entriesInFlightMax()) {
+            return false;
+        }
+        if (closed || pressed) {
+            return true;
+        }
+        long delayNs = gathering.delayNs(awaited(), awaitedInFlight.get(), host.nanoTime());
+        return delayNs == 0 || !sendLater(delayNs);
+    }
+
+    /** Returns how many of the waiting commands have no patience, as far as that matters. */
+    private int awaited() {
+        int all = waitingCount.get();
+        if (all >= config.commandsEnough()) {
+            return all;
+        }
+        int count = 0;
+        for (Waiting one : waiting) {
+            count += one.isAwaited() ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** Returns false if the timer is closed. One that is set for an earlier gathering looks again when it is due. */
+    private boolean sendLater(long delayNs) {
+        if (timed) {
+            return true;
+        }
+        timed = true;
+        return timer.schedule(
+                () -> {
+                    timed = false;
+                    send();
+                },
+                delayNs);
     }
 
     private void sendOneEntry() {
@@ -181,6 +220,7 @@ final class Proposals {
         Waiting next = waiting.peek();
         long term = next == null ? 0 : next.term();
         int bytes = 0;
+        int awaited = 0;
         while (next != null
                 && next.term() == term
                 && batch.size() < config.commandsPerEntryMax()
@@ -190,6 +230,7 @@ final class Proposals {
             encoded.add(next.command().bytes());
             commands.add(next.command().command());
             bytes += next.command().bytes().length;
+            awaited += next.isAwaited() ? 1 : 0;
             next = waiting.peek();
         }
         if (batch.isEmpty()) {
@@ -197,11 +238,12 @@ final class Proposals {
         }
         waitingCount.addAndGet(-batch.size());
         inFlight.incrementAndGet();
-        commandsInFlight.addAndGet(batch.size());
-        sentNs = host.nanoTime();
+        awaitedInFlight.addAndGet(awaited);
+        long nowNs = host.nanoTime();
+        gathering.sent(nowNs);
         long nowMs = time.millis();
         byte[] entry = EntryCodec.encode(nowMs, encoded);
-        Sent sent = new Sent(batch, entry, new Entry(nowMs, commands));
+        Sent sent = new Sent(batch, entry, new Entry(nowMs, commands), awaited, nowNs);
         underWay.add(sent);
         log.propose(entry, term, sent);
     }
@@ -228,22 +270,27 @@ final class Proposals {
         private final List<Waiting> batch;
         private final byte[] bytes;
         private final Entry entry;
+        private final int awaited;
+        private final long sentNs;
 
-        Sent(List<Waiting> batch, byte[] bytes, Entry entry) {
+        Sent(List<Waiting> batch, byte[] bytes, Entry entry, int awaited, long sentNs) {
             this.batch = batch;
             this.bytes = bytes;
             this.entry = entry;
+            this.awaited = awaited;
+            this.sentNs = sentNs;
         }
 
         private void ended() {
             underWay.remove(this);
-            commandsInFlight.addAndGet(-batch.size());
+            awaitedInFlight.addAndGet(-awaited);
             inFlight.decrementAndGet();
             send();
         }
 
         @Override
         public void committed(long index, List<Result> results) {
+            gathering.took(host.nanoTime() - sentNs);
             ended();
             List<Waiting> others = new ArrayList<>(batch.size());
             List<Result> theirs = new ArrayList<>(batch.size());

@@ -78,40 +78,58 @@ class ProposalsTest {
     @Test
     void thoseThatComeWhileAsManyEntriesAreUnderWayAsMayBeShareTheNextOne() {
         propose(4);
-        propose(7);
+        propose(40);
         assertThat(entries).containsExactly(1, 1, 1, 1);
 
         oldestIsDurable();
 
-        assertThat(entries).containsExactly(1, 1, 1, 1, 7);
+        assertThat(entries).containsExactly(1, 1, 1, 1, 40);
     }
 
-    @Test
-    void thoseThatComeSoonAfterManyShareTheNextOneThoughMoreEntriesMightBeUnderWay() {
-        propose(14);
-        oldestIsDurable(); // ten go
+    /** Has sixteen callers at work, whose entries took a millisecond. All of them have their answers. */
+    private void manyWereAtWork() {
+        propose(17);
+        nanos += TimeUnit.MILLISECONDS.toNanos(1);
         oldestIsDurable();
-        oldestIsDurable();
-        propose(3);
-        assertThat(entries).containsExactly(1, 1, 1, 1, 10);
-
-        nanos += TimeUnit.MILLISECONDS.toNanos(5);
-        propose(1);
-
-        assertThat(entries).containsExactly(1, 1, 1, 1, 10, 4);
-    }
-
-    @Test
-    void thoseThatWaitGoWithoutAnothersHelpWhenTheManyAreDurable() {
-        propose(14);
-        for (int i = 0; i < 4; i++) {
+        nanos += TimeUnit.MILLISECONDS.toNanos(2);
+        timer.remove().run();
+        while (!underWay.isEmpty()) {
             oldestIsDurable();
         }
-        propose(3);
+        assertThat(entries).containsExactly(1, 1, 1, 1, 13);
+        entries.clear();
+    }
 
-        oldestIsDurable();
+    @Test
+    void callersThatWereAtWorkTogetherShareTheirNextEntry() {
+        manyWereAtWork();
 
-        assertThat(entries).containsExactly(1, 1, 1, 1, 10, 3);
+        propose(16);
+
+        assertThat(entries).containsExactly(16);
+    }
+
+    @Test
+    void aCommandThatWaitsInVainForOthersGoesWithoutAnybodysHelp() {
+        manyWereAtWork();
+        propose(1);
+        assertThat(entries).isEmpty();
+
+        nanos += TimeUnit.MILLISECONDS.toNanos(5);
+        timer.remove().run();
+
+        assertThat(entries).containsExactly(1);
+        assertThat(timer).as("nothing more to look after").isEmpty();
+    }
+
+    @Test
+    void nothingWaitsForOthersOnceTheNodeIsClosed() {
+        manyWereAtWork();
+        propose(1);
+
+        proposals.close();
+
+        assertThat(entries).containsExactly(1);
     }
 
     private void proposePatient(int count) {
