@@ -3,6 +3,8 @@ package io.nemcon.xa.postgresql;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.TransactionState;
@@ -19,9 +21,11 @@ final class PostgresWork implements WorkListener {
             "\\bset\\s+(?:(?:session|local)\\s+)?(?:role|authorization|transaction\\b[^;]*\\bread\\s+only)\\b|set_config\\s*\\(\\s*'role'",
             Pattern.CASE_INSENSITIVE);
 
-    /** A statement after which the transaction may keep its snapshot, or one that looks for undecided work. */
-    private static final Pattern WANTS_ALL =
-            Pattern.compile("isolation|nemcon_(?:settled|locked)", Pattern.CASE_INSENSITIVE);
+    /** One of these is in each text that {@link #CHANGE} finds. To look for them takes a fraction of the time. */
+    private static final List<String> OF_CHANGE = List.of("role", "authorization", "only");
+
+    /** Of a statement after which the transaction may keep its snapshot, or one that looks for undecided work. */
+    private static final List<String> WANTS_ALL = List.of("isolation", "nemcon_settled", "nemcon_locked");
 
     private final PostgresSession session;
 
@@ -63,16 +67,26 @@ final class PostgresWork implements WorkListener {
 
     @Override
     public void starting(SqlText text) throws SQLException {
-        if (CHANGE.matcher(text.sql()).find()) {
+        String lower = text.sql().toLowerCase(Locale.ROOT);
+        if (hasAny(lower, OF_CHANGE) && CHANGE.matcher(text.sql()).find()) {
             changed = true;
         }
-        if (WANTS_ALL.matcher(text.sql()).find()) {
+        if (hasAny(lower, WANTS_ALL)) {
             settle.run();
         }
         if (text.mayEnd() && xid == null && session.state() != TransactionState.FAILED) {
             xid = session.xid();
             opened = true;
         }
+    }
+
+    private static boolean hasAny(String text, List<String> parts) {
+        for (String part : parts) {
+            if (text.contains(part)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

@@ -25,6 +25,15 @@ final class XaEnlisting {
 
     private static final int NAME_LENGTH_MAX = 64;
 
+    /** Names of resources that have none of their own. As text, so that a driver's class holds no class of ours. */
+    private static final ClassValue<String> NAMES = new ClassValue<>() {
+        @Override
+        protected String computeValue(Class<?> type) {
+            String name = "xa." + nameOf(type).replaceAll("[^A-Za-z0-9._-]", "_");
+            return name.length() <= NAME_LENGTH_MAX ? name : name.substring(0, NAME_LENGTH_MAX);
+        }
+    };
+
     /** Key of the branch that began with this object. No other object equals it. */
     private record BeganWith(XAResource resource) {
 
@@ -188,11 +197,9 @@ final class XaEnlisting {
     }
 
     private static ResourceName nameOf(XAResource resource) {
-        if (resource instanceof NamedXaResource named) {
-            return named.resourceName();
-        }
-        String name = "xa." + nameOf(resource.getClass()).replaceAll("[^A-Za-z0-9._-]", "_");
-        return new ResourceName(name.length() <= NAME_LENGTH_MAX ? name : name.substring(0, NAME_LENGTH_MAX));
+        return resource instanceof NamedXaResource named
+                ? named.resourceName()
+                : new ResourceName(NAMES.get(resource.getClass()));
     }
 
     /** Returns a name made from a class. It is the same in each run, because an agent may be registered by it. */

@@ -12,10 +12,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -223,6 +223,9 @@ final class LockTable {
      * Removes claims, and grants what that frees. Those that are kept for transactions stay until these are finished.
      */
     void drop(Collection<LedgerClaim> dropped, long newId, long nowMs) {
+        if (dropped.isEmpty()) {
+            return; // as with most transactions
+        }
         ArrayDeque<Lock> freed = new ArrayDeque<>();
         for (LedgerClaim claim : inOrderOfTickets(dropped)) {
             if (claim.token != 0 && !claim.lost) {
@@ -377,12 +380,16 @@ final class LockTable {
      * @param finished whether every branch is finished already
      */
     void committed(Gtrid gtrid, List<Long> tokens, boolean finished, long newId, long nowMs) {
-        Set<LedgerClaim> relied = new LinkedHashSet<>();
-        tokens.forEach(token -> relied.add(byToken.get(token)));
         List<LedgerClaim> its = ofTransaction(gtrid);
-        its.stream().filter(claim -> claim.token != 0).forEach(relied::add);
         if (!finished) {
-            relied.forEach(claim -> keep(claim, gtrid));
+            for (long token : tokens) {
+                keep(Objects.requireNonNull(byToken.get(token)), gtrid);
+            }
+            for (LedgerClaim claim : its) {
+                if (claim.token != 0) {
+                    keep(claim, gtrid);
+                }
+            }
         }
         drop(its, newId, nowMs);
         if (finished) {
