@@ -10,7 +10,7 @@ if defined JAVA_HOME set "JAVA=%JAVA_HOME%\bin\java"
 set "LIBRARIES=%HOME_OF_NEMCON%\lib\*"
 set "MAIN=io.nemcon.cli.MainCommand"
 set "FLAGS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dnemcon.log.level=ERROR"
-if "%~1"=="server" set "FLAGS=-XX:+ExitOnOutOfMemoryError -XX:FreqInlineSize=50 -Dnemcon.log.level=INFO"
+if "%~1"=="server" set "FLAGS=-XX:+ExitOnOutOfMemoryError -XX:FreqInlineSize=50 -XX:Tier3InvocationThreshold=50 -XX:Tier3MinInvocationThreshold=30 -XX:Tier3CompileThreshold=500 -XX:Tier0InvokeNotifyFreqLog=5 -XX:Tier0ProfilingStartPercentage=2000 -Dnemcon.log.level=INFO"
 if "%~1"=="agent" set "FLAGS=-XX:+ExitOnOutOfMemoryError -Dnemcon.log.level=INFO"
 if "%~1"=="demo" (
     set "FLAGS="

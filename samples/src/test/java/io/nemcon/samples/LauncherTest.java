@@ -2,6 +2,7 @@ package io.nemcon.samples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.samples.harness.process.JvmLaunch;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +41,15 @@ class LauncherTest {
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(said).isZero();
         return said;
+    }
+
+    @Test
+    void benchmarksStartANodeAsTheScriptsDo() throws Exception {
+        assertThat(called("server").lines().filter(line -> line.startsWith("-X")))
+                .containsExactlyInAnyOrderElementsOf(JvmLaunch.NODE.options());
+        assertThat(Path.of("../tm/distribution/src/archive/bin/nemcon"))
+                .content()
+                .contains(JvmLaunch.NODE.options());
     }
 
     /** Nodes of the first release ran by this script alone, and their logs take a library that is not always there. */

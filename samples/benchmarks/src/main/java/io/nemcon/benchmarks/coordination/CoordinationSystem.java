@@ -16,9 +16,6 @@ public enum CoordinationSystem {
 
     private static final int VOTERS = 3;
 
-    /** What {@code ./nemcon server} starts a node with, which also says why. */
-    private static final String NODE_OPTION = "-XX:FreqInlineSize=50";
-
     private final String text;
 
     CoordinationSystem(String text) {
@@ -48,7 +45,8 @@ public enum CoordinationSystem {
         return switch (this) {
             case NEMCON -> {
                 TmGroup nodes = TmGroup.start(
-                        folder, GroupLaunch.of(VOTERS).withObservers(1).with(launch.with(NODE_OPTION)));
+                        folder,
+                        GroupLaunch.of(VOTERS).withObservers(1).with(launch.with(JvmLaunch.COMPILERS_OF_A_NODE)));
                 yield new ServerGroup(nodes.endpoints(), nodes.observers(), nodes.pids(), nodes::close);
             }
             case ZOOKEEPER -> PeerGroup.start(folder, new ZooKeeperGroup(launch, 1));

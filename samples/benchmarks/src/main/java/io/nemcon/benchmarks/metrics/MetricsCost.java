@@ -41,10 +41,6 @@ public record MetricsCost(int warmup, int pairs, int seconds, int eachSecond) {
     private static final int ATTEMPTS_MAX = 100;
     private static final HttpClient BROWSER = HttpClient.newHttpClient();
 
-    /** As {@code nemcon server} starts a node, which also says why. */
-    private static final JvmLaunch NODE =
-            JvmLaunch.plain(List.of("-Xms32m", "-XX:+UseSerialGC", "-XX:FreqInlineSize=50"));
-
     /** Processor time of the leader in two neighbouring portions, in percent of a core. */
     private record Pair(double with, double without) {
 
@@ -57,7 +53,7 @@ public record MetricsCost(int warmup, int pairs, int seconds, int eachSecond) {
     public List<String> measure(Path folder, Teardown teardown, Screen progress) throws Exception {
         progress.say("Starting three nodes, and warming them up for " + warmup + " s ...");
         TmGroup group = teardown.add(
-                TmGroup.start(folder, GroupLaunch.of(NODES).with(NODE).withMain(MeteredNode.class)));
+                TmGroup.start(folder, GroupLaunch.of(NODES).with(JvmLaunch.NODE).withMain(MeteredNode.class)));
         TmNodeProcess leader = group.awaitLeader();
         int port = FreePorts.find(1).get(0);
         leader.process().tell(MeteredNode.PORT + port);

@@ -15,6 +15,26 @@ public record JvmLaunch(List<String> wrapper, List<String> options) {
     public static final JvmLaunch SMALL =
             plain(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError"));
 
+    /** Options of the JIT compilers with which {@code nemcon server} starts a node. That script says why. */
+    public static final List<String> COMPILERS_OF_A_NODE = List.of(
+            "-XX:FreqInlineSize=50",
+            "-XX:Tier3InvocationThreshold=50",
+            "-XX:Tier3MinInvocationThreshold=30",
+            "-XX:Tier3CompileThreshold=500",
+            "-XX:Tier0InvokeNotifyFreqLog=5",
+            "-XX:Tier0ProfilingStartPercentage=2000");
+
+    /** As {@code nemcon server} starts a node. */
+    public static final JvmLaunch NODE = plain(COMPILERS_OF_A_NODE)
+            .with(
+                    "-XX:+ExitOnOutOfMemoryError",
+                    "-Xms32m",
+                    "-XX:PerfDataSamplingInterval=1000",
+                    "-XX:+UseSerialGC",
+                    "-XX:MinHeapFreeRatio=70",
+                    "-XX:MaxHeapFreeRatio=90",
+                    "-XX:MetaspaceSize=64m");
+
     public JvmLaunch {
         wrapper = List.copyOf(wrapper);
         options = List.copyOf(options);
