@@ -18,6 +18,7 @@ import picocli.CommandLine.HelpCommand;
             UndoBenchmark.class,
             CrashBenchmark.class,
             RecoveryBenchmark.class,
+            FailoverBenchmark.class,
             LocksBenchmark.class,
             RegistryBenchmark.class,
             MetricsBenchmark.class,

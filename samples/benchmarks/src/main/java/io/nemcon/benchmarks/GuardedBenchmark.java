@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
         description = {
             "Measures transactions over two PostgreSQL servers that depend on a lock, beside some that do not.",
             "",
-            "Takes about 25 minutes with the defaults. Run nothing else meanwhile."
+            "Takes about 12 minutes with the defaults. Run nothing else meanwhile."
         })
 final class GuardedBenchmark extends TransactionBenchmark {
 

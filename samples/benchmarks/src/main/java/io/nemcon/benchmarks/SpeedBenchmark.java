@@ -41,9 +41,8 @@ abstract class SpeedBenchmark extends Benchmark {
     @Option(
             names = "--warmup",
             paramLabel = "N",
-            description = "Seconds of the same work before the first measurement of each system and round (default: 30;"
-                    + " 45 for locks and the registry, 90 for transactions under locks, where four JVMs have to"
-                    + " compile).")
+            description = "Seconds of the same work after each start of a system (default: 60; 30 for undo mode, 45 for"
+                    + " locks and the registry, 90 for transactions under locks, where four JVMs have to compile).")
     private @Nullable Integer warmup;
 
     private final int usualWarmup;
@@ -70,14 +69,16 @@ abstract class SpeedBenchmark extends Benchmark {
         void take(S system, Path own) throws Exception;
     }
 
-    /**
-     * Gives each system a turn. Every round begins with another one, so that a machine which grows slower or faster is
-     * unfair to none.
-     */
-    static <S> void round(int number, List<S> systems, Path scratch, Turn<S> turn) throws Exception {
+    /** Every round begins with another system, so that a machine which grows slower or faster is unfair to none. */
+    static <S> List<S> inOrder(int round, List<S> systems) {
         List<S> order = new ArrayList<>(systems);
-        Collections.rotate(order, 1 - number);
-        for (S system : order) {
+        Collections.rotate(order, 1 - round);
+        return order;
+    }
+
+    /** Gives each system a turn. */
+    static <S> void round(int number, List<S> systems, Path scratch, Turn<S> turn) throws Exception {
+        for (S system : inOrder(number, systems)) {
             Path own = Files.createDirectory(scratch.resolve("turn"));
             try {
                 turn.take(system, own);

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
         description = {
             "Measures transactions without databases: begin, enlist two resources that do nothing, commit.",
             "",
-            "Takes about 15 minutes with the defaults. Run nothing else meanwhile."
+            "Takes about 12 minutes with the defaults. Run nothing else meanwhile."
         })
 final class TmBenchmark extends TransactionBenchmark {
 

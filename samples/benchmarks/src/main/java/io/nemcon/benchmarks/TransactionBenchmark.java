@@ -1,11 +1,7 @@
 package io.nemcon.benchmarks;
 
 import io.nemcon.benchmarks.bank.BankServers;
-import io.nemcon.benchmarks.coordination.CoordinationSystem;
-import io.nemcon.benchmarks.coordination.ServerGroup;
-import io.nemcon.benchmarks.load.LoadConfig;
 import io.nemcon.benchmarks.load.LoadFigures;
-import io.nemcon.benchmarks.load.LoadMain;
 import io.nemcon.benchmarks.load.LoadOptions;
 import io.nemcon.benchmarks.load.MeasuringProcess;
 import io.nemcon.benchmarks.result.BenchResult;
@@ -14,7 +10,6 @@ import io.nemcon.benchmarks.result.Row;
 import io.nemcon.benchmarks.system.SystemName;
 import io.nemcon.samples.harness.Teardown;
 import io.nemcon.samples.harness.database.DatabaseKind;
-import io.nemcon.samples.harness.group.TmGroup;
 import io.nemcon.samples.harness.process.JvmLaunch;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,17 +24,7 @@ import picocli.CommandLine.Option;
 /** Base class of the benchmarks of transactions. */
 abstract class TransactionBenchmark extends SpeedBenchmark {
 
-    private static final int USUAL_WARMUP = 30;
-    private static final int NODES = 3;
-
-    /** As {@code nemcon server} starts a node. */
-    private static final List<String> NODE_OPTIONS = List.of(
-            "-XX:+ExitOnOutOfMemoryError",
-            "-XX:FreqInlineSize=50",
-            "-Xms32m",
-            "-XX:PerfDataSamplingInterval=1000",
-            "-XX:+UseSerialGC");
-
+    private static final int USUAL_WARMUP = 60;
     private static final int COUNTING_SECONDS = 2;
     private static final int COUNTING_WARMUP_MAX = 5;
 
@@ -96,8 +81,8 @@ abstract class TransactionBenchmark extends SpeedBenchmark {
             DatabaseKind kind, Path scratch, Duration delay, boolean secondOnlyReads, Teardown teardown)
             throws IOException, SQLException, InterruptedException {
         say("Starting " + DatabaseKind.describe(kind, kind) + ", in " + scratch + " ...");
-        BankServers servers = BankServers.start(
-                kind, scratch, options().threadsMax() + SPARE_CONNECTIONS, delay, secondOnlyReads, teardown);
+        int clients = systems().size() * (options().threadsMax() + SPARE_CONNECTIONS);
+        BankServers servers = BankServers.start(kind, scratch, clients, delay, secondOnlyReads, teardown);
         servers.tidyUp();
         return servers;
     }
@@ -115,18 +100,11 @@ abstract class TransactionBenchmark extends SpeedBenchmark {
      */
     final List<Row> measure(String workload, @Nullable BankServers servers, Path scratch) throws Exception {
         LoadOptions options = options();
-        List<SystemName> measured = systems().stream().map(this::variant).toList();
-        List<Row> rows = new ArrayList<>();
-        for (int i = 1; i <= options.rounds(); i++) {
-            String round = "Round " + i + " of " + options.rounds() + ": ";
-            round(i, measured, scratch, (system, own) -> {
-                turn(workload, system, servers, options, own, MeasuringProcess.JVM, figures -> {
-                    Row row = figures.row(system, Figure.tps);
-                    rows.add(row);
-                    say(round + row);
-                });
-            });
-        }
+        List<SystemName> measured =
+                systems().stream().map(this::variant).distinct().toList();
+        List<Row> rows = servers != null && measured.stream().anyMatch(SystemName::needsUndoLogs)
+                ? oneAtATime(workload, measured, servers, scratch)
+                : sideBySide(workload, measured, servers, scratch);
         if (noForces || isShort()) {
             return rows;
         }
@@ -139,9 +117,7 @@ abstract class TransactionBenchmark extends SpeedBenchmark {
                 options.threads(), 1, Math.min(options.warmupSeconds(), COUNTING_WARMUP_MAX), COUNTING_SECONDS);
         round(1, measured, scratch, (system, own) -> {
             ForceTrace trace = new ForceTrace(own.resolve("forces"));
-            List<LoadFigures> traced = new ArrayList<>();
-            turn(workload, system, servers, counting, own, trace.launch(), traced::add);
-            for (LoadFigures figures : traced) {
+            for (LoadFigures figures : alone(workload, system, servers, counting, own, trace.launch())) {
                 rows.add(new Row(
                         workload,
                         system.toString(),
@@ -152,49 +128,72 @@ abstract class TransactionBenchmark extends SpeedBenchmark {
         return rows;
     }
 
-    /** In a JVM of its own, with TM nodes beside it if the system needs them. */
-    private static void turn(
+    /** Starts all systems, which then take turns with each number of threads. */
+    private List<Row> sideBySide(
+            String workload, List<SystemName> measured, @Nullable BankServers servers, Path scratch) throws Exception {
+        LoadOptions options = options();
+        List<Row> rows = new ArrayList<>();
+        try (Contestants running = new Contestants(workload, servers, options, scratch, MeasuringProcess.JVM)) {
+            for (SystemName system : measured) {
+                say("Warming up " + system + " for " + options.warmupSeconds() + " s ...");
+                running.add(system);
+            }
+            for (int round = 1; round <= options.rounds(); round++) {
+                for (int threads : options.threads()) {
+                    for (SystemName system : inOrder(round, measured)) {
+                        rows.add(told(round, system, running.measure(system, threads)));
+                    }
+                }
+            }
+            running.finish();
+        }
+        return rows;
+    }
+
+    /** Starts each system anew in each round. That is for undo logs, whose triggers look at what others write too. */
+    private List<Row> oneAtATime(String workload, List<SystemName> measured, BankServers servers, Path scratch)
+            throws Exception {
+        List<Row> rows = new ArrayList<>();
+        for (int i = 1; i <= options().rounds(); i++) {
+            int round = i;
+            round(round, measured, scratch, (system, own) -> {
+                for (LoadFigures figures : alone(workload, system, servers, options(), own, MeasuringProcess.JVM)) {
+                    rows.add(told(round, system, figures));
+                }
+            });
+        }
+        return rows;
+    }
+
+    private Row told(int round, SystemName system, LoadFigures figures) {
+        Row row = figures.row(system, Figure.tps);
+        say("Round " + round + " of " + options().rounds() + ": " + row);
+        return row;
+    }
+
+    /** Measures a system with each number of threads, while no other one runs. */
+    private static List<LoadFigures> alone(
             String workload,
             SystemName system,
             @Nullable BankServers servers,
             LoadOptions options,
             Path own,
-            JvmLaunch launch,
-            MeasuringProcess.Listener listener)
+            JvmLaunch launch)
             throws Exception {
-        // Only whoever needs an undo log has one: its triggers look at what others write too.
-        boolean undoLog = servers != null && system.needsUndoLogs();
-        if (servers != null && undoLog) {
+        if (servers != null && system.needsUndoLogs()) {
             servers.installUndoLog();
         }
-        try (ServerGroup group = group(system, own, launch)) {
-            LoadConfig config = new LoadConfig(
-                    workload,
-                    system,
-                    options,
-                    own.resolve("log"),
-                    group == null ? null : group.endpoints(),
-                    group == null ? List.of() : group.jvms(),
-                    servers == null ? null : servers.bank());
-            MeasuringProcess.run(system, own, launch, LoadMain.class, config, listener);
-        }
-        if (servers != null) {
-            if (undoLog) {
-                servers.removeUndoLog();
+        List<LoadFigures> measures = new ArrayList<>();
+        try (Contestants running = new Contestants(workload, servers, options, own, launch)) {
+            running.add(system);
+            for (int threads : options.threads()) {
+                measures.add(running.measure(system, threads));
             }
-            servers.tidyUp();
+            running.finish();
         }
-    }
-
-    /** Starts the servers that the system needs; null if it needs none. */
-    private static @Nullable ServerGroup group(SystemName system, Path own, JvmLaunch launch)
-            throws IOException, InterruptedException {
-        if (system.needsZooKeeper()) {
-            return CoordinationSystem.startZooKeeper(own, MeasuringProcess.JVM);
-        } else if (!system.needsGroup()) {
-            return null;
+        if (servers != null && system.needsUndoLogs()) {
+            servers.removeUndoLog();
         }
-        TmGroup nodes = TmGroup.start(own, NODES, new JvmLaunch(launch.wrapper(), NODE_OPTIONS));
-        return new ServerGroup(nodes.endpoints(), "", nodes.pids(), nodes::close);
+        return measures;
     }
 }

@@ -29,6 +29,9 @@ final class UndoBenchmark extends TransactionBenchmark {
     /** Number of rows that is so small that many threads are always in each other's way. */
     private static final int HOT_ACCOUNTS = 10;
 
+    /** Short, for each system is started anew in each round. */
+    private static final int WARMUP = 30;
+
     /** Named as they are typed. */
     private enum Accounts {
         cold,
@@ -50,11 +53,13 @@ final class UndoBenchmark extends TransactionBenchmark {
     private Accounts rows = Accounts.both;
 
     UndoBenchmark() {
-        super(List.of(
-                SystemName.LOCAL_COMMITS,
-                SystemName.NEMCON_UNDO,
-                SystemName.NEMCON_UNDO_GROUP,
-                SystemName.NEMCON_EMBEDDED));
+        super(
+                List.of(
+                        SystemName.LOCAL_COMMITS,
+                        SystemName.NEMCON_UNDO,
+                        SystemName.NEMCON_UNDO_GROUP,
+                        SystemName.NEMCON_EMBEDDED),
+                WARMUP);
     }
 
     @Override

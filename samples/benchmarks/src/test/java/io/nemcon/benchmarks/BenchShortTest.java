@@ -3,6 +3,7 @@ package io.nemcon.benchmarks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.benchmarks.result.BenchResult;
+import io.nemcon.benchmarks.result.FailoverRow;
 import io.nemcon.benchmarks.result.Figure;
 import io.nemcon.benchmarks.result.RecoveryRow;
 import io.nemcon.benchmarks.result.Row;
@@ -67,6 +68,16 @@ class BenchShortTest extends ShortBench {
         assertThat(bench.err()).contains("20 branches, round 1: being prepared");
     }
 
+    @Test
+    void commitsGoOnAfterTheLeaderIsKilledWhoeverDecides() throws Exception {
+        BenchResult result = runShort("failover");
+
+        assertThat(result.failovers())
+                .extracting(FailoverRow::system)
+                .containsExactly("nemcon-3nodes-group", "nemcon-3nodes");
+        assertThat(result.failovers()).extracting(FailoverRow::kills).containsOnly(1);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "tm --systems bitronix, bitronix",
@@ -75,6 +86,7 @@ class BenchShortTest extends ShortBench {
         "pg --delay 1h, such as 500us or 1ms",
         "locks --systems chubby, chubby",
         "recovery --branches 1;7, even numbers",
+        "failover --kills 0, at least 1",
     })
     void whatMakesNoSenseIsWrongUsageAndStartsNothing(String command, String said) {
         assertThat(run(command.replace(';', ',').split(" ", -1))).isEqualTo(2);

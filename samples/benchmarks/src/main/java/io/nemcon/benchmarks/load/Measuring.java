@@ -17,17 +17,22 @@ public record Measuring(LoadOptions options, int settleSeconds, List<Long> serve
         TimedLoop of(int thread) throws Exception;
     }
 
-    /**
-     * Warms up, and then measures with each number of threads. The first half of the warm-up has one thread: with many
-     * the JVM's compilers hardly get a processor, and are still at work when it is over.
-     */
+    /** Warms up, and then measures with each number of threads. */
     public void withEachNumberOfThreads(String workload, Loops loops) throws Exception {
-        int half = options.warmupSeconds() / 2;
-        warmUp(1, half, loops);
-        warmUp(options.threadsMax(), options.warmupSeconds() - half, loops);
+        warmUp(loops);
         for (int count : options.threads()) {
             measure(workload, some(count, loops));
         }
+    }
+
+    /**
+     * The first half of the warm-up has one thread: with many the JVM's compilers hardly get a processor, and are still
+     * at work when it is over.
+     */
+    void warmUp(Loops loops) throws Exception {
+        int half = options.warmupSeconds() / 2;
+        warmUp(1, half, loops);
+        warmUp(options.threadsMax(), options.warmupSeconds() - half, loops);
     }
 
     private static void warmUp(int threads, int seconds, Loops loops) throws Exception {
@@ -36,7 +41,7 @@ public record Measuring(LoadOptions options, int settleSeconds, List<Long> serve
         crew.finish();
     }
 
-    private static List<TimedLoop> some(int count, Loops loops) throws Exception {
+    static List<TimedLoop> some(int count, Loops loops) throws Exception {
         List<TimedLoop> some = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             some.add(loops.of(i));

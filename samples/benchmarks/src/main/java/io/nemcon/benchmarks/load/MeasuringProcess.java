@@ -27,9 +27,9 @@ public final class MeasuringProcess {
     public static final JvmLaunch JVM = JvmLaunch.plain(
             List.of("-Xms1g", "-Xmx1g", "-XX:+AlwaysPreTouch", "-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError"));
 
-    private static final String MEASURED = "measured ";
+    static final String MEASURED = "measured ";
     private static final String HELD = "held ";
-    private static final String DONE = "done";
+    static final String DONE = "done";
     private static final Duration END_TIMEOUT = Duration.ofSeconds(30);
 
     /** Receives each measure. */

@@ -28,6 +28,7 @@ public record BenchResult(
         Map<String, Map<Figure, @Nullable Double>> ratios,
         List<CrashRow> crashes,
         List<RecoveryRow> recoveries,
+        List<FailoverRow> failovers,
         Map<String, String> machine,
         Map<String, String> settings) {
 
@@ -37,6 +38,7 @@ public record BenchResult(
         ratios = ratios == null ? Map.of() : ratios;
         crashes = crashes == null ? List.of() : List.copyOf(crashes);
         recoveries = recoveries == null ? List.of() : List.copyOf(recoveries);
+        failovers = failovers == null ? List.of() : List.copyOf(failovers);
         machine = machine == null ? Map.of() : machine;
         settings = settings == null ? Map.of() : settings;
     }
@@ -50,15 +52,19 @@ public record BenchResult(
         List<Row> rows = Row.medians(rounds);
         Map<String, Map<Figure, @Nullable Double>> ratios = new LinkedHashMap<>();
         rows.forEach(row -> ratios.put(row.key(), row.ratios(rows)));
-        return new BenchResult(rows, memory, ratios, List.of(), List.of(), machine, settings);
+        return new BenchResult(rows, memory, ratios, List.of(), List.of(), List.of(), machine, settings);
     }
 
     public static BenchResult ofCrashes(List<CrashRow> crashes, Map<String, String> machine) {
-        return new BenchResult(List.of(), null, Map.of(), crashes, List.of(), machine, Map.of());
+        return new BenchResult(List.of(), null, Map.of(), crashes, List.of(), List.of(), machine, Map.of());
     }
 
     public static BenchResult ofRecoveries(List<RecoveryRow> recoveries, Map<String, String> machine) {
-        return new BenchResult(List.of(), null, Map.of(), List.of(), recoveries, machine, Map.of());
+        return new BenchResult(List.of(), null, Map.of(), List.of(), recoveries, List.of(), machine, Map.of());
+    }
+
+    public static BenchResult ofFailovers(List<FailoverRow> failovers, Map<String, String> machine) {
+        return new BenchResult(List.of(), null, Map.of(), List.of(), List.of(), failovers, machine, Map.of());
     }
 
     /** Reads what {@code --out} wrote. */
@@ -90,6 +96,7 @@ public record BenchResult(
         held().forEach(row -> lines.add(row.toString()));
         lines.addAll(new FigureTable<>(CrashRow.COLUMNS, crashes).inTerminal());
         lines.addAll(new FigureTable<>(RecoveryRow.COLUMNS, recoveries).inTerminal());
+        lines.addAll(new FigureTable<>(FailoverRow.COLUMNS, failovers).inTerminal());
         return String.join("\n", lines).strip().lines().toList();
     }
 

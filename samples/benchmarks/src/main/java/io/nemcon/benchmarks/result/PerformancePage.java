@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Writes the figures that readers compare into {@code performance.md}, between its markers, and the charts beside it.
- * Percentiles, processor time, forced writes and memory stay in the results.
+ * Most percentiles, processor time, forced writes and memory stay in the results.
  *
  * @param docs the folder in which that page is
  */
@@ -26,6 +26,9 @@ public record PerformancePage(Path docs) {
     static final String COORDINATION_BEGIN =
             "<!-- figures of locks and the registry: written by nemcon bench report -->";
     static final String COORDINATION_END = "<!-- end of figures of locks and the registry -->";
+
+    /** The one workload whose slow transactions are shown, too. */
+    private static final String WITH_PERCENTILES = "pg";
 
     /**
      * Figures of which there are no results stay as they are.
@@ -44,6 +47,11 @@ public record PerformancePage(Path docs) {
             if (!result.crashes().isEmpty()) {
                 transactions.addAll(List.of("### After kill -9 of the application", ""));
                 transactions.addAll(new FigureTable<>(CrashRow.COLUMNS, result.crashes()).inMarkdown());
+                addOrigin(result, transactions);
+            }
+            if (!result.failovers().isEmpty()) {
+                transactions.addAll(List.of("### After kill -9 of the leader", ""));
+                transactions.addAll(new FigureTable<>(FailoverRow.COLUMNS, result.failovers()).inMarkdown());
                 addOrigin(result, transactions);
             }
             if (!result.rows().isEmpty() && !result.rows().get(0).isOfTransactions()) {
@@ -81,6 +89,10 @@ public record PerformancePage(Path docs) {
         Files.writeString(docs.resolve(image), chart(title, rows).svg());
         lines.addAll(List.of("### " + title, "", "![" + title + "](" + image + ")", ""));
         lines.addAll(sideBySide("transactions a second", rows, false, Figure.tps));
+        if (rows.get(0).workload().equals(WITH_PERCENTILES)) {
+            lines.add("");
+            lines.addAll(sideBySide("99th percentile in ms", rows, false, Figure.p99Ms));
+        }
         addOrigin(result, lines);
     }
 

@@ -64,6 +64,25 @@ class PerformancePageTest {
     }
 
     @Test
+    void transfersHaveTheirSlowestTooAndKilledLeadersATable() throws IOException {
+        Path page = Files.writeString(docs.resolve("performance.md"), PerformancePage.BEGIN + PerformancePage.END);
+        Row transfers = new Row("pg", "narayana", 8, Map.of(Figure.tps, 1_000.0, Figure.p99Ms, 12.3));
+        FailoverRow kills = FailoverRow.of(
+                "nemcon-3nodes",
+                List.of(new FailoverRow.Kill(9, 20), new FailoverRow.Kill(3, 40), new FailoverRow.Kill(5, 30)));
+
+        new PerformancePage(docs)
+                .write(List.of(
+                        BenchResult.ofRounds(List.of(transfers), null, MACHINE, Map.of()),
+                        BenchResult.ofFailovers(List.of(kills), MACHINE)));
+
+        assertThat(page)
+                .content()
+                .containsPattern("99th percentile in ms.*\n.*\n\\| 8 threads +\\| +12 \\|")
+                .containsPattern("\\| nemcon-3nodes \\| +3 \\| +5 ms \\| +9 ms \\| +40 ms \\|");
+    }
+
+    @Test
     void figuresOfLocksHaveAPlaceOfTheirOwnAndLeaveTheOthersAsTheyAre() throws IOException {
         BenchResult locks = BenchResult.ofRounds(
                 List.of(new Row(

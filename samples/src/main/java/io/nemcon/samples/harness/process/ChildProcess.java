@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A process that this one has started; a Java one gets this one's class path. Standard error goes to a file.
@@ -143,14 +144,24 @@ public final class ChildProcess implements AutoCloseable {
      * @throws IOException if the process ends before; the message has the end of its log
      */
     public ChildProcess awaitLine(String expected) throws IOException {
+        await(expected::equals, expected);
+        return this;
+    }
+
+    /** Like {@link #awaitLine}, for a line with this beginning. Returns the rest of it. */
+    public String awaitRestOfLine(String beginning) throws IOException {
+        return await(line -> line.startsWith(beginning), beginning).substring(beginning.length());
+    }
+
+    private String await(Predicate<String> wanted, String inWords) throws IOException {
         BufferedReader lines = output();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            if (line.equals(expected)) {
-                return this;
+            if (wanted.test(line)) {
+                return line;
             }
         }
         close();
-        throw new IOException("it did not get so far as '" + expected + "': " + obituary());
+        throw new IOException("it did not get so far as '" + inWords + "': " + obituary());
     }
 
     /** Writes a line to its standard input; does nothing if it has ended. */
