@@ -381,15 +381,9 @@ final class LockTable {
      */
     void committed(Gtrid gtrid, List<Long> tokens, boolean finished, long newId, long nowMs) {
         List<LedgerClaim> its = ofTransaction(gtrid);
-        if (!finished) {
-            for (long token : tokens) {
-                keep(Objects.requireNonNull(byToken.get(token)), gtrid);
-            }
-            for (LedgerClaim claim : its) {
-                if (claim.token != 0) {
-                    keep(claim, gtrid);
-                }
-            }
+        if (!finished && !(tokens.isEmpty() && its.isEmpty())) {
+            tokens.forEach(token -> keep(Objects.requireNonNull(byToken.get(token)), gtrid));
+            keepOwn(gtrid);
         }
         drop(its, newId, nowMs);
         if (finished) {
