@@ -58,7 +58,8 @@
     <errorprone.off>-Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:AnnotateFormatMethod:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:EnumOrdinal:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF -Xep:DoNotCallSuggester:OFF -Xep:InlineMeSuggester:OFF</errorprone.off>
     <!-- Error Prone and NullAway, which take longer than the compiler itself. -DskipTests builds without them. -->
     <lint>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* ${errorprone.off} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</lint>
-    <lint.tests>-Xplugin:ErrorProne ${errorprone.off} -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:OFF</lint.tests>
+    <!-- Tests pass Error Prone in the profile "long": it would take a fifth of each build. -->
+    <lint.tests>-g</lint.tests>
     <jspecify.version>1.0.0</jspecify.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.5.18</logback.version>
@@ -102,7 +103,7 @@
     <groups/>
     <excludedGroups>long</excludedGroups>
     <!-- Number of test classes that run at a time, each in a JVM of its own: most of them wait. It is one in
-         samples, whose groups and applications keep both cores busy. -->
+         samples whose groups and applications keep both cores busy. -->
     <test.forks>2</test.forks>
     <!-- For the profile "mutation": the classes that it changes, the tests that have to notice, and the kinds of
          changes. -->
@@ -412,6 +413,7 @@
       <properties>
         <groups>long</groups>
         <excludedGroups>none</excludedGroups>
+        <lint.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:OFF</lint.tests>
       </properties>
     </profile>
   </profiles>

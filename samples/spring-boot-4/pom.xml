@@ -18,8 +18,8 @@
   <properties>
     <java.version>17</java.version>
     <test.jdk>${java.home}</test.jdk>
-    <groups/>
-    <excludedGroups>long</excludedGroups>
+    <!-- Each build compiles the tests of samples/spring-boot once more; the profile "long" runs all of them. -->
+    <skipTests>true</skipTests>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
   </properties>
@@ -77,8 +77,7 @@
     <profile>
       <id>long</id>
       <properties>
-        <groups>long</groups>
-        <excludedGroups>none</excludedGroups>
+        <skipTests>false</skipTests>
       </properties>
     </profile>
   </profiles>

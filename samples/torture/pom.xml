@@ -14,7 +14,6 @@
   <description>Tests of the product on real processes that are killed, paused and cut off. Ships nowhere.</description>
   <properties>
     <module.name>io.nemcon.torture</module.name>
-    <test.forks>1</test.forks>
     <derby.version>10.16.1.1</derby.version>
     <feign.version>13.17</feign.version>
     <maven.deploy.skip>true</maven.deploy.skip>

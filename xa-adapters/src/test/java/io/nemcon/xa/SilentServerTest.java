@@ -10,10 +10,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.sql.SQLException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server that takes connections and says nothing, as behind some firewalls. */
+@Tag("long")
 class SilentServerTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(3);

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * An application with an embedded H2 is killed: what has voted is there when its database is opened again, guarded, and
  * is ended by an agent.
  */
+@Tag("long")
 class H2UndoKilledTest {
 
     private static final String VOTED = "voted";

@@ -18,10 +18,12 @@ import java.sql.Statement;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On H2 in a file. */
+@Tag("long")
 class H2LostWorkTest extends LostWorkConformance {
 
     @TempDir

@@ -27,10 +27,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Committed work goes back into a PostgreSQL that lost it, where the rows are as it had found them. */
+@Tag("long")
 class PostgresPutBackTest {
 
     private static final ChangedTable ACCOUNT =

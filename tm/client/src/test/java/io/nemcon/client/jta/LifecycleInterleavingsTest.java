@@ -12,9 +12,11 @@ import io.nemcon.core.protocol.Reason;
 import io.nemcon.node.host.Host;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jetbrains.lincheck.Lincheck;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The race for a transaction's end, under the interleavings that Lincheck's model checker goes through. */
+@Tag("long")
 class LifecycleInterleavingsTest {
 
     private static final RollbackCause TIMEOUT = new RollbackCause(Reason.TIMEOUT, "too late");

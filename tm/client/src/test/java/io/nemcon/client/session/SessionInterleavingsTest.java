@@ -15,9 +15,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jetbrains.lincheck.Lincheck;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A session's classes under the interleavings of threads that Lincheck's model checker goes through. */
+@Tag("long")
 class SessionInterleavingsTest {
 
     private static ModelCheckingOptions small() {

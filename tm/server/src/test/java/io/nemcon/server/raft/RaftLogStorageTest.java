@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 final class RaftLogStorageTest {
 
     private static final SnapshotPolicy EVERY_100 = new SnapshotPolicy(Duration.ofHours(1), 100, Long.MAX_VALUE);

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** The command line of the simulation, run in this process. */
+@Tag("long")
 class SimulateCommandTest {
 
     private final StringWriter out = new StringWriter();

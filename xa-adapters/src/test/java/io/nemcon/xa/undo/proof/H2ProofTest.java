@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random transactions in random schemas of H2, taken back and committed. */
+@Tag("long")
 class H2ProofTest {
 
     private static final TestServer ENGINE = new H2Engine();
@@ -32,13 +33,11 @@ class H2ProofTest {
     }
 
     @Test
-    @Tag("long")
     void othersMeetNoRowThatMayHaveToComeBackForLong() throws Exception {
         ProofSeeds.each(25, seed -> crowd(seed, 40, new TreeMap<>()));
     }
 
     @Test
-    @Tag("long")
     void tenThousandTransactionsLeaveNoTrace() throws Exception {
         ProofSeeds.each(200, seed -> live(seed, 50));
     }
@@ -50,7 +49,6 @@ class H2ProofTest {
     }
 
     @Test
-    @Tag("long")
     void eachRowHasExactlyWhatWasCommittedOnItForLong() throws Exception {
         hammer(Connection.TRANSACTION_READ_COMMITTED, 300);
         hammer(Connection.TRANSACTION_REPEATABLE_READ, 300);

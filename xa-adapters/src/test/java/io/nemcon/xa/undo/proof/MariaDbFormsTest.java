@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every form of statement that MariaDB has, by its name. */
+@Tag("long")
 class MariaDbFormsTest {
 
     private static GuardedShop shop;

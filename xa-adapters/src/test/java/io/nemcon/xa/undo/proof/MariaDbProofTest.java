@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random transactions in random schemas of MariaDB, taken back and committed. */
+@Tag("long")
 class MariaDbProofTest {
 
     private static final TestServer ENGINE = new MariaDbEngine();
@@ -19,7 +20,6 @@ class MariaDbProofTest {
     }
 
     @Test
-    @Tag("long")
     void othersMeetNoRowThatMayHaveToComeBack() throws Exception {
         Map<String, Integer> seen = new TreeMap<>();
         ProofSeeds.each(4, seed -> crowd(seed, 12, seen));
@@ -33,27 +33,23 @@ class MariaDbProofTest {
     }
 
     @Test
-    @Tag("long")
     void othersMeetNoRowThatMayHaveToComeBackForLong() throws Exception {
         ProofSeeds.each(5, seed -> crowd(seed, 40, new TreeMap<>()));
     }
 
     /** Ten thousand of them with {@code -Dnemcon.seeds=8}. */
     @Test
-    @Tag("long")
     void moreThanAThousandTransactionsLeaveNoTrace() throws Exception {
         ProofSeeds.each(25, seed -> live(seed, 50));
     }
 
     @Test
-    @Tag("long")
     void eachRowHasExactlyWhatWasCommittedOnIt() throws Exception {
         hammer(Connection.TRANSACTION_READ_COMMITTED, 20);
         hammer(Connection.TRANSACTION_REPEATABLE_READ, 20);
     }
 
     @Test
-    @Tag("long")
     void eachRowHasExactlyWhatWasCommittedOnItForLong() throws Exception {
         hammer(Connection.TRANSACTION_READ_COMMITTED, 100);
         hammer(Connection.TRANSACTION_REPEATABLE_READ, 100);

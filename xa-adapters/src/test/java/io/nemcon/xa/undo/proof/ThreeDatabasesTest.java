@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Transactions over PostgreSQL and H2 in undo mode and MariaDB with two-phase commit, whose owner is killed at any
  * moment.
  */
+@Tag("long")
 class ThreeDatabasesTest {
 
     private static final String DATABASE = "three";
@@ -75,7 +76,6 @@ class ThreeDatabasesTest {
     }
 
     @Test
-    @Tag("long")
     void whatKilledOwnersLeftIsEndedTheSameWayEverywhere() throws Exception {
         killOften(6);
     }

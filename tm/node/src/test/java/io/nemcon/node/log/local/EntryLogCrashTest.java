@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.util.Random;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Crashes and power cuts at any point of a node's log: it is as before the last change, or as after it. */
+@Tag("long")
 class EntryLogCrashTest {
 
     private static final int SEEDS = Integer.getInteger("nemcon.seeds", 1) * 300;
