@@ -75,4 +75,12 @@
       <plugin><groupId>org.moditect</groupId><artifactId>moditect-maven-plugin</artifactId></plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The long tests compute more, and wait less. -->
+      <id>long</id>
+      <properties><test.forks>2</test.forks></properties>
+    </profile>
+  </profiles>
 </project>
