@@ -7,7 +7,6 @@ import io.nemcon.benchmarks.load.LoadConfig;
 import io.nemcon.benchmarks.load.LoadFigures;
 import io.nemcon.benchmarks.load.LoadOptions;
 import io.nemcon.benchmarks.load.LoadProcess;
-import io.nemcon.benchmarks.load.MeasuringProcess;
 import io.nemcon.benchmarks.system.SystemName;
 import io.nemcon.samples.harness.Teardown;
 import io.nemcon.samples.harness.group.TmGroup;
@@ -72,7 +71,7 @@ final class Contestants implements AutoCloseable {
     /** Starts the servers that the system needs; null if it needs none. */
     private @Nullable ServerGroup group(SystemName system, Path own) throws IOException, InterruptedException {
         if (system.needsZooKeeper()) {
-            return teardown.add(CoordinationSystem.startZooKeeper(own, MeasuringProcess.JVM));
+            return teardown.add(CoordinationSystem.startZooKeeper(own, JvmLaunch.plain(launch.options())));
         } else if (!system.needsGroup()) {
             return null;
         }

@@ -58,11 +58,11 @@ abstract class CoordinationBenchmark extends SpeedBenchmark {
             CoordinationSizes ofRound = i == 1 ? sizes : sizes.withoutHeld();
             round(i, here, scratch, (system, own) -> {
                 say(round + system);
-                try (ServerGroup group = system.start(own, MeasuringProcess.JVM)) {
+                try (ServerGroup group = system.start(own, jvm())) {
                     CoordinationPlan plan = new CoordinationPlan(
                             subject, system, group.endpoints(), group.observer(), group.jvms(), own, options, ofRound);
                     Listener listener = new Listener(system, rows, memory);
-                    MeasuringProcess.run(system, own, MeasuringProcess.JVM, CoordinationMain.class, plan, listener);
+                    MeasuringProcess.run(system, own, jvm(), CoordinationMain.class, plan, listener);
                 }
             });
         }

@@ -1,7 +1,9 @@
 package io.nemcon.benchmarks;
 
 import io.nemcon.benchmarks.load.LoadOptions;
+import io.nemcon.benchmarks.load.MeasuringProcess;
 import io.nemcon.samples.harness.RunFolder;
+import io.nemcon.samples.harness.process.JvmLaunch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,6 +63,10 @@ abstract class SpeedBenchmark extends Benchmark {
 
     final LoadOptions options() {
         return isShort() ? SHORT : new LoadOptions(threads, rounds, warmup == null ? usualWarmup : warmup, seconds);
+    }
+
+    final JvmLaunch jvm() {
+        return isShort() ? MeasuringProcess.QUICK_JVM : MeasuringProcess.JVM;
     }
 
     /** A system's part of a round. */

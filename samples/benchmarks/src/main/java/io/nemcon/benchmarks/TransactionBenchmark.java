@@ -3,7 +3,6 @@ package io.nemcon.benchmarks;
 import io.nemcon.benchmarks.bank.BankServers;
 import io.nemcon.benchmarks.load.LoadFigures;
 import io.nemcon.benchmarks.load.LoadOptions;
-import io.nemcon.benchmarks.load.MeasuringProcess;
 import io.nemcon.benchmarks.result.BenchResult;
 import io.nemcon.benchmarks.result.Figure;
 import io.nemcon.benchmarks.result.Row;
@@ -133,7 +132,7 @@ abstract class TransactionBenchmark extends SpeedBenchmark {
             String workload, List<SystemName> measured, @Nullable BankServers servers, Path scratch) throws Exception {
         LoadOptions options = options();
         List<Row> rows = new ArrayList<>();
-        try (Contestants running = new Contestants(workload, servers, options, scratch, MeasuringProcess.JVM)) {
+        try (Contestants running = new Contestants(workload, servers, options, scratch, jvm())) {
             for (SystemName system : measured) {
                 say("Warming up " + system + " for " + options.warmupSeconds() + " s ...");
                 running.add(system);
@@ -157,7 +156,7 @@ abstract class TransactionBenchmark extends SpeedBenchmark {
         for (int i = 1; i <= options().rounds(); i++) {
             int round = i;
             round(round, measured, scratch, (system, own) -> {
-                for (LoadFigures figures : alone(workload, system, servers, options(), own, MeasuringProcess.JVM)) {
+                for (LoadFigures figures : alone(workload, system, servers, options(), own, jvm())) {
                     rows.add(told(round, system, figures));
                 }
             });

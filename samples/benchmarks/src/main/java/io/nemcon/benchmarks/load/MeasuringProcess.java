@@ -27,6 +27,10 @@ public final class MeasuringProcess {
     public static final JvmLaunch JVM = JvmLaunch.plain(
             List.of("-Xms1g", "-Xmx1g", "-XX:+AlwaysPreTouch", "-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError"));
 
+    /** For runs whose figures mean nothing. To touch a heap and compile twice would take longer than they do. */
+    public static final JvmLaunch QUICK_JVM = JvmLaunch.plain(
+            List.of("-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError"));
+
     static final String MEASURED = "measured ";
     private static final String HELD = "held ";
     static final String DONE = "done";
