@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
  * State of one watch at the node that serves it. Not thread-safe.
  *
  * <pre>
+ * STATELESS  -the history reaches its point->   BEHIND
  * STATELESS  -the state was read->              TELLING_STATE
  * TELLING_STATE  -its last part was taken->     BEHIND
  * BEHIND  -every change was taken->             CURRENT
@@ -55,6 +56,9 @@ final class Watcher {
 
     private long askedNs;
 
+    /** The point that the listener came with, until it is told more. */
+    private WatchPoint cameFrom;
+
     private List<Change> state = List.of();
     private int stateTold;
     private long stateIndex;
@@ -68,9 +72,10 @@ final class Watcher {
     /** Whether the last part ended in the middle of an entry. */
     private boolean unfinished;
 
-    Watcher(Object owner, Topics topics, WatchListener listener) {
+    Watcher(Object owner, Topics topics, WatchPoint from, WatchListener listener) {
         this.owner = owner;
         this.topics = topics;
+        this.cameFrom = from;
         this.listener = listener;
     }
 
@@ -86,12 +91,17 @@ final class Watcher {
         return phase;
     }
 
-    /** Continues from a point that the watcher knows already, if the history reaches back to it. */
-    void resume(ChangeHistory changes, WatchPoint from) {
-        if (from.index() >= changes.forgottenIndex()) {
-            history = from.history();
-            throughIndex = from.index();
-            next = changes.after(from.index());
+    /**
+     * Continues from the point that the listener came with, if the history reaches back to it.
+     *
+     * @param ofLedger {@link WatchPoint#history()} of this node's ledger; 0 while there is none
+     */
+    void resume(ChangeHistory changes, long ofLedger) {
+        boolean known = ofLedger != 0 && cameFrom.history() == ofLedger;
+        if (phase == Phase.STATELESS && known && cameFrom.index() >= changes.forgottenIndex()) {
+            history = ofLedger;
+            throughIndex = cameFrom.index();
+            next = changes.after(throughIndex);
             phase = Phase.BEHIND;
         }
     }
@@ -210,7 +220,10 @@ final class Watcher {
     private boolean tell(boolean fresh, boolean complete, long index, List<Change> some) {
         try {
             boolean taken = listener.told(new WatchNews(fresh, complete, new WatchPoint(history, index), some));
-            unfinished = taken ? !complete : unfinished;
+            if (taken) {
+                unfinished = !complete;
+                cameFrom = WatchPoint.NOWHERE;
+            }
             return taken;
         } catch (RuntimeException itsOwnFault) { // other watchers must still be told
             LOG.error(

@@ -152,8 +152,8 @@ public final class Watches implements AutoCloseable {
      */
     public Watch open(Object owner, Topics topics, WatchPoint from, WatchListener listener) {
         everUsed = true;
-        Watcher watcher = new Watcher(owner, topics, listener);
-        if (!inTurn(() -> add(watcher, from))) {
+        Watcher watcher = new Watcher(owner, topics, from, listener);
+        if (!inTurn(() -> add(watcher))) {
             listener.lost("this node is closing or overloaded", false);
         }
         return () -> {
@@ -239,7 +239,7 @@ public final class Watches implements AutoCloseable {
         return concerned;
     }
 
-    private void add(Watcher watcher, WatchPoint from) {
+    private void add(Watcher watcher) {
         if (watchers.size() >= WATCHES_MAX) {
             watcher.lost("limit watchesMax of " + WATCHES_MAX + " reached at this node", false);
             return;
@@ -257,9 +257,7 @@ public final class Watches implements AutoCloseable {
             byTopic.computeIfAbsent(watcher.topics.text(), topic -> new LinkedHashSet<>())
                     .add(watcher);
         }
-        if (from.history() != 0 && from.history() == history.getAsLong()) {
-            watcher.resume(changes, from);
-        }
+        watcher.resume(changes, history.getAsLong());
         go(watcher);
     }
 
@@ -285,6 +283,8 @@ public final class Watches implements AutoCloseable {
             reader.read(
                     watcher.topics,
                     (at, state) -> inTurn(() -> {
+                        // A node that has just started may not have had its ledger when the watcher came.
+                        watcher.resume(changes, at.history());
                         watcher.begin(at, state);
                         go(watcher);
                     }));

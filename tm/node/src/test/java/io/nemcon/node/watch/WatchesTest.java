@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A watcher knows the state at its point, whichever node serves it and however slow it is. No change is lost, told
@@ -40,6 +42,9 @@ class WatchesTest {
         private final Watches watches;
         private int applied;
 
+        /** Whether it has started, and not yet read its log. */
+        private boolean starting;
+
         Node() {
             this(KEPT);
         }
@@ -48,8 +53,12 @@ class WatchesTest {
         Node(int kept) {
             watches = new Watches(
                     host,
-                    () -> HISTORY,
-                    (topics, taker) -> taker.take(new WatchPoint(HISTORY, index()), stateAt(index(), topics)),
+                    () -> starting ? 0 : HISTORY,
+                    (topics, taker) -> {
+                        if (!starting) {
+                            taker.take(new WatchPoint(HISTORY, index()), stateAt(index(), topics));
+                        }
+                    },
                     new ChangeHistory(kept, 10_000_000));
         }
 
@@ -243,6 +252,36 @@ class WatchesTest {
         other.applyAll();
         person.watch(other);
         other.work();
+
+        assertThat(person.told).containsExactly(up("cart", 1, 1), up("cart", 2, 1), gone("cart", 2));
+        assertThat(person.freshStates).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNodeThatHasJustStartedTellsItOnceItHasReadItsLog(boolean fromSnapshot) {
+        Node one = new Node();
+        log.add(List.of(up("cart", 1, 1)));
+        one.applyAll();
+        Person person = new Person(ALL);
+        Watch watch = person.watch(one);
+        one.work();
+        watch.close();
+        one.work();
+        log.add(List.of(up("cart", 2, 1)));
+        log.add(List.of(gone("cart", 2)));
+
+        Node started = new Node();
+        started.starting = true;
+        person.watch(started);
+        started.work();
+        started.starting = false;
+        if (fromSnapshot) {
+            started.applied = 1;
+            started.watches.restored(1);
+        }
+        started.applyAll();
+        started.work();
 
         assertThat(person.told).containsExactly(up("cart", 1, 1), up("cart", 2, 1), gone("cart", 2));
         assertThat(person.freshStates).isEqualTo(1);
