@@ -56,4 +56,11 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- The long tests wait a third of their time. -->
+      <id>long</id>
+      <properties><test.forks>2</test.forks></properties>
+    </profile>
+  </profiles>
 </project>

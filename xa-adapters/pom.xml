@@ -76,11 +76,4 @@
     </plugins>
   </build>
 
-  <profiles>
-    <profile>
-      <!-- The long tests compute more, and wait less. -->
-      <id>long</id>
-      <properties><test.forks>2</test.forks></properties>
-    </profile>
-  </profiles>
 </project>

@@ -7,6 +7,7 @@ import io.nemcon.benchmarks.load.LoadConfig;
 import io.nemcon.benchmarks.load.LoadFigures;
 import io.nemcon.benchmarks.load.LoadOptions;
 import io.nemcon.benchmarks.load.LoadProcess;
+import io.nemcon.benchmarks.load.MeasuringProcess;
 import io.nemcon.benchmarks.system.SystemName;
 import io.nemcon.samples.harness.Teardown;
 import io.nemcon.samples.harness.group.TmGroup;
@@ -75,7 +76,9 @@ final class Contestants implements AutoCloseable {
         } else if (!system.needsGroup()) {
             return null;
         }
-        TmGroup nodes = TmGroup.start(own, NODES, new JvmLaunch(launch.wrapper(), JvmLaunch.NODE.options()));
+        TmGroup nodes = launch.equals(MeasuringProcess.QUICK_JVM)
+                ? TmGroup.start(own, 1, JvmLaunch.SMALL) // for figures that mean nothing
+                : TmGroup.start(own, NODES, new JvmLaunch(launch.wrapper(), JvmLaunch.NODE.options()));
         return teardown.add(new ServerGroup(nodes.endpoints(), "", nodes.pids(), nodes::close));
     }
 

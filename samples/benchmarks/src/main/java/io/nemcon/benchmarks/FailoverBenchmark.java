@@ -54,7 +54,9 @@ final class FailoverBenchmark extends Benchmark {
         say("Starting two PostgreSQL servers and " + NODES + " nodes, in " + scratch + " ...");
         BankServers servers =
                 BankServers.start(DatabaseKind.POSTGRESQL, scratch, CONNECTIONS, Duration.ZERO, false, teardown);
-        GroupLaunch launch = GroupLaunch.of(NODES).with(JvmLaunch.NODE).withSettings(node -> defaultTimeouts());
+        GroupLaunch launch = GroupLaunch.of(NODES)
+                .with(isShort() ? JvmLaunch.SMALL : JvmLaunch.NODE)
+                .withSettings(node -> defaultTimeouts());
         TmGroup group = teardown.add(TmGroup.start(scratch, launch));
         FailoverRun run = new FailoverRun(servers, group, THREADS, CALM, scratch, this::say);
         List<FailoverRow> rows = new ArrayList<>();

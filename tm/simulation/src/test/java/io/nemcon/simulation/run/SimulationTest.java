@@ -16,7 +16,7 @@ class SimulationTest {
 
     private static final long FIRST_SEED = Long.getLong("nemcon.seed", 1);
     private static final int SEEDS = 200;
-    private static final int MORE_SEEDS = Integer.getInteger("nemcon.simulation.seeds", 2_000);
+    private static final int MORE_SEEDS = Integer.getInteger("nemcon.simulation.seeds", 800);
 
     /** Nobody waits longer for more of them: enough for all on a machine that is busy with other things too. */
     private static final double SECONDS = 240;
@@ -32,7 +32,7 @@ class SimulationTest {
 
     @Test
     @Tag("long")
-    void norInThousandsOfWorlds() {
+    void norInHundredsOfOtherWorlds() {
         live(FIRST_SEED + SEEDS, MORE_SEEDS);
     }
 

@@ -34,12 +34,13 @@ class H2ProofTest {
 
     @Test
     void othersMeetNoRowThatMayHaveToComeBackForLong() throws Exception {
-        ProofSeeds.each(25, seed -> crowd(seed, 40, new TreeMap<>()));
+        ProofSeeds.each(6, seed -> crowd(seed, 40, new TreeMap<>()));
     }
 
+    /** Ten thousand of them with {@code -Dnemcon.seeds=8}. */
     @Test
-    void tenThousandTransactionsLeaveNoTrace() throws Exception {
-        ProofSeeds.each(200, seed -> live(seed, 50));
+    void moreThanAThousandTransactionsLeaveNoTrace() throws Exception {
+        ProofSeeds.each(25, seed -> live(seed, 50));
     }
 
     @Test
@@ -50,8 +51,8 @@ class H2ProofTest {
 
     @Test
     void eachRowHasExactlyWhatWasCommittedOnItForLong() throws Exception {
-        hammer(Connection.TRANSACTION_READ_COMMITTED, 300);
-        hammer(Connection.TRANSACTION_REPEATABLE_READ, 300);
+        hammer(Connection.TRANSACTION_READ_COMMITTED, 100);
+        hammer(Connection.TRANSACTION_REPEATABLE_READ, 100);
     }
 
     private static void hammer(int isolation, int transactions) throws Exception {

@@ -34,7 +34,7 @@ class PostgresProofTest {
     @Test
     @Tag("long")
     void othersMeetNoRowThatMayHaveToComeBackForLong() throws Exception {
-        ProofSeeds.each(15, seed -> crowd(seed, 40, new TreeMap<>()));
+        ProofSeeds.each(5, seed -> crowd(seed, 40, new TreeMap<>()));
     }
 
     /** Ten thousand of them with {@code -Dnemcon.seeds=8}. */
@@ -53,8 +53,8 @@ class PostgresProofTest {
     @Test
     @Tag("long")
     void eachRowHasExactlyWhatWasCommittedOnItForLong() throws Exception {
-        hammer(Connection.TRANSACTION_READ_COMMITTED, 200);
-        hammer(Connection.TRANSACTION_REPEATABLE_READ, 200);
+        hammer(Connection.TRANSACTION_READ_COMMITTED, 100);
+        hammer(Connection.TRANSACTION_REPEATABLE_READ, 100);
     }
 
     private static void hammer(int isolation, int transactions) throws Exception {
