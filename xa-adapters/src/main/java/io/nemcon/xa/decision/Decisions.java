@@ -36,7 +36,7 @@ public final class Decisions implements AutoCloseable {
      */
     private static final Duration KEPT = Duration.ofSeconds(2);
 
-    private static final long PAUSE_MS = 200;
+    private static final Duration PAUSE = Duration.ofMillis(200);
     private static final long PAUSE_AFTER_FAILURE_MS = 5_000;
 
     /** Rounds without work after which the connection is closed. */
@@ -62,6 +62,7 @@ public final class Decisions implements AutoCloseable {
     private final Door door;
     private final Duration patience;
     private final long keptNanos;
+    private final long pauseMs;
     private final ScheduledThreadPoolExecutor remover;
 
     /** A transaction of the session that has its row in the table. */
@@ -86,10 +87,18 @@ public final class Decisions implements AutoCloseable {
 
     /** @param user named in messages as the one who lacks a right */
     public Decisions(ResourceName resource, DecisionTable table, String user, Door door, Duration patience) {
-        this(resource, table, user, door, patience, KEPT);
+        this(resource, table, user, door, patience, KEPT, PAUSE);
     }
 
-    Decisions(ResourceName resource, DecisionTable table, String user, Door door, Duration patience, Duration kept) {
+    Decisions(
+            ResourceName resource,
+            DecisionTable table,
+            String user,
+            Door door,
+            Duration patience,
+            Duration kept,
+            Duration pause) {
+        this.pauseMs = pause.toMillis();
         this.keptNanos = kept.toNanos();
         this.resource = resource;
         this.table = table;
@@ -245,20 +254,24 @@ public final class Decisions implements AutoCloseable {
             needless.add(new Needless(gtrid, System.nanoTime()));
             if (!removing && !remover.isShutdown()) {
                 removing = true;
-                remover.schedule(this::round, PAUSE_MS, TimeUnit.MILLISECONDS);
+                remover.schedule(this::round, pauseMs, TimeUnit.MILLISECONDS);
             }
         }
     }
 
-    /** Removes one batch of rows. Remover thread only. */
-    private void round() {
-        long pauseMs = PAUSE_MS;
+    /** Removes the rows that are due, however many batches they are. Remover thread only. */
+    void round() {
+        long nextMs = pauseMs;
         try {
-            idleRounds = removeSome(keptNanos) ? 0 : idleRounds + 1;
+            int removed = removeSome(keptNanos);
+            idleRounds = removed > 0 ? 0 : idleRounds + 1;
+            while (removed == BATCH_MAX && !remover.isShutdown()) {
+                removed = removeSome(keptNanos);
+            }
         } catch (SQLException | RuntimeException e) {
             LOG.debug("resource {}: rows of {} are removed later", resource, table.name(), e);
             closeConnection();
-            pauseMs = PAUSE_AFTER_FAILURE_MS;
+            nextMs = PAUSE_AFTER_FAILURE_MS;
         }
         synchronized (needless) {
             if (remover.isShutdown() || idleRounds >= IDLE_ROUNDS_MAX && needless.isEmpty()) {
@@ -267,12 +280,12 @@ public final class Decisions implements AutoCloseable {
                 closeConnection();
                 return;
             }
-            remover.schedule(this::round, pauseMs, TimeUnit.MILLISECONDS);
+            remover.schedule(this::round, nextMs, TimeUnit.MILLISECONDS);
         }
     }
 
-    /** Removes rows of transactions that were carried out so long ago. Returns false if there was none. */
-    private boolean removeSome(long ageNanos) throws SQLException {
+    /** Removes a batch of rows of transactions that were carried out so long ago. Returns their number. */
+    private int removeSome(long ageNanos) throws SQLException {
         long untilNanos = System.nanoTime() - ageNanos;
         List<Needless> batch = new ArrayList<>();
         synchronized (needless) {
@@ -281,7 +294,7 @@ public final class Decisions implements AutoCloseable {
             }
         }
         if (batch.isEmpty()) {
-            return false;
+            return 0;
         }
         boolean removed = false;
         try {
@@ -294,7 +307,7 @@ public final class Decisions implements AutoCloseable {
                 }
             }
         }
-        return true;
+        return batch.size();
     }
 
     private Connection connection() throws SQLException {
@@ -327,7 +340,7 @@ public final class Decisions implements AutoCloseable {
             if (!remover.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS)) {
                 return;
             }
-            while (removeSome(0)) {
+            while (removeSome(0) > 0) {
                 LOG.debug("resource {}: removed its last rows of {}", resource, table.name());
             }
         } catch (SQLException | RuntimeException e) {

@@ -24,13 +24,18 @@ class DecisionsTest {
     private final DecisionTable table = new DecisionTable();
 
     private Decisions keeping(Duration kept) {
+        return keeping(kept, Duration.ofMillis(20));
+    }
+
+    private Decisions keeping(Duration kept, Duration pause) {
         return new Decisions(
                 new ResourceName("orders"),
                 table,
                 "sa",
                 withinMs -> DriverManager.getConnection(URL),
                 Duration.ofSeconds(5),
-                kept);
+                kept,
+                pause);
     }
 
     private void decideAndCarryOut(Decisions decisions, int number) throws SQLException {
@@ -65,5 +70,19 @@ class DecisionsTest {
             }
         }
         assertThat(rows()).as("after a close").isZero();
+    }
+
+    /** With one batch a round, a busy application would write rows faster than they go. */
+    @Test
+    void oneRoundRemovesAllThatAreDue() throws SQLException {
+        try (Decisions decisions = keeping(Duration.ZERO, Duration.ofHours(1))) {
+            for (int i = 1; i <= Decisions.BATCH_MAX + 1; i++) {
+                decideAndCarryOut(decisions, i);
+            }
+
+            decisions.round();
+
+            assertThat(rows()).isZero();
+        }
     }
 }
