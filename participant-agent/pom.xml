@@ -14,6 +14,8 @@
   <description>Recovery and decision executor beside the databases.</description>
   <properties>
     <module.name>io.nemcon.agent</module.name>
+    <!-- Its tests mostly wait, and most other modules wait for it. -->
+    <test.forks>3</test.forks>
     <!-- The types that applications use. Javadoc covers these, and they go on linking from release to release. -->
     <api>
       io/nemcon/agent/package-info.java,

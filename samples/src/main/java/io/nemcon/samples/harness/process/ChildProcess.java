@@ -66,7 +66,8 @@ public final class ChildProcess implements AutoCloseable {
         List<String> command = new ArrayList<>(launch.wrapper());
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(launch.options());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main));
+        command.addAll(ClassPathOptions.ofThisProcess());
+        command.add(main);
         command.addAll(arguments);
         return startProgram(name, log, command);
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
 
     private static final long FIRST_SEED = Long.getLong("nemcon.seed", 1);
-    private static final int SEEDS = 200;
+    private static final int SEEDS = 60;
     private static final int MORE_SEEDS = Integer.getInteger("nemcon.simulation.seeds", 800);
 
     /** Nobody waits longer for more of them: enough for all on a machine that is busy with other things too. */

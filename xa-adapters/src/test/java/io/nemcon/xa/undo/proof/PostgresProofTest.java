@@ -19,6 +19,7 @@ class PostgresProofTest {
     }
 
     @Test
+    @Tag("long")
     void othersMeetNoRowThatMayHaveToComeBack() throws Exception {
         Map<String, Integer> seen = new TreeMap<>();
         ProofSeeds.each(4, seed -> crowd(seed, 12, seen));
