@@ -6,6 +6,8 @@ import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.lock.Locks;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.torture.history.HistoryFile;
+import jakarta.transaction.Status;
+import jakarta.transaction.SystemException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -116,7 +118,7 @@ final class Guard {
             throws IOException, InterruptedException {
         String name = lockOf(number);
         long askedNs = System.nanoTime();
-        if (!transaction.tryLock(patience, name)) {
+        if (!tryLock(transaction, patience, name)) {
             return null;
         }
         long heardNs = System.nanoTime();
@@ -126,5 +128,22 @@ final class Guard {
         }
         history.granted(name, grant.token(), askedNs, grant.queuedNs(), heardNs);
         return beforeNs -> history.relied(name, grant.token(), beforeNs);
+    }
+
+    /** Returns false also if the transaction has timed out, as it does while its process is paused. */
+    static boolean tryLock(LockingTransaction transaction, Duration patience, String name) throws InterruptedException {
+        try {
+            return transaction.tryLock(patience, name);
+        } catch (IllegalStateException refused) {
+            try {
+                int status = transaction.getStatus();
+                if (status != Status.STATUS_ACTIVE && status != Status.STATUS_NO_TRANSACTION) {
+                    return false;
+                }
+            } catch (SystemException unknown) {
+                refused.addSuppressed(unknown);
+            }
+            throw refused;
+        }
     }
 }
