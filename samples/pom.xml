@@ -56,14 +56,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <!-- The long tests wait a third of their time. None is ArchUnit's, whose rules can't be shared out. -->
-      <id>long</id>
-      <properties>
-        <test.forks>2</test.forks>
-        <surefire.excludeJUnit5Engines>archunit</surefire.excludeJUnit5Engines>
-      </properties>
-    </profile>
-  </profiles>
 </project>
