@@ -24,6 +24,7 @@ final class MariaDbErrors {
     static final int COLUMN_REFUSED = 1143;
     static final int NO_SUCH_TABLE = 1146;
     static final int WAITED_TOO_LONG = 1205;
+    static final int DEADLOCK = 1213;
     static final int READ_ONLY = 1290;
     static final int NO_SUCH_ROUTINE = 1305;
     static final int NO_SUCH_SAVEPOINT = 1305;

@@ -16,6 +16,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -221,20 +222,45 @@ final class MariaDbUndoLog implements UndoLog {
 
     @Override
     public void forget(Connection connection, GroupId group, List<BranchId> branches) throws SQLException {
-        try (PreparedStatement call = connection.prepareStatement("CALL " + place + "nemcon_forget(?)")) {
-            call.setBytes(1, keys(branches));
-            call.execute();
-        }
+        removeUnlessLocked(connection, open -> {
+            try (PreparedStatement call = open.prepareStatement("CALL " + place + "nemcon_forget(?)")) {
+                call.setBytes(1, keys(branches));
+                call.execute();
+                return branches.size();
+            }
+        });
     }
 
     @Override
     public int clean(Connection connection, int max) throws SQLException {
-        try (PreparedStatement call = connection.prepareStatement("CALL " + place + "nemcon_clean(?)")) {
-            call.setInt(1, max);
-            try (ResultSet row = call.executeQuery()) {
-                row.next();
-                return row.getInt(1);
+        return removeUnlessLocked(connection, open -> {
+            try (PreparedStatement call = open.prepareStatement("CALL " + place + "nemcon_clean(?)")) {
+                call.setInt(1, max);
+                try (ResultSet row = call.executeQuery()) {
+                    row.next();
+                    return row.getInt(1);
+                }
             }
+        });
+    }
+
+    private interface Removal {
+        int run(Connection connection) throws SQLException;
+    }
+
+    /**
+     * Removes what nobody needs, or nothing if some of it stays locked for a second. A writer that waits for a branch
+     * holds locks in the log, and it is the caller who has to end that branch: the server can't see this deadlock.
+     */
+    private static int removeUnlessLocked(Connection connection, Removal removal) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET SESSION innodb_lock_wait_timeout = 1");
+            return removal.run(connection);
+        } catch (SQLException e) {
+            if (MariaDbErrors.is(e, MariaDbErrors.WAITED_TOO_LONG) || MariaDbErrors.is(e, MariaDbErrors.DEADLOCK)) {
+                return 0; // the procedure has rolled back, and the next call finds the same rows
+            }
+            throw e;
         }
     }
 

@@ -11,6 +11,7 @@ import io.nemcon.xa.undo.UndoLog.State;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,6 +130,47 @@ class MariaDbUndoGuardTest extends MariaDbUndoBank {
             write.join();
         }
         assertThat(ask("select age from person where id = 1")).isEqualTo("12");
+    }
+
+    /** The writer has locked all news since the vote, and waits for the agent that cleans. */
+    @Test
+    void cleaningDoesNotWaitForAWriterThatWaitsForABranch() throws Exception {
+        Transaction transaction = voted(orders, "update person set age = 11 where id = 1");
+        try (Connection agent = patient();
+                Connection other = patient()) {
+            tellOfMoreBranchesThanCleaningSpares();
+            CompletableFuture<Void> write = CompletableFuture.runAsync(() -> {
+                try (Statement statement = other.createStatement()) {
+                    statement.executeUpdate("update person set age = age + 1 where id = 1");
+                } catch (SQLException e) {
+                    throw new AssertionError(e);
+                }
+            });
+            await().until(() -> ask("select 1 from information_schema.processlist where state = 'User sleep'") != null);
+
+            log.clean(agent, 1_000);
+            assertThat(write).as("the writer has not given up").isNotDone();
+            log.commit(agent, List.of(id(transaction)));
+
+            write.join();
+        }
+        assertThat(ask("select age from person where id = 1")).isEqualTo("12");
+    }
+
+    private Connection patient() throws SQLException {
+        Connection connection = connect();
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("set innodb_lock_wait_timeout = 30");
+        }
+        return connection;
+    }
+
+    private void tellOfMoreBranchesThanCleaningSpares() throws SQLException {
+        try (Connection connection = connect()) {
+            for (int i = 0; i < 210; i++) {
+                log.commit(connection, List.of(id(voted(orders, "update person set age = age + 1 where id = 2"))));
+            }
+        }
     }
 
     @Test
