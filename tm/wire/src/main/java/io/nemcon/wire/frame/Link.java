@@ -10,8 +10,6 @@ import io.nemcon.wire.message.Refusal;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelPromise;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -33,7 +31,6 @@ public final class Link {
     /** Largest frame that a peer may send before the handshake is over. */
     private static final int HANDSHAKE_FRAME_BYTES_MAX = 4096;
 
-    private static final int FLUSHES_CONSOLIDATED = 256;
     private static final long LAST_WORD_MS = 1_000;
     private static final long TLS_CLOSE_MS = 200;
 
@@ -43,10 +40,12 @@ public final class Link {
     private final WireLimits limits;
     private final Pulse pulse;
     private final FrameDecoder decoder;
+    private final SendQueue queue;
 
     private Link(Channel channel, WireLimits limits, @Nullable FrameRoom room) {
         this.channel = channel;
         this.limits = limits;
+        this.queue = new SendQueue(channel);
         this.pulse = new Pulse(limits.heartbeat(), limits.silence());
         this.decoder = new FrameDecoder(Math.min(HANDSHAKE_FRAME_BYTES_MAX, limits.frameBytesMax()), room);
     }
@@ -68,11 +67,7 @@ public final class Link {
             }
             channel.pipeline().addLast(tls);
         }
-        channel.pipeline()
-                .addLast(
-                        new FlushConsolidationHandler(FLUSHES_CONSOLIDATED, true),
-                        link.decoder,
-                        new FrameWriter(limits.writeBufferBytesMax()));
+        channel.pipeline().addLast(link.decoder, new FrameWriter(limits.writeBufferBytesMax()));
         return link;
     }
 
@@ -99,6 +94,7 @@ public final class Link {
     private void beat() {
         if (channel.isWritable()) {
             send(BEAT, Claim.ALWAYS);
+            queue.sendSome(); // later it would count as traffic of the next interval, and save that its beat
         }
     }
 
@@ -112,14 +108,14 @@ public final class Link {
 
     /** Returns the limit's name if too many bytes wait to be sent for anything to be added; empty if there is room. */
     public String refusalOfMore() {
-        return channel.isWritable()
+        return queue.bytes() < channel.bytesBeforeUnwritable()
                 ? ""
                 : "writeBufferBytes = " + limits.writeBufferBytes() + " wait to be sent to " + remote();
     }
 
     /** Sends a message. */
     public void send(Envelope envelope, Claim claim) {
-        channel.writeAndFlush(OutFrame.encode(channel.alloc(), envelope, claim));
+        queue.add(envelope, claim, null);
     }
 
     /**
@@ -128,10 +124,7 @@ public final class Link {
      * whole.
      */
     public void send(Envelope envelope, Claim claim, ChannelFutureListener whenGone) {
-        // a listener that is added after the write may run later than that, or not at all once the event loop has ended
-        ChannelPromise gone = channel.newPromise();
-        gone.addListener(whenGone);
-        channel.writeAndFlush(OutFrame.encode(channel.alloc(), envelope, claim), gone);
+        queue.add(envelope, claim, whenGone);
     }
 
     /**
@@ -169,8 +162,11 @@ public final class Link {
         }
     }
 
-    /** Closes at once. */
+    /** Closes at once. What the socket takes of the messages sent before still leaves. */
     public void close() {
+        if (channel.eventLoop().inEventLoop()) {
+            queue.sendSome(); // from another thread the queue's task is ahead of the close
+        }
         channel.close();
     }
 

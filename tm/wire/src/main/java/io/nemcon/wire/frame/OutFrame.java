@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.DefaultByteBufHolder;
 
-/** A frame to be sent. It is encoded on the sender's thread, and counted by Netty's write buffer from then on. */
+/** An encoded frame, which may still be withdrawn. */
 final class OutFrame extends DefaultByteBufHolder {
 
     private final Claim claim;
