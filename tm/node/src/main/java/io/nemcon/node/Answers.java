@@ -17,13 +17,17 @@ final class Answers implements AutoCloseable {
 
     private final Host.Workforce thread;
 
-    Answers(Host host) {
+    private final boolean callersAreThreads;
+
+    /** @param callersAreThreads false if answers wake nobody: then the hand-over would take longer than they do */
+    Answers(Host host, boolean callersAreThreads) {
+        this.callersAreThreads = callersAreThreads;
         this.thread = host.workforce("nemcon-answers", 1, QUEUE_MAX);
     }
 
     /** @param count number of callers that wait */
     void give(int count, Runnable answers) {
-        if (count < MANY || !thread.execute(answers)) {
+        if (!callersAreThreads || count < MANY || !thread.execute(answers)) {
             answers.run();
         }
     }

@@ -91,7 +91,7 @@ public final class LedgerNode implements AutoCloseable {
         this.log = new GuardedLog(host, log);
         this.attachments = new Attachments(this.log.asked());
         this.onStopped = onStopped;
-        this.answers = new Answers(host);
+        this.answers = new Answers(host, config.callersAreThreads());
         this.time = new EntryTime(host);
         this.ticker = host.timer("nemcon-tick");
         this.proposals = new Proposals(host, time, config, this.log, answers, ticker);
@@ -424,7 +424,7 @@ public final class LedgerNode implements AutoCloseable {
             // first: answers from effects have to name this entry, or their callers may read an older state next
             reads.applied();
             consequences.carryOut(applied.effects());
-            recent.applied(index, ledger.timeMs(), decoded, applied);
+            recent.applied(index, ledger.timeMs(), decoded, entry, applied);
             tellChanges(index, applied.effects());
             tellLeaderless();
             return applied.results();

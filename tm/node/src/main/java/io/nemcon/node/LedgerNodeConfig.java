@@ -35,6 +35,11 @@ public record LedgerNodeConfig(
         return endSessionsAtStart ? 0 : EVENTS_REMEMBERED;
     }
 
+    /** Whether an answer wakes a thread. In a group it only goes into the queue of a connection. */
+    boolean callersAreThreads() {
+        return endSessionsAtStart;
+    }
+
     /** Number of commands for which an entry waits at most. An entry costs a group more than a single process. */
     int commandsEnough() {
         return endSessionsAtStart ? 8 : 32;

@@ -49,7 +49,7 @@ class ProposalsTest {
             new EntryTime(host),
             LedgerNodeConfig.forGroup(),
             new GuardedLog(host, log),
-            new Answers(host),
+            new Answers(host, true),
             FakePort.of(Host.Timer.class, (method, arguments) -> {
                 assertThat(method).isEqualTo("schedule");
                 timer.add((Runnable) arguments[0]);

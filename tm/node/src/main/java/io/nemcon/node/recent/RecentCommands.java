@@ -5,29 +5,31 @@ import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.Entry;
+import io.nemcon.core.protocol.EntryCodec;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Function;
 
 /**
- * The newest commands about transactions, as they came. Only a question has them looked through, so that an entry costs
- * next to nothing more.
+ * The newest entries with commands about transactions. Only a question has them decoded and looked through: as objects
+ * they would outlive several garbage collections, and make each of them longer.
  */
 final class RecentCommands {
 
     /**
-     * A command with its result.
+     * An entry with the results of its commands.
      *
-     * @param events about how many events it is, which is what its size in memory depends on
+     * @param events about how many events it has, or would have by its size
      */
-    private record Past(long atMs, Command command, Result result, int events) {}
+    private record Past(long atMs, ByteBuffer entry, List<Result> results, int events) {}
 
-    /** Locks that a decision names take as much memory as an event, so many together. */
-    private static final int TOKENS_PER_EVENT = 8;
+    /** So many bytes count as an event, whatever they say. That limits the memory. */
+    private static final int BYTES_PER_EVENT = 64;
 
     private final int eventsMax;
     private final Deque<Past> newest = new ArrayDeque<>();
@@ -37,18 +39,21 @@ final class RecentCommands {
         this.eventsMax = eventsMax;
     }
 
-    void applied(long timeMs, Entry entry, List<Result> results) {
+    /** @param bytes the entry as the log has it; kept without a copy */
+    void applied(long timeMs, Entry entry, byte[] bytes, List<Result> results) {
         if (eventsMax == 0) {
             return;
         }
-        for (int i = 0; i < results.size(); i++) {
-            Command command = entry.commands().get(i);
-            int more = eventsIn(command);
-            if (more > 0) {
-                newest.addLast(new Past(timeMs, command, results.get(i), more));
-                events += more;
-            }
+        int told = 0;
+        for (Command command : entry.commands()) {
+            told += eventsIn(command);
         }
+        if (told == 0) {
+            return;
+        }
+        int more = Math.max(told, bytes.length / BYTES_PER_EVENT);
+        newest.addLast(new Past(timeMs, ByteBuffer.wrap(bytes), results, more));
+        events += more;
         while (events > eventsMax) {
             events -= newest.removeFirst().events();
         }
@@ -63,13 +68,13 @@ final class RecentCommands {
 
     private static int eventsIn(SessionCommand request) {
         if (request instanceof SessionCommand.Decide decide) {
-            return 1 + decide.branches().size() + decide.tokens().size() / TOKENS_PER_EVENT;
+            return 1 + decide.branches().size();
         } else if (request instanceof SessionCommand.Finished finished) {
             return finished.branches().size();
         } else if (request instanceof SessionCommand.Join) {
             return 1;
         } else if (request instanceof LockCommand.Announce announce) {
-            return 1 + announce.branches().size() + announce.tokens().size() / TOKENS_PER_EVENT;
+            return 1 + announce.branches().size();
         } else if (request instanceof DeciderCommand.Settle settle) {
             return settle.gtrids().size();
         } else if (request instanceof DeciderCommand.Settled settled) {
@@ -82,7 +87,12 @@ final class RecentCommands {
 
     List<TransactionEvent> eventsOf(Gtrid gtrid, Function<SessionId, String> names) {
         TransactionStory story = new TransactionStory(gtrid, names);
-        newest.forEach(past -> story.tell(past.atMs(), past.command(), past.result()));
+        for (Past past : newest) {
+            List<Command> commands = EntryCodec.decode(past.entry().array()).commands();
+            for (int i = 0; i < commands.size(); i++) {
+                story.tell(past.atMs(), commands.get(i), past.results().get(i));
+            }
+        }
         return story.events();
     }
 }

@@ -24,10 +24,10 @@ public final class RecentHistory {
         this.commands = new RecentCommands(eventsMax);
     }
 
-    /** Takes an entry that was applied. */
-    public void applied(long index, long timeMs, Entry entry, Applied applied) {
+    /** Takes an entry that was applied, and its bytes, which nobody may change afterwards. */
+    public void applied(long index, long timeMs, Entry entry, byte[] bytes, Applied applied) {
         changes.applied(index, entry, applied.effects());
-        commands.applied(timeMs, entry, applied.results());
+        commands.applied(timeMs, entry, bytes, applied.results());
     }
 
     /** Called when a snapshot has replaced the ledger: anything may have changed. */

@@ -14,6 +14,7 @@ import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.EndReason;
 import io.nemcon.core.protocol.Entry;
+import io.nemcon.core.protocol.EntryCodec;
 import io.nemcon.core.protocol.FinishedBranch;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.RequestHeader;
@@ -49,11 +50,11 @@ class RecentHistoryTest {
         agent = open("agent");
     }
 
-    private Result apply(Command command) {
+    private Result apply(Command... commands) {
         long index = ledger.index() + 1;
-        Entry entry = new Entry(1_000 * index, List.of(command));
+        Entry entry = new Entry(1_000 * index, List.of(commands));
         var applied = ledger.apply(index, 1, entry);
-        history.applied(index, ledger.timeMs(), entry, applied);
+        history.applied(index, ledger.timeMs(), entry, EntryCodec.encode(entry), applied);
         return applied.results().get(0);
     }
 
@@ -139,11 +140,24 @@ class RecentHistoryTest {
         assertThat(told(tx(30))).containsExactly("DECIDED shop");
     }
 
+    @Test
+    void anEventIsFoundAmongTheOtherCommandsOfItsEntry() {
+        RequestHeader header = new RequestHeader(shop, 0, 0, 0);
+        apply(
+                new Command.NoteHash(),
+                new Command.FromSession(
+                        header, new SessionCommand.Decide(tx(1), Decision.ABORT, Reason.APPLICATION, List.of())),
+                new Command.FromSession(
+                        header, new SessionCommand.Decide(tx(1), Decision.COMMIT, Reason.NONE, List.of())));
+
+        assertThat(told(tx(1))).containsExactly("DECIDED shop", "TOO_LATE shop");
+    }
+
     /** Each of them takes memory too, and there may be a thousand. */
     @Test
     void aDecisionThatNamesManyLocksTakesThePlaceOfSeveralEvents() {
         decide(shop, tx(1), Decision.ABORT, Reason.APPLICATION);
-        List<Long> locks = LongStream.rangeClosed(1, 200).boxed().toList();
+        List<Long> locks = LongStream.rangeClosed(1, 1_000).boxed().toList();
         ask(shop, new SessionCommand.Decide(tx(2), Decision.COMMIT, Reason.NONE, List.of(), List.of(), locks));
         assertThat(told(tx(1))).isEmpty();
     }
