@@ -36,11 +36,13 @@ public final class Decisions implements AutoCloseable {
      */
     private static final Duration KEPT = Duration.ofSeconds(2);
 
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    /** Between two rounds. Each delays a transaction or two, so that five a second show in the 99th percentile. */
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
     private static final long PAUSE_AFTER_FAILURE_MS = 5_000;
 
     /** Rounds without work after which the connection is closed. */
-    private static final int IDLE_ROUNDS_MAX = 50;
+    private static final int IDLE_ROUNDS_MAX = 10;
 
     /**
      * How long a refusal is remembered. After that, a right that was granted meanwhile is noticed without a restart.
