@@ -13,6 +13,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -94,7 +95,7 @@ public final class Link {
     private void beat() {
         if (channel.isWritable()) {
             send(BEAT, Claim.ALWAYS);
-            queue.sendSome(); // later it would count as traffic of the next interval, and save that its beat
+            queue.sendAll(); // now, or the next interval would take it for traffic and send no beat
         }
     }
 
@@ -164,10 +165,14 @@ public final class Link {
 
     /** Closes at once. What the socket takes of the messages sent before still leaves. */
     public void close() {
-        if (channel.eventLoop().inEventLoop()) {
-            queue.sendSome(); // from another thread the queue's task is ahead of the close
+        try {
+            onLoop(() -> {
+                queue.sendAll();
+                channel.close();
+            });
+        } catch (RejectedExecutionException loopEnded) {
+            channel.close();
         }
-        channel.close();
     }
 
     public boolean isActive() {

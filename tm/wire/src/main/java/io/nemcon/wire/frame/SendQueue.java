@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Messages on their way to a channel's event loop, which writes all that wait and flushes once. Netty would make a task
- * of each, and a buffer that one thread takes and another gives back: for small messages that is most of their cost.
- * Thread-safe.
+ * of each, and a buffer that one thread takes and another gives back. Thread-safe.
  */
 final class SendQueue {
 
@@ -61,16 +60,20 @@ final class SendQueue {
 
     private void run() {
         planned.set(false);
-        sendSome();
+        send(AT_ONCE_MAX);
         if (!waiting.isEmpty()) {
             plan();
         }
     }
 
-    /** Sends what waits, or the first {@link #AT_ONCE_MAX} of it. Event loop only. */
-    void sendSome() {
+    /** Sends all that waits now. Event loop only. */
+    void sendAll() {
+        send(waiting.size());
+    }
+
+    private void send(int max) {
         Waiting next;
-        for (int i = 0; i < AT_ONCE_MAX && (next = waiting.poll()) != null; i++) {
+        for (int i = 0; i < max && (next = waiting.poll()) != null; i++) {
             write(next);
         }
         channel.flush();

@@ -8,6 +8,7 @@ import io.nemcon.wire.message.Message;
 import io.nemcon.wire.message.Push;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
@@ -93,11 +94,21 @@ class SendQueueTest {
 
     @Test
     void whatWasSentBeforeACloseLeaves() {
-        link.send(numbered(1), Claim.ALWAYS);
+        List<Integer> numbers =
+                IntStream.rangeClosed(1, 3 * SendQueue.AT_ONCE_MAX).boxed().toList();
+        numbers.forEach(number -> link.send(numbered(number), Claim.ALWAYS));
+        channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
+            @Override
+            public void close(ChannelHandlerContext context, ChannelPromise promise) {
+                assertThat(channel.outboundMessages()).hasSameSizeAs(numbers);
+                context.close(promise);
+            }
+        });
 
         link.close();
 
-        assertThat(received()).containsExactly(1);
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(received()).isEqualTo(numbers);
     }
 
     @Test
