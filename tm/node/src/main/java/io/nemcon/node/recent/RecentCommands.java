@@ -28,6 +28,9 @@ final class RecentCommands {
      */
     private record Past(long atMs, ByteBuffer entry, List<Result> results, int events) {}
 
+    /** Locks that a decision names take as much memory as an event when they are decoded, so many together. */
+    private static final int TOKENS_PER_EVENT = 8;
+
     /** So many bytes count as an event, whatever they say. That limits the memory. */
     private static final int BYTES_PER_EVENT = 64;
 
@@ -68,13 +71,13 @@ final class RecentCommands {
 
     private static int eventsIn(SessionCommand request) {
         if (request instanceof SessionCommand.Decide decide) {
-            return 1 + decide.branches().size();
+            return 1 + decide.branches().size() + decide.tokens().size() / TOKENS_PER_EVENT;
         } else if (request instanceof SessionCommand.Finished finished) {
             return finished.branches().size();
         } else if (request instanceof SessionCommand.Join) {
             return 1;
         } else if (request instanceof LockCommand.Announce announce) {
-            return 1 + announce.branches().size();
+            return 1 + announce.branches().size() + announce.tokens().size() / TOKENS_PER_EVENT;
         } else if (request instanceof DeciderCommand.Settle settle) {
             return settle.gtrids().size();
         } else if (request instanceof DeciderCommand.Settled settled) {

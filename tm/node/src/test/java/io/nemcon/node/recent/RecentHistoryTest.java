@@ -157,7 +157,7 @@ class RecentHistoryTest {
     @Test
     void aDecisionThatNamesManyLocksTakesThePlaceOfSeveralEvents() {
         decide(shop, tx(1), Decision.ABORT, Reason.APPLICATION);
-        List<Long> locks = LongStream.rangeClosed(1, 1_000).boxed().toList();
+        List<Long> locks = LongStream.rangeClosed(1, 200).boxed().toList();
         ask(shop, new SessionCommand.Decide(tx(2), Decision.COMMIT, Reason.NONE, List.of(), List.of(), locks));
         assertThat(told(tx(1))).isEmpty();
     }
