@@ -13,7 +13,7 @@ public final class EditorProcess {
     static final String YES = "yes";
     static final String NO = "no";
 
-    /** Answered with {@link #WRITTEN}. */
+    /** Answered with {@link #WRITTEN}, once the editor knows that it leads. */
     static final String WRITE = "write";
 
     static final String WRITTEN = "written";
@@ -25,7 +25,10 @@ public final class EditorProcess {
     static final String REFUSED = "refused: ";
 
     /** A leader that is silent for longer loses the leadership. */
-    static final Duration SESSION_TTL = Duration.ofSeconds(3);
+    static final Duration SESSION_TTL = Duration.ofSeconds(5);
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration LOOK_EVERY = Duration.ofMillis(20);
 
     private EditorProcess() {}
 
@@ -37,11 +40,12 @@ public final class EditorProcess {
         });
     }
 
-    private static String answer(Editor editor, String told) throws Exception {
+    static String answer(Editor editor, String told) throws Exception {
         switch (told) {
             case LEADS:
                 return editor.leads() ? YES : NO;
             case WRITE:
+                awaitLead(editor);
                 editor.write();
                 return WRITTEN;
             case PUBLISH:
@@ -53,6 +57,14 @@ public final class EditorProcess {
                 }
             default:
                 throw new IllegalArgumentException(told);
+        }
+    }
+
+    /** Waits until the editor knows that it leads. Whoever watches the election can hear of it before the winner. */
+    private static void awaitLead(Editor editor) throws InterruptedException {
+        long start = System.nanoTime();
+        while (!editor.leads() && System.nanoTime() - start < PATIENCE.toNanos()) {
+            Thread.sleep(LOOK_EVERY.toMillis());
         }
     }
 }
