@@ -5,7 +5,7 @@ import io.nemcon.node.host.Host;
 /**
  * Completes the futures of waiting callers, on a thread of its own when there are many. Waking many threads takes about
  * as long as forcing a batch to disk, so that thread does it while the log forces the next batch. A few callers are
- * answered directly, which saves the hand-over. Thread-safe.
+ * answered directly, which saves the hand-over, and so are all while the log has no next batch. Thread-safe.
  */
 final class Answers implements AutoCloseable {
 
@@ -25,9 +25,12 @@ final class Answers implements AutoCloseable {
         this.thread = host.workforce("nemcon-answers", 1, QUEUE_MAX);
     }
 
-    /** @param count number of callers that wait */
-    void give(int count, Runnable answers) {
-        if (!callersAreThreads || count < MANY || !thread.execute(answers)) {
+    /**
+     * @param count number of callers that wait
+     * @param logIsBusy whether other callers wait for a later entry
+     */
+    void give(int count, boolean logIsBusy, Runnable answers) {
+        if (!callersAreThreads || !logIsBusy || count < MANY || !thread.execute(answers)) {
             answers.run();
         }
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Batches commands into log entries. The command of a single caller is sent at once; those of many share entries
  * ({@link Gathering}). Commands that may wait ({@link Patience}) go along with others. Thread-safe.
  *
- * <p>Futures complete on the log's apply thread or, where many share an entry, on {@link Answers}' thread; those of
+ * <p>Futures complete on the log's apply thread or, where many share an entry and the next one waits, on {@link Answers}' thread; those of
  * refused commands on the caller's. Futures of {@link #proposeOwn} always complete on the apply thread.
  */
 final class Proposals {
@@ -185,10 +185,13 @@ final class Proposals {
         return delayNs == 0 || !sendLater(delayNs);
     }
 
-    /** Returns how many of the waiting commands have no patience, as far as that matters. */
+    /**
+     * Returns how many of the waiting commands have no patience, as far as that matters. A report that is taken for a
+     * caller sends the entry off without the last of them, who then needs one of its own.
+     */
     private int awaited() {
         int all = waitingCount.get();
-        if (all >= config.commandsEnough()) {
+        if (all >= 2 * config.commandsEnough()) {
             return all;
         }
         int count = 0;
@@ -302,7 +305,7 @@ final class Proposals {
                     theirs.add(results.get(i));
                 }
             }
-            answers.give(others.size(), () -> {
+            answers.give(others.size(), awaitedInFlight.get() > 0, () -> {
                 for (int i = 0; i < others.size(); i++) {
                     others.get(i).result().complete(theirs.get(i));
                 }

@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Which commands share an entry. Entries are durable when the test says so, and time passes only then. */
@@ -27,13 +29,15 @@ class ProposalsTest {
     private long nanos;
     private boolean patient = true;
     private final Queue<Runnable> timer = new ArrayDeque<>();
+    private final Queue<Runnable> handedOver = new ArrayDeque<>();
     private final List<Integer> entries = new ArrayList<>();
     private final Queue<ProposeCallback> underWay = new ArrayDeque<>();
 
     private final Host host = FakePort.of(Host.class, (method, arguments) -> switch (method) {
         case "nanoTime" -> nanos;
         case "currentTimeMillis" -> 1_700_000_000_000L;
-        case "at", "workforce" -> null;
+        case "at" -> null;
+        case "workforce" -> FakePort.of(Host.Workforce.class, (execute, task) -> handedOver.add((Runnable) task[0]));
         default -> throw new UnsupportedOperationException(method);
     });
 
@@ -177,5 +181,43 @@ class ProposalsTest {
         proposePatient(8);
 
         assertThat(entries).containsExactly(8);
+    }
+
+    @Test
+    void thoseThatHavePatienceAreNotTakenForCallers() {
+        int enough = LedgerNodeConfig.forGroup().commandsEnough();
+        propose(4 + enough);
+        nanos += TimeUnit.MILLISECONDS.toNanos(1);
+        while (!underWay.isEmpty()) {
+            oldestIsDurable();
+        }
+        entries.clear();
+
+        proposePatient(1);
+        propose(enough);
+
+        assertThat(entries).containsExactly(enough + 1);
+    }
+
+    private List<CompletableFuture<Result>> proposeAsClients(int count) {
+        return Stream.generate(() -> proposals.propose(COMMAND, 1, Patience.NONE))
+                .limit(count)
+                .toList();
+    }
+
+    @Test
+    void manyCallersAreAnsweredByAnotherThreadOnlyIfTheNextEntryWaits() {
+        manyWereAtWork();
+        List<CompletableFuture<Result>> first = proposeAsClients(16);
+        List<CompletableFuture<Result>> second = proposeAsClients(32);
+        assertThat(entries).containsExactly(16, 32);
+
+        oldestIsDurable();
+        oldestIsDurable();
+
+        assertThat(second).allMatch(CompletableFuture::isDone);
+        assertThat(first).noneMatch(CompletableFuture::isDone);
+        handedOver.remove().run();
+        assertThat(first).allMatch(CompletableFuture::isDone);
     }
 }
