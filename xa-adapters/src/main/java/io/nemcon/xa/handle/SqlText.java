@@ -36,6 +36,9 @@ public record SqlText(String sql, boolean onlyReads, boolean mayEnd) {
     /** Words that end a transaction. Text without any of them can't hide an end. */
     private static final String[] ENDING_WORDS = {"commit", "abort", "end", "rollback", "prepare"};
 
+    /** Their first letters. Most statements begin with another one, and need no pattern. */
+    private static final String ENDING_INITIALS = "caerpCAERP";
+
     private static final Pattern BEGINNING = Pattern.compile("[A-Za-z_]+(?: +[A-Za-z_]+){0,2}");
 
     static SqlText of(String sql) {
@@ -98,6 +101,9 @@ public record SqlText(String sql, boolean onlyReads, boolean mayEnd) {
     /** Refuses a statement that would end the transaction. */
     static void requireNoEnd(String sql, int from) throws SQLException {
         int start = SqlScript.startOf(sql, from);
+        if (start == sql.length() || ENDING_INITIALS.indexOf(sql.charAt(start)) < 0) {
+            return;
+        }
         Matcher ending = ENDS_TRANSACTION.matcher(sql).region(start, sql.length());
         if (ending.lookingAt()) {
             throw new SQLException(

@@ -14,7 +14,7 @@ final class StatementProxy extends HandleProxy<Statement> {
     /** @param preparedSql the SQL that was prepared; null for a plain statement */
     StatementProxy(EnlistedConnection handle, Statement target, @Nullable String preparedSql) {
         super(handle, target);
-        this.kept = preparedSql == null ? SqlText.NONE : SqlText.of(preparedSql);
+        this.kept = preparedSql == null ? SqlText.NONE : PreparedTexts.of(preparedSql);
     }
 
     @Override

@@ -6,8 +6,9 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -38,7 +39,9 @@ public final class WorkGate {
     private final BranchContext context;
     private final WorkListener listener;
     private final AtomicInteger inside = new AtomicInteger();
-    private final Set<Statement> running = ConcurrentHashMap.newKeySet();
+
+    /** Hardly ever more than one. Guards itself. */
+    private final List<Statement> running = new ArrayList<>(1);
 
     /** The result set that was moved last. Written before a row is counted, so whoever has seen the count sees it. */
     private @Nullable ResultSet rows;
@@ -130,7 +133,11 @@ public final class WorkGate {
 
     /** Asks the driver to cancel each running statement, also one that only computes its next row. */
     public void cancelRunning() throws SQLException {
-        for (Statement statement : running) {
+        List<Statement> now;
+        synchronized (running) {
+            now = List.copyOf(running);
+        }
+        for (Statement statement : now) {
             statement.cancel();
         }
         ResultSet read = (inside.get() & ~SEALED) >= ROW ? rows : null;
@@ -184,11 +191,15 @@ public final class WorkGate {
     /** Runs a statement: counts it, tells the listener, and lets {@link #cancelRunning} reach it. */
     @Nullable
     Object execute(Statement statement, SqlText text, Work work) throws SQLException {
-        running.add(statement);
+        synchronized (running) {
+            running.add(statement);
+        }
         try {
             return run(text, work);
         } finally {
-            running.remove(statement);
+            synchronized (running) {
+                running.remove(statement);
+            }
         }
     }
 

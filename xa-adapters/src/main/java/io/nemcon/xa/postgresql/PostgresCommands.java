@@ -88,7 +88,7 @@ final class PostgresCommands implements BranchCommands {
         this.reports = Trials.isTrial(id) ? null : reports; // the doctor's leave no rows
         this.decidable = id.mayBeDecidedElsewhere() ? id.gtrid() : null;
         this.number = this.reports == null
-                ? "pg_catalog.pg_current_xact_id()"
+                ? PostgresSession.XID
                 : "nemcon.keep('\\x" + id.toString().replace("-", "', '\\x") + "')";
     }
 

@@ -32,6 +32,12 @@ final class PostgresSession implements Decisions.Work {
     private static final String FORCED = "case when pg_catalog.current_setting('synchronous_commit') = 'off'"
             + " then pg_catalog.set_config('synchronous_commit', 'on', true) end";
 
+    /** SQL expression that returns the transaction id. */
+    static final String XID = "pg_catalog.pg_current_xact_id()";
+
+    /** Made once: the driver finds its statement by the hash of the text, which a string remembers. */
+    private static final String DECIDE = deciding(new PostgresDecisionTable(), XID);
+
     private final BaseConnection connection;
     private final Backend backend;
     private final int answerTimeoutMs;
@@ -234,13 +240,17 @@ final class PostgresSession implements Decisions.Work {
     String decide(DecisionTable table, Gtrid gtrid, String number) throws SQLException {
         limitAnswers();
         return DriverCalls.answer(() -> {
-            try (PreparedStatement statement = connection.prepareStatement(
-                    table.insertCommitted() + " returning " + number + ", " + FORCED + ";COMMIT")) {
+            try (PreparedStatement statement =
+                    connection.prepareStatement(number.equals(XID) ? DECIDE : deciding(table, number))) {
                 table.bind(statement, gtrid);
                 statement.execute();
                 return answeredAndEnded(statement, "COMMIT");
             }
         });
+    }
+
+    private static String deciding(DecisionTable table, String number) {
+        return table.insertCommitted() + " returning " + number + ", " + FORCED + ";COMMIT";
     }
 
     /** Leaves a transaction open only if there was one. */

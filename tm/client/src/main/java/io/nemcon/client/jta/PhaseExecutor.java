@@ -92,7 +92,7 @@ final class PhaseExecutor implements AutoCloseable {
     <T> List<T> overlapping(Phase phase, List<Supplier<T>> calls) {
         long startNanos = host.nanoTime();
         boolean quick = quickUntilNanos.get(phase.ordinal()) - startNanos > 0;
-        List<T> results = quick ? Overlap.all(calls) : all(phase, calls);
+        List<T> results = quick && calls.size() > 1 ? Overlap.all(calls) : all(phase, calls);
         long endNanos = host.nanoTime();
         boolean wasQuick = endNanos - startNanos <= QUICK_NANOS;
         quickUntilNanos.set(phase.ordinal(), wasQuick ? endNanos + QUICK_NANOS : endNanos);

@@ -135,15 +135,20 @@ final class TransactionLocks {
     }
 
     private Set<LockClaim> reliedOnNow() {
+        List<LockClaim> ofThread = holds.ofThisThread();
+        List<LockClaim> kept = holds.keptBy(slot.gtrid());
         Set<LockClaim> all;
         lock.lock();
         try {
+            if (claims.isEmpty() && ofThread.isEmpty() && kept.isEmpty()) {
+                return Set.of();
+            }
             all = new LinkedHashSet<>(claims);
         } finally {
             lock.unlock();
         }
-        all.addAll(holds.ofThisThread());
-        all.addAll(holds.keptBy(slot.gtrid()));
+        all.addAll(ofThread);
+        all.addAll(kept);
         return all;
     }
 

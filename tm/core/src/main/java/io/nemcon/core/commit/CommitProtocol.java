@@ -144,7 +144,7 @@ public final class CommitProtocol implements Step.Answers {
 
     /** Whether others may still see work of a rolled-back transaction: not all of it is known to be undone. */
     public boolean mayBeSeenStill() {
-        return !isSettled() && branches.any(branch -> branch.announced);
+        return branches.any(branch -> branch.announced) && !isSettled();
     }
 
     /** Begins the commit that the application asks for. */
