@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         description = {
             "Measures transactions over two PostgreSQL servers: one UPDATE in each, fsync on.",
             "",
-            "Takes about 18 minutes with the defaults. Run nothing else meanwhile."
+            "Takes about 20 minutes with the defaults. Run nothing else meanwhile."
         })
 final class PgBenchmark extends TransactionBenchmark {
 

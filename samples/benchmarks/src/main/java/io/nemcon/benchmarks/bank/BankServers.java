@@ -135,7 +135,7 @@ public final class BankServers {
             return;
         }
         for (BankDatabase database : databases.both()) {
-            PlainSql.execute(database.plain(), "VACUUM account", "CHECKPOINT");
+            PlainSql.execute(database.plain(), "VACUUM", "CHECKPOINT");
         }
     }
 }

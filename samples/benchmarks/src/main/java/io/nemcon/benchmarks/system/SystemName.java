@@ -20,6 +20,9 @@ public enum SystemName {
     ATOMIKOS("atomikos"),
     BY_HAND("by-hand"),
     BY_HAND_DECIDING("by-hand-deciding"),
+
+    /** Nemcon's statements over its pool, without Nemcon. */
+    BY_HAND_POOLED("by-hand-pooled"),
     NEMCON_UNDO("nemcon-undo"),
     LOCAL_COMMITS("local-commits"),
     NEMCON_EMBEDDED_GROUP("nemcon-embedded-group"),
@@ -39,7 +42,15 @@ public enum SystemName {
 
     /** Those that commit in two phases, by what the databases have for it. */
     public static List<SystemName> twoPhase() {
-        return List.of(NEMCON_EMBEDDED, NEMCON_3NODES, NARAYANA, NARAYANA_ARTEMIS, ATOMIKOS, BY_HAND, BY_HAND_DECIDING);
+        return List.of(
+                NEMCON_EMBEDDED,
+                NEMCON_3NODES,
+                NARAYANA,
+                NARAYANA_ARTEMIS,
+                ATOMIKOS,
+                BY_HAND,
+                BY_HAND_DECIDING,
+                BY_HAND_POOLED);
     }
 
     /** Those that commit under locks, and the same without locks. */
@@ -93,6 +104,7 @@ public enum SystemName {
             case ATOMIKOS -> AtomikosSystem.open(folder, threads);
             case BY_HAND -> new ByHandSystem(false);
             case BY_HAND_DECIDING -> new ByHandSystem(true);
+            case BY_HAND_POOLED -> new PooledByHandSystem(threads);
             case NEMCON_UNDO -> NemconSystem.inUndoMode(folder, threads, DecidedBy.AUTO);
             case NEMCON_UNDO_GROUP -> NemconSystem.inUndoMode(folder, threads, DecidedBy.GROUP);
             case LOCAL_COMMITS -> new LocalSystem(threads);

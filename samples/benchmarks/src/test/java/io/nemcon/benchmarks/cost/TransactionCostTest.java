@@ -3,6 +3,10 @@ package io.nemcon.benchmarks.cost;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.benchmarks.system.Bank;
+import io.nemcon.benchmarks.system.SystemName;
+import io.nemcon.benchmarks.system.SystemUnderTest;
+import io.nemcon.benchmarks.system.TransactionLoop;
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.HostedClient;
 import io.nemcon.client.Nemcon;
@@ -28,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -124,6 +129,32 @@ class TransactionCostTest {
                 .isEqualTo(new Cost(3, 2, List.of(3L, 3L), List.of(5L, 5L), List.of(2L, 2L)));
     }
 
+    /** The manual takes that system for the most that Nemcon could do. */
+    @Test
+    void byHandPooledAsksAsMuchOfTheDatabasesAsNemcon() throws Exception {
+        assertThat(tripsAndParsed(SystemName.BY_HAND_POOLED))
+                .isEqualTo(tripsAndParsed(SystemName.NEMCON_EMBEDDED))
+                .containsExactly(2L, 3L, 1L, 4L);
+    }
+
+    private static List<Long> tripsAndParsed(SystemName name) throws Exception {
+        BankLogin login = databases.login(databases.both().get(0), APP);
+        Bank bank = new Bank(countedUrl(0), countedUrl(1), login.user(), login.password(), 1, false);
+        AtomicLong none = new AtomicLong();
+        List<long[]> each = new ArrayList<>();
+        try (SystemUnderTest system = name.open(folder.resolve(name.toString()), null, 1);
+                TransactionLoop loop = system.transfers(bank)) {
+            for (int i = 0; i < MORE; i++) {
+                long[] from = now(none, none);
+                loop.once();
+                each.add(less(now(none, none), from));
+            }
+        }
+        await().atMost(PATIENCE).until(() -> databases.nothingLeftOf(APP, Set.of()));
+        Counted counted = new Counted(each, List.of());
+        return List.of(counted.least(2), counted.least(3), counted.least(4), counted.least(5));
+    }
+
     private static void writeBoth(LockingTransaction transaction, List<NemconDataSource> sources) throws SQLException {
         write(sources.get(0));
         write(sources.get(1));
@@ -171,17 +202,17 @@ class TransactionCostTest {
             for (int i = 0; i < transactions; i++) {
                 long[] from = now(messages, entries);
                 commit(nemcon.userTransaction(), work, List.of(first, second));
-                long[] to = now(messages, entries);
-                for (int j = 0; j < to.length; j++) {
-                    to[j] -= from[j];
-                }
-                each.add(to);
+                each.add(less(now(messages, entries), from));
             }
         }
         // A connection tells what it has written when it ends.
         await().atMost(PATIENCE).until(() -> databases.nothingLeftOf(APP, Set.of()));
         List<Long> after = forces();
         return new Counted(each, List.of(after.get(0) - before.get(0), after.get(1) - before.get(1)));
+    }
+
+    private static long[] less(long[] to, long[] from) {
+        return IntStream.range(0, to.length).mapToLong(i -> to[i] - from[i]).toArray();
     }
 
     private static long[] now(AtomicLong messages, AtomicLong entries) {
@@ -203,12 +234,17 @@ class TransactionCostTest {
     }
 
     private static NemconDataSource open(Nemcon nemcon, int which) throws SQLException {
-        BankLogin login = databases.login(databases.both().get(which), APP);
-        int port = URI.create(login.url().substring("jdbc:".length())).getPort();
-        return login.dataSource(nemcon)
-                .url(login.url()
-                        .replace(":" + port + "/", ":" + trips.get(which).port() + "/"))
+        return databases
+                .login(databases.both().get(which), APP)
+                .dataSource(nemcon)
+                .url(countedUrl(which))
                 .build();
+    }
+
+    private static String countedUrl(int which) {
+        String url = databases.login(databases.both().get(which), APP).url();
+        int port = URI.create(url.substring("jdbc:".length())).getPort();
+        return url.replace(":" + port + "/", ":" + trips.get(which).port() + "/");
     }
 
     /** How often each server has forced its log to disk. */
