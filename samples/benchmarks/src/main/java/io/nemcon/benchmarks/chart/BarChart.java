@@ -19,7 +19,7 @@ public record BarChart(String title, String unit, List<String> series, List<Grou
      */
     public record Group(String name, List<Double> values) {}
 
-    private static final int WIDTH = 860;
+    private static final int WIDTH_MIN = 860;
     private static final int HEIGHT = 360;
     private static final int LEFT = 16;
     private static final int TOP = 92;
@@ -52,22 +52,25 @@ public record BarChart(String title, String unit, List<String> series, List<Grou
 
     public String svg() {
         StringBuilder svg = new StringBuilder();
+        int width = Math.max(
+                WIDTH_MIN,
+                LEFT + series.stream().mapToInt(BarChart::roomInLegend).sum());
         svg.append(String.format(
                 Locale.ROOT,
                 "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">%n%s%n",
-                WIDTH,
+                width,
                 HEIGHT,
                 escaped(title),
                 STYLE));
         text(svg, "t", LEFT, 26, "start", title);
         text(svg, "s", LEFT, 46, "start", unit);
         legend(svg);
-        double groupWidth = (double) (WIDTH - 2 * LEFT) / Math.max(1, groups.size());
+        double groupWidth = (double) (width - 2 * LEFT) / Math.max(1, groups.size());
         for (int i = 0; i < groups.size(); i++) {
             group(svg, groups.get(i), LEFT + i * groupWidth, groupWidth);
         }
         int base = HEIGHT - BOTTOM;
-        svg.append(String.format("<line x1=\"%d\" y1=\"%d\" x2=\"%d\" y2=\"%d\"/>%n", LEFT, base, WIDTH - LEFT, base));
+        svg.append(String.format("<line x1=\"%d\" y1=\"%d\" x2=\"%d\" y2=\"%d\"/>%n", LEFT, base, width - LEFT, base));
         return svg.append("</svg>\n").toString();
     }
 
@@ -76,8 +79,12 @@ public record BarChart(String title, String unit, List<String> series, List<Grou
         for (int i = 0; i < series.size(); i++) {
             rect(svg, i, x, LEGEND_Y - 10, 11, 11, series.get(i));
             text(svg, "", x + 16, LEGEND_Y, "start", series.get(i));
-            x += LEGEND_GAP + CHARACTER_WIDTH * series.get(i).length();
+            x += roomInLegend(series.get(i));
         }
+    }
+
+    private static int roomInLegend(String name) {
+        return LEGEND_GAP + CHARACTER_WIDTH * name.length();
     }
 
     private void group(StringBuilder svg, Group group, double x, double width) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,15 @@ class BarChartTest {
 
         assertThat(second - first).isGreaterThan(30 * 6 + number(rects, 0, "width"));
         assertThat(third - second).isLessThan(second - first);
+    }
+
+    @Test
+    void theChartIsAsWideAsItsLegend() throws Exception {
+        NodeList rects = rects(new BarChart("", "tps", Collections.nCopies(8, "n".repeat(20)), List.of()));
+
+        String box = rects.item(0).getOwnerDocument().getDocumentElement().getAttribute("viewBox");
+
+        assertThat(Double.parseDouble(box.split(" ", -1)[2])).isGreaterThan(number(rects, 7, "x") + 20 * 6);
     }
 
     private static NodeList rects(BarChart chart) throws Exception {
