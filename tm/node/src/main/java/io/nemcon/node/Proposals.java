@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Batches commands into log entries. The command of a single caller is sent at once; those of many share entries
  * ({@link Gathering}). Commands that may wait ({@link Patience}) go along with others. Thread-safe.
  *
- * <p>Futures complete on the log's apply thread or, where many share an entry and the next one waits, on {@link Answers}' thread; those of
- * refused commands on the caller's. Futures of {@link #proposeOwn} always complete on the apply thread.
+ * <p>Futures complete on the log's apply thread or, where many share an entry and the next one waits, on
+ * {@link Answers}' thread; those of refused commands on the caller's. Futures of {@link #proposeOwn} always complete on
+ * the apply thread.
  */
 final class Proposals {
 
