@@ -97,11 +97,12 @@ class AwayNodeLogTest extends EndToEnd {
         }
     }
 
-    /** Lines that are new, without those on the application of this test. */
+    /** Lines that are new, without those on the clients of tests: the application, and what looks for the leader. */
     private List<String> since(Map<TmNodeProcess, Integer> before, TmNodeProcess node) throws IOException {
         return lines(node).stream()
                 .skip(before.getOrDefault(node, 0))
                 .filter(line -> !line.contains("ServerSession - test ("))
+                .filter(line -> !line.contains("ServerSession - status ("))
                 .toList();
     }
 
