@@ -40,6 +40,8 @@ class AwayNodeLogTest extends EndToEnd {
         eventually().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             for (TmNodeProcess one : others) {
                 assertThat(lines(one)).anyMatch(line -> line.endsWith(connected));
+                // What looks for the leader keeps trying a node that was not up yet, and may reach it seconds later.
+                assertThat(lines(one)).anyMatch(line -> line.contains("ServerSession - status ("));
             }
         });
         try (var client = OwnNodes.connect(
@@ -97,12 +99,11 @@ class AwayNodeLogTest extends EndToEnd {
         }
     }
 
-    /** Lines that are new, without those on the clients of tests: the application, and what looks for the leader. */
+    /** Lines that are new, without those on the application of this test. */
     private List<String> since(Map<TmNodeProcess, Integer> before, TmNodeProcess node) throws IOException {
         return lines(node).stream()
                 .skip(before.getOrDefault(node, 0))
                 .filter(line -> !line.contains("ServerSession - test ("))
-                .filter(line -> !line.contains("ServerSession - status ("))
                 .toList();
     }
 
