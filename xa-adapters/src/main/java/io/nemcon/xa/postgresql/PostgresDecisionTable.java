@@ -29,6 +29,13 @@ public final class PostgresDecisionTable extends DecisionTable {
                     + "', 'select') and pg_catalog.has_table_privilege('" + TABLE
                     + "', 'insert') else false end then '' else pg_catalog.quote_ident(current_user) end";
 
+    /**
+     * Removes rows by their keys, with settings that end with its transaction. The index has to be used: after a vacuum
+     * the server takes the table for empty, and would compare each of its rows with each of the keys.
+     */
+    private static final String REMOVE = "select pg_catalog.set_config('synchronous_commit', 'off', true),"
+            + " pg_catalog.set_config('enable_seqscan', 'off', true);delete from " + TABLE + " where gtrid = any (?)";
+
     private static final long PATIENCE_MS = 5_000;
     private static final long LOOK_EVERY_MS = 50;
 
@@ -92,18 +99,14 @@ public final class PostgresDecisionTable extends DecisionTable {
         return super.grant(user) + "; GRANT USAGE ON SCHEMA " + SCHEMA + " TO " + user;
     }
 
-    /** Removes the rows in one statement, whose commit does not wait for the disk. */
+    /** Removes the rows in one round trip, whose commit does not wait for the disk. */
     @Override
     protected void remove(Connection connection, List<Gtrid> gtrids) throws SQLException {
         Array keys = connection.createArrayOf(
                 "text", gtrids.stream().map(Gtrid::toString).toArray());
-        execute(connection, "set synchronous_commit to off");
-        try (PreparedStatement delete =
-                connection.prepareStatement("delete from " + name() + " where gtrid = any (?)")) {
+        try (PreparedStatement delete = connection.prepareStatement(REMOVE)) {
             delete.setArray(1, keys);
-            delete.executeUpdate();
-        } finally {
-            execute(connection, "reset synchronous_commit");
+            delete.execute();
         }
     }
 

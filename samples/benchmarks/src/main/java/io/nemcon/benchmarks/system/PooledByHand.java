@@ -27,6 +27,9 @@ final class PooledByHand implements TransactionLoop {
             + " returning " + XID + ", case when pg_catalog.current_setting('synchronous_commit') = 'off'"
             + " then pg_catalog.set_config('synchronous_commit', 'on', true) end;COMMIT";
 
+    private static final String FORGET =
+            "SET LOCAL enable_seqscan = off;DELETE FROM " + TABLE + " WHERE gtrid = any (?)";
+
     /** Makes ids as long as Nemcon's. */
     private static final String PADDING = "0".repeat(40);
 
@@ -77,8 +80,7 @@ final class PooledByHand implements TransactionLoop {
     }
 
     private void forget(Connection connection) throws SQLException {
-        try (PreparedStatement delete =
-                connection.prepareStatement("DELETE FROM " + TABLE + " WHERE gtrid = any (?)")) {
+        try (PreparedStatement delete = connection.prepareStatement(FORGET)) {
             delete.setArray(1, connection.createArrayOf("text", decided.toArray()));
             delete.execute();
         }
