@@ -129,6 +129,7 @@ public final class LogReturn {
             if (entry == null || entry.isCorrupted()) {
                 throw new IOException("entry " + index + " can't be read");
             }
+            entry.setChecksum(entry.checksum()); // by which the earlier release finds damage
             batch.add(entry);
         }
         return batch;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.codec.LogEntryDecoder;
+import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.Role;
 import io.nemcon.node.log.local.StoredEntries;
@@ -17,6 +20,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -131,6 +135,13 @@ class EarlierFolderTest {
         LogEnd returned = new RocksDbLog().inspect(folder.resolve("log"), 0);
         assertThat(returned.first()).isEqualTo(before.first());
         assertThat(returned.last()).isEqualTo(before.last());
+        List<LogEntry> entries = new ArrayList<>();
+        LogEntryDecoder decoder = LogEntryV2CodecFactory.getInstance().decoder();
+        new RocksDbLog().read(folder.resolve("log"), 0, bytes -> entries.add(decoder.decode(bytes)));
+        assertThat(entries)
+                .as("have the checksum by which that release finds damage")
+                .isNotEmpty()
+                .allMatch(entry -> entry.hasChecksum() && !entry.isCorrupted());
         assertThat(unfinishedIn(folder)).isEqualTo(DECIDED);
         work(config(folder, self.group(1), "nemcon"));
     }

@@ -126,7 +126,9 @@ final class Engine implements AutoCloseable {
         RaftOptions options = new RaftOptions();
         options.setSync(true);
         options.setSyncMeta(true);
-        options.setEnableLogEntryChecksum(true);
+        // Frames on the wire and records on the disk have checksums, which the processor computes. JRaft's own is slow,
+        // and is computed five times on the way to a commit.
+        options.setEnableLogEntryChecksum(false);
         options.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);
         boolean isShort = timings.electionTimeout().compareTo(SHORT) < 0;
         options.setElectionHeartbeatFactor(isShort ? HEARTBEATS_IF_SHORT : HEARTBEATS);

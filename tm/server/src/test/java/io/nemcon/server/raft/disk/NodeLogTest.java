@@ -10,10 +10,14 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +85,31 @@ class NodeLogTest {
         }
         assertThat(log.getEntry(0)).isNull();
         assertThat(log.getEntry(4)).isNull();
+    }
+
+    /** A leader would send it to a node that is behind. The entry has no checksum of JRaft's. */
+    @Test
+    void anEntryThatIsDamagedWhileTheLogIsOpenIsNotGivenOut() throws IOException {
+        for (long index = 1; index <= 100; index++) {
+            LogEntry entry = new LogEntry(EntryType.ENTRY_TYPE_DATA);
+            entry.setId(new LogId(index, 1));
+            entry.setData(data(index, 1).getData());
+            log.appendEntries(List.of(entry));
+        }
+        Path segment;
+        try (Stream<Path> files = Files.list(folder.resolve("log"))) {
+            segment = files.filter(file -> file.toString().endsWith(".segment"))
+                    .sorted()
+                    .findFirst()
+                    .orElseThrow();
+        }
+        int at = Files.readString(segment, StandardCharsets.ISO_8859_1).indexOf("entry 7");
+        try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
+            file.seek(at);
+            file.write('E');
+        }
+
+        assertThat(log.getEntry(7)).isNull();
     }
 
     /** Those that were appended last are not read from the disk, and are the same. */
