@@ -28,6 +28,12 @@ final class Network implements AutoCloseable {
     private final Map<WireEndpoint, WireServer> servers = new ConcurrentHashMap<>();
     private final Map<WireEndpoint, WireClient> clients = new ConcurrentHashMap<>();
     private final Map<WireEndpoint, Links> links = new ConcurrentHashMap<>();
+    private final Map<WireEndpoint, Set<String>> senders = new ConcurrentHashMap<>();
+
+    /** Names of the threads that have sent something to this node. */
+    Set<String> sendersTo(WireEndpoint peer) {
+        return senders.computeIfAbsent(peer, first -> ConcurrentHashMap.newKeySet());
+    }
 
     PeerLinks linksOf(WireEndpoint self) {
         WireClient client =
@@ -103,6 +109,7 @@ final class Network implements AutoCloseable {
 
         @Override
         public CompletableFuture<byte[]> call(WireEndpoint peer, int method, byte[] payload, Duration deadline) {
+            sendersTo(peer).add(Thread.currentThread().getName());
             CompletableFuture<byte[]> outcome = new CompletableFuture<>();
             if (reaches(peer)) {
                 real.call(peer, method, payload, deadline).whenComplete((answer, failure) -> {

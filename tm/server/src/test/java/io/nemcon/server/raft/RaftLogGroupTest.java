@@ -64,6 +64,22 @@ final class RaftLogGroupTest {
         }
     }
 
+    /** That depends on JRaft's release, see {@link NewEntries}. */
+    @Test
+    void theThreadThatAppendsAnEntrySendsIt() throws Exception {
+        try (TestGroup group = group(3)) {
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                group.commitSurely("one more");
+
+                for (TestNode follower : group.others(group.awaitLeader())) {
+                    assertThat(group.network().sendersTo(follower.self()))
+                            .anyMatch(thread -> thread.startsWith("JRaft-NodeImpl-Disruptor"));
+                }
+            });
+            group.checkAllTheSame();
+        }
+    }
+
     @Test
     void concurrentProposersEachKeepTheirOrder() throws Exception {
         try (TestGroup group = group(3)) {
