@@ -12,8 +12,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs JRaft's tasks for a group, except most that send {@linkplain NewEntries new entries}. JRaft's own pool wakes a
- * thread for each task. This one is a {@link ThreadPoolExecutor} only because JRaft takes nothing else.
+ * Runs JRaft's tasks for a group; those that send {@linkplain NewEntries new entries} on the calling thread. JRaft's
+ * own pool wakes a thread for each task. This one is a {@link ThreadPoolExecutor} only because JRaft takes nothing
+ * else.
  */
 final class GroupTasks extends ThreadPoolExecutor {
 

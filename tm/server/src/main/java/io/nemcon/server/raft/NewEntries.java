@@ -7,8 +7,9 @@ import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
  * every commit would wait for.
  *
  * <p>That thread holds JRaft's lock of the node, and takes the lock of a member's replicator: the order in which JRaft
- * takes them for a heartbeat. Only replicators that have sent everything wait for new entries, so these are in memory.
- * If a release of JRaft names its thread or makes its tasks otherwise, they are handed over like all others.
+ * takes them for a heartbeat. Replicators wait for new entries when they have sent everything, so the disk is read only
+ * if a member has turned out to lack entries since. If a release of JRaft names its thread or makes its tasks
+ * otherwise, they are handed over like all others.
  */
 final class NewEntries {
 
