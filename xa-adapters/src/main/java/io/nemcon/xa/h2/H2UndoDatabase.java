@@ -5,13 +5,10 @@ import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.handle.WorkGate;
-import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
-import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.undo.Settler;
@@ -21,7 +18,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * An H2 database in undo mode. A killed application leaves it consistent, since voted work is committed. Thread-safe.
+ * An H2 database in undo mode. A killed application leaves it consistent, since voted work is committed. It never decides a transaction by its own commit: a restored file could not be told from one that never committed. Thread-safe.
  */
 final class H2UndoDatabase implements AdaptedDatabase {
 
@@ -29,21 +26,12 @@ final class H2UndoDatabase implements AdaptedDatabase {
     private final H2XaDataSource source;
     private final H2UndoLog log = new H2UndoLog();
     private final Settler settler;
-    private final Decisions decisions;
-    private final LeftReports reports;
     private final H2Life life = new H2Life();
 
     H2UndoDatabase(AdapterSettings settings, H2XaDataSource source) {
         this.settings = settings;
         this.source = source;
         this.settler = new Settler(settings, log);
-        this.decisions = new Decisions(
-                settings.name(),
-                log.decisions(),
-                settings.userInWords(),
-                withinMs -> Connecting.connect(settings.url(), settings.driverProperties(), withinMs),
-                settings.verifyTimeout());
-        this.reports = new LeftReports(settings.url());
     }
 
     /** Turns auto-commit off, so that a branch begins without a message. */
@@ -60,7 +48,7 @@ final class H2UndoDatabase implements AdaptedDatabase {
             connection.capture(true);
             H2Work work = new H2Work(connection.transaction());
             WorkGate gate = new WorkGate(id, borrowed.connection(), context, work);
-            H2UndoSession session = new H2UndoSession(connection, work, gate, log, decisions, reports);
+            H2UndoSession session = new H2UndoSession(connection, work, gate, log);
             return new TwoPhaseBranch(
                     id, settings, borrowed, gate, new UndoCommands(id, settings, session, log, settler));
         } catch (SQLException e) {
@@ -111,6 +99,5 @@ final class H2UndoDatabase implements AdaptedDatabase {
     @Override
     public void close() {
         settler.close();
-        decisions.close();
     }
 }

@@ -1,19 +1,13 @@
 package io.nemcon.xa.h2;
 
 import io.nemcon.core.id.BranchId;
-import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.handle.WorkGate;
-import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.Deadline;
-import io.nemcon.xa.spi.Trials;
 import io.nemcon.xa.undo.UndoSession;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A branch in undo mode on its own connection to H2. Its work is captured from the first statement on, and its vote is
@@ -21,37 +15,20 @@ import org.slf4j.LoggerFactory;
  */
 final class H2UndoSession implements UndoSession {
 
-    private static final Logger LOG = LoggerFactory.getLogger(H2UndoSession.class);
-
     private static final Duration END_WITHIN = Duration.ofSeconds(2);
 
     private final H2Connection connection;
     private final H2Work work;
     private final WorkGate gate;
     private final H2UndoLog log;
-    private final Decisions decisions;
-
-    /**
-     * While an agent reports committed branches, which it copies first, no transaction is decided here: nobody would
-     * wait for the copy.
-     */
-    private final LeftReports reports;
 
     private long number;
 
-    H2UndoSession(
-            H2Connection connection,
-            H2Work work,
-            WorkGate gate,
-            H2UndoLog log,
-            Decisions decisions,
-            LeftReports reports) {
+    H2UndoSession(H2Connection connection, H2Work work, WorkGate gate, H2UndoLog log) {
         this.connection = connection;
         this.work = work;
         this.gate = gate;
         this.log = log;
-        this.decisions = decisions;
-        this.reports = reports;
     }
 
     @Override
@@ -96,47 +73,6 @@ final class H2UndoSession implements UndoSession {
     @Override
     public long number() {
         return number;
-    }
-
-    @Override
-    public boolean canDecide(BranchId branch) {
-        return branch.mayBeDecidedElsewhere()
-                && !Trials.isTrial(branch)
-                && !reports.wereLeft()
-                && decisions.mayDecide();
-    }
-
-    @Override
-    public String readyToDecide(BranchId branch) {
-        return decisions.enter(branch.gtrid());
-    }
-
-    /** Sends two messages: the first writes the decision, and the second commits it or rolls it back. */
-    @Override
-    public void decide(BranchId branch) throws SQLException {
-        try (PreparedStatement insert =
-                connection.prepareStatement(decisions.table().insertCommitted())) {
-            decisions.table().bind(insert, branch.gtrid());
-            insert.executeUpdate();
-        }
-        number = log.numberOf(connection.vote(H2Functions.id(branch), true));
-        askWhoReports();
-    }
-
-    /** Asks whether reports are left to the agent. An error is only logged, since the branch is committed by then. */
-    private void askWhoReports() {
-        try {
-            reports.leftToAgent(connection);
-            connection.used();
-            connection.rollback();
-        } catch (SQLException broken) {
-            LOG.debug("{} broke after its branch was committed", describe(), broken);
-        }
-    }
-
-    @Override
-    public void decisionCarriedOut(BranchId branch) {
-        decisions.carriedOut(branch.gtrid());
     }
 
     @Override

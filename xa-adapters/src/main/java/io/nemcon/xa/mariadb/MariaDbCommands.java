@@ -4,7 +4,6 @@ import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Witness;
-import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Trials;
@@ -14,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A branch on one plain connection, from {@code XA START}, which its session has sent, to {@code XA COMMIT}. */
 final class MariaDbCommands implements BranchCommands {
-
-    /** Cost compared with other databases: the branch writes a row of its own, and the server its log twice. */
-    private static final int COST_OF_PREPARE = 2;
 
     private final BranchId id;
     private final AdapterSettings settings;
@@ -30,14 +26,8 @@ final class MariaDbCommands implements BranchCommands {
 
     private long sentNanos;
 
-    private final MariaDbDecisionTable decisionTable;
-    private final Decisions decisions;
-
     /** Null if nobody keeps a redo log of this branch. */
     private final @Nullable LeftReports reports;
-
-    /** Whether the commit that decides the transaction was answered by an error. */
-    private boolean decisionFailed;
 
     MariaDbCommands(
             BranchId id,
@@ -46,12 +36,8 @@ final class MariaDbCommands implements BranchCommands {
             MariaDbWork work,
             MariaDbVerifier verifier,
             WitnessTableMaker tableMaker,
-            MariaDbDecisionTable decisionTable,
-            Decisions decisions,
             @Nullable LeftReports reports) {
         this.reports = reports;
-        this.decisionTable = decisionTable;
-        this.decisions = decisions;
         this.id = id;
         this.settings = settings;
         this.session = session;
@@ -132,54 +118,8 @@ final class MariaDbCommands implements BranchCommands {
     }
 
     @Override
-    public boolean canDecide() {
-        return reports == null && id.mayBeDecidedElsewhere() && decisions.mayDecide();
-    }
-
-    @Override
-    public String readyToDecide() {
-        return decisions.enter(id.gtrid());
-    }
-
-    @Override
-    public void decide() throws SQLException {
-        try {
-            if (!session.decide(decisionTable)) {
-                decisions.lost("the server does not know it");
-                throw new SQLException(
-                        decisionTable.name() + " no longer exists", "42S02", MariaDbErrors.NO_SUCH_TABLE);
-            }
-        } catch (SQLException e) {
-            decisionFailed = true;
-            if (MariaDbErrors.isAboutRights(e)) {
-                decisions.refuse(MariaDbErrors.words(e), true);
-            }
-            throw e;
-        }
-    }
-
-    @Override
-    public int costOfPrepare() {
-        return COST_OF_PREPARE;
-    }
-
-    @Override
-    public OnePhaseEnd decisionVerified() {
-        return verifier.decided(id.gtrid(), session.owner(), decisionTable);
-    }
-
-    @Override
-    public void decisionCarriedOut() {
-        decisions.carriedOut(id.gtrid());
-    }
-
-    /** Rolls back. Throws if the branch is committed all the same, which an error of its commit does not rule out. */
-    @Override
     public void rollback() throws SQLException {
         session.rollback();
-        if (decisionFailed && session.hasDecided(decisionTable)) {
-            throw new SQLException("it is committed, although its commit failed");
-        }
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.socket.OverlappingSockets;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -21,7 +20,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
 
-/** A MariaDB database that was checked to be able to prepare. Thread-safe. */
+/**
+ * A MariaDB database that was checked to be able to prepare. It never decides a transaction by its own commit: after a
+ * restore or a failover, it could not be told from a database that never committed. Thread-safe.
+ */
 final class MariaDbDatabase implements AdaptedDatabase {
 
     private final AdapterSettings settings;
@@ -29,8 +31,6 @@ final class MariaDbDatabase implements AdaptedDatabase {
     private final boolean readsMayWrite;
     private final MariaDbVerifier verifier;
     private final WitnessTableMaker tableMaker;
-    private final MariaDbDecisionTable decisionTable;
-    private final Decisions decisions;
     private final ConnectionOwners owners = new ConnectionOwners();
     private final MariaDbKeeping keeping;
 
@@ -46,13 +46,6 @@ final class MariaDbDatabase implements AdaptedDatabase {
         this.verifier = new MariaDbVerifier(settings, table);
         this.tableMaker = new WitnessTableMaker(settings, table);
         this.keeping = new MariaDbKeeping(settings);
-        this.decisionTable = new MariaDbDecisionTable(table.schema());
-        this.decisions = new Decisions(
-                settings.name(),
-                decisionTable,
-                settings.userInWords(),
-                MariaDbInspection.door(settings),
-                settings.verifyTimeout());
     }
 
     /** Checks that the server can take part in transactions. */
@@ -103,15 +96,7 @@ final class MariaDbDatabase implements AdaptedDatabase {
             MariaDbWork work = new MariaDbWork(readsMayWrite);
             WorkGate gate = new WorkGate(id, borrowed.connection(), context, work);
             MariaDbCommands commands = new MariaDbCommands(
-                    id,
-                    settings,
-                    session,
-                    work,
-                    verifier,
-                    tableMaker,
-                    decisionTable,
-                    decisions,
-                    kept == null ? null : keeping.reports());
+                    id, settings, session, work, verifier, tableMaker, kept == null ? null : keeping.reports());
             return new TwoPhaseBranch(id, settings, borrowed, gate, commands);
         } catch (SQLException e) {
             borrowed.discard();
@@ -151,11 +136,6 @@ final class MariaDbDatabase implements AdaptedDatabase {
     @Override
     public RecoverableResource recoverable() {
         return new MariaDbRecovery(settings, table);
-    }
-
-    @Override
-    public void close() {
-        decisions.close();
     }
 
     @Override

@@ -21,13 +21,11 @@ final class MariaDbErrors {
     static final int NO_SUCH_THREAD = 1094;
     static final int NOT_OWNER_OF_THREAD = 1095;
     static final int TABLE_REFUSED = 1142;
-    static final int COLUMN_REFUSED = 1143;
     static final int NO_SUCH_TABLE = 1146;
     static final int WAITED_TOO_LONG = 1205;
     static final int DEADLOCK = 1213;
     static final int READ_ONLY = 1290;
     static final int NO_SUCH_ROUTINE = 1305;
-    static final int NO_SUCH_SAVEPOINT = 1305;
     static final int ROUTINE_REFUSED = 1370;
     static final int UNKNOWN_XID = 1397;
 
@@ -48,11 +46,6 @@ final class MariaDbErrors {
         String state = error.getSQLState();
         boolean fromServer = error.getErrorCode() > 0 && state != null && !state.startsWith("08");
         return fromServer && !DOUBTFUL.contains(error.getErrorCode());
-    }
-
-    /** Whether this user has no right to a table. */
-    static boolean isAboutRights(SQLException error) {
-        return error.getErrorCode() == TABLE_REFUSED || error.getErrorCode() == COLUMN_REFUSED;
     }
 
     static boolean is(SQLException error, int code) {

@@ -1,10 +1,8 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.core.id.BranchId;
-import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.diagnosis.CommitMode;
 import io.nemcon.xa.diagnosis.Facts;
-import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Deadline;
 import io.nemcon.xa.spi.Examinee;
@@ -12,8 +10,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,23 +34,7 @@ final class MariaDbExaminee implements Examinee {
 
     @Override
     public Facts facts() {
-        Facts facts = MariaDbFacts.of(settings).facts();
-        if (facts.findings().stream().anyMatch(one -> one.verdict() == Finding.Verdict.PROBLEM)) {
-            return facts;
-        }
-        List<Finding> findings = new ArrayList<>(facts.findings());
-        try (MariaDbInspection server = open()) {
-            WitnessTable table = table(server);
-            if (table != null && !server.isMySql()) { // there no transaction is decided
-                findings.add(DecisionCheck.of(
-                        new MariaDbDecisionTable(table.schema()),
-                        server.connection(),
-                        WitnessTableCheck.grantee(server)));
-            }
-        } catch (SQLException e) {
-            findings.add(Finding.problem(DecisionCheck.CHECK, MariaDbErrors.words(e), ""));
-        }
-        return new Facts(facts.server(), facts.driver(), facts.answered(), findings);
+        return MariaDbFacts.of(settings).facts();
     }
 
     @Override

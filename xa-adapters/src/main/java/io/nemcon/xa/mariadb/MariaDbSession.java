@@ -2,7 +2,6 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Witness;
-import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.DriverCalls;
 import java.sql.ResultSet;
@@ -148,27 +147,6 @@ final class MariaDbSession {
         String command = "XA COMMIT " + xid + " ONE PHASE";
         return leaveWitness(table.insert(branch, owner, true) + noted() + "; XA END " + xid + "; " + command, command)
                 .isPresent();
-    }
-
-    /**
-     * Inserts the row that decides the transaction, then ends and commits the branch; if the row is refused, none of
-     * the rest is done. Returns false if the table of decisions is missing: the branch is as it was.
-     */
-    boolean decide(MariaDbDecisionTable decisions) throws SQLException {
-        answers.set();
-        String command = "XA COMMIT " + xid + " ONE PHASE";
-        return leaveWitness(decisions.insertCommitted(branch.gtrid()) + "; XA END " + xid + "; " + command, command)
-                .isPresent();
-    }
-
-    /** Whether the row that decides the transaction is there. Only outside of the branch. */
-    boolean hasDecided(DecisionTable decisions) throws SQLException {
-        return DriverCalls.answer(() -> {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute(decisions.find(branch.gtrid()));
-                return DecisionTable.isCommitted(singleText(statement));
-            }
-        });
     }
 
     /**

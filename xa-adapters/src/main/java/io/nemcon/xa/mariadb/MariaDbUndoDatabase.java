@@ -5,15 +5,12 @@ import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.mariadb.undo.ServerKind;
-import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.redo.RedoSettings;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
-import io.nemcon.xa.spi.Trials;
 import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.undo.Settler;
@@ -24,18 +21,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Set;
-import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** One MariaDB or MySQL database in undo mode: no XA is asked of it. Thread-safe. */
+/**
+ * One MariaDB or MySQL database in undo mode: no XA is asked of it. Like {@link MariaDbDatabase}, it never decides a
+ * transaction by its own commit. Thread-safe.
+ */
 final class MariaDbUndoDatabase implements AdaptedDatabase {
-
-    private static final String FIRST_DECIDES = "nemcon.undo.firstDecides";
-
-    /** Bits of a branch's number in its transaction. */
-    private static final int NUMBER_BITS = 0xffff;
 
     /** Phase two of many branches costs the server little more than that of one. */
     private static final Duration COMMITS_GATHER = Duration.ofMillis(10);
@@ -46,17 +38,6 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     private final Settler settler;
     private final LogPlace place;
     private final ConnectionOwners owners = new ConnectionOwners();
-
-    /**
-     * Whether the first branch of a transaction decides it, where databases may: then nothing of it is kept to be taken
-     * back.
-     */
-    private final boolean firstDecides;
-
-    private final Set<org.mariadb.jdbc.Connection> silent =
-            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-    private final Decisions decisions;
-    private final LeftReports reports;
     private final VoteNumbers numbers;
 
     /**
@@ -78,16 +59,6 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
         this.place = new LogPlace(MariaDbUndoLog.databaseOf(settings));
         this.settler = new Settler(settings, log, COMMITS_GATHER);
         this.numbers = new VoteNumbers(place.prefix());
-        this.firstDecides = "true".equals(settings.properties().get(FIRST_DECIDES));
-        this.decisions = new Decisions(
-                settings.name(),
-                firstDecides
-                        ? new NumberedDecisions(MariaDbUndoLog.databaseOf(settings), place.prefix())
-                        : log.decisions(),
-                settings.userInWords(),
-                MariaDbInspection.door(settings),
-                settings.verifyTimeout());
-        this.reports = new LeftReports(settings.url());
     }
 
     /** Asks the server whether it can do its part; whether the undo log is there is asked again and again. */
@@ -121,12 +92,10 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
                     work,
                     settings,
                     place,
-                    decisions,
-                    reports,
                     numbers,
                     log.triggersCount(),
                     () -> !showsDecidedRows && !isolatesSnapshots);
-            session.begin(!mayDecideUncaptured(id, connection), silent);
+            session.begin();
             WorkGate gate = new WorkGate(id, borrowed.connection(), context, work);
             return new TwoPhaseBranch(
                     id, settings, borrowed, gate, new UndoCommands(id, settings, session, log, settler));
@@ -139,22 +108,6 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     private void beforeDecidedRows() {
         showsDecidedRows = true;
         settler.settle();
-    }
-
-    /**
-     * Only the first one of a transaction, for there may be one such branch; and only where nobody wants its changes
-     * for a redo log.
-     */
-    private boolean mayDecideUncaptured(BranchId id, Connection connection) throws SQLException {
-        return firstDecides
-                && !ServerKind.isMySql(connection)
-                && (id.number() & NUMBER_BITS) == 0
-                && id.mayBeDecidedElsewhere()
-                && !Trials.isTrial(id)
-                && reports.wereNeverLeft()
-                && decisions
-                        .enter(id.gtrid())
-                        .isEmpty(); // known before there is work that only a decision could commit
     }
 
     @Override
@@ -177,13 +130,8 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
         return log.whereabouts(connection);
     }
 
-    /**
-     * Asked again and again, so what an agent does is seen too; the look for damage ends the transaction in which that
-     * is read.
-     */
     @Override
     public String damageOf(Connection connection) throws SQLException {
-        reports.leftToAgent(connection);
         isolatesSnapshots = isOn(connection, "innodb_snapshot_isolation");
         place.told(!ServerKind.isMySql(connection) && isOn(connection, "session_track_schema"));
         return log.damage(connection, true);
@@ -211,6 +159,5 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     @Override
     public void close() {
         settler.close();
-        decisions.close();
     }
 }

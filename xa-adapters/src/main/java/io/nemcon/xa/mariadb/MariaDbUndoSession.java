@@ -1,18 +1,13 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.core.id.BranchId;
-import io.nemcon.xa.decision.DecisionTable;
-import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.mariadb.undo.ServerKind;
-import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DriverCalls;
-import io.nemcon.xa.spi.Trials;
 import io.nemcon.xa.undo.UndoSession;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mariadb.jdbc.Connection;
@@ -33,14 +28,6 @@ final class MariaDbUndoSession implements UndoSession {
     /** Voted, and no statement of it can have been undone. */
     private static final int COUNTED = 2;
 
-    /**
-     * Commits a branch of which nothing is kept, and leaves the session as a vote does. Its row in the undo log would
-     * cost half as much again; see {@link NumberedDecisions}.
-     */
-    private static final String COMMIT_ALONE = "RELEASE SAVEPOINT nemcon; COMMIT; SAVEPOINT nemcon;"
-            + " IF @nemcon_waited IS NOT NULL THEN SELECT @nemcon_waited AS nemcon_waited; SET @nemcon_waited = NULL;"
-            + " END IF";
-
     private final BranchId id;
     private final Connection connection;
     private final Owner owner;
@@ -48,11 +35,9 @@ final class MariaDbUndoSession implements UndoSession {
     private final AdapterSettings settings;
     private final LogPlace place;
     private final AnswerLimit answers;
-    private final Decisions decisions;
-    private final LeftReports reports;
     private final VoteNumbers numbers;
 
-    /** There are no statements in blocks outside of routines, and no transaction is decided. */
+    /** There are no statements in blocks outside of routines. */
     private final boolean isMySql;
 
     /** Whether the triggers' own count of images is right as long as no statement fails. */
@@ -63,11 +48,6 @@ final class MariaDbUndoSession implements UndoSession {
     /** Whether a statement had to wait for an undecided branch. */
     private boolean hasWaited;
 
-    /** The commit that decides the transaction was answered by an error, which proves nothing. */
-    private boolean mustDecide;
-
-    private boolean decisionFailed;
-
     /** @param mayCommitLate see {@link UndoSession#commitsLate} */
     MariaDbUndoSession(
             BranchId id,
@@ -76,8 +56,6 @@ final class MariaDbUndoSession implements UndoSession {
             MariaDbWork work,
             AdapterSettings settings,
             LogPlace place,
-            Decisions decisions,
-            LeftReports reports,
             VoteNumbers numbers,
             boolean triggersCount,
             BooleanSupplier mayCommitLate)
@@ -85,8 +63,6 @@ final class MariaDbUndoSession implements UndoSession {
         this.isMySql = ServerKind.isMySql(connection);
         this.triggersCount = triggersCount;
         this.mayCommitLate = mayCommitLate;
-        this.decisions = decisions;
-        this.reports = reports;
         this.numbers = numbers;
         this.id = id;
         this.connection = connection;
@@ -97,32 +73,12 @@ final class MariaDbUndoSession implements UndoSession {
         this.answers = new AnswerLimit(connection, settings.answerTimeout());
     }
 
-    /**
-     * Costs a message only where the connection was used alone before, or not at all, or the other way.
-     *
-     * @param captured whether what it does may have to be taken back
-     * @param silent connections of which nothing is captured now
-     */
-    void begin(boolean captured, Set<Connection> silent) throws SQLException {
-        mustDecide = !captured;
-        boolean fresh = connection.getAutoCommit();
-        if (fresh) {
+    /** Costs a message only if the connection was used alone before, or not at all. */
+    void begin() throws SQLException {
+        if (connection.getAutoCommit()) {
             answers.set();
             execute("CALL " + place.prefix() + "nemcon_join()");
             answers.lift();
-            silent.remove(connection);
-        }
-        if (captured != silent.contains(connection)) {
-            return;
-        }
-        execute(
-                captured
-                        ? "SET @nemcon_capture = 1, @nemcon_silent = NULL"
-                        : "SET @nemcon_capture = NULL, @nemcon_silent = 1");
-        if (captured) {
-            silent.remove(connection);
-        } else {
-            silent.add(connection);
         }
     }
 
@@ -196,7 +152,7 @@ final class MariaDbUndoSession implements UndoSession {
         answers.set();
         int how = decided ? DECIDED : triggersCount && work.isPlain() ? COUNTED : VOTED;
         String vote = vote(branch, how);
-        hasWaited = isMySql ? numbers.send(connection, vote) : numbers.run(connection, vote, vote);
+        hasWaited = isMySql ? numbers.send(connection, vote) : numbers.run(connection, vote);
     }
 
     private String vote(BranchId branch, int how) {
@@ -212,76 +168,6 @@ final class MariaDbUndoSession implements UndoSession {
     public void rollback() throws SQLException {
         answers.set();
         execute("CALL " + place.prefix() + "nemcon_rollback(" + MariaDbXid.pair(id) + ")");
-        if (decisionFailed && hasDecided()) {
-            throw new SQLException("it is committed, although its commit failed");
-        }
-    }
-
-    /**
-     * While an agent reports committed branches, which it copies first, no transaction is decided here: nobody would
-     * wait for that.
-     */
-    @Override
-    public boolean canDecide(BranchId branch) {
-        return !isMySql
-                && branch.mayBeDecidedElsewhere()
-                && !Trials.isTrial(branch)
-                && !reports.wereLeft()
-                && decisions.mayDecide();
-    }
-
-    @Override
-    public boolean mustDecide() {
-        return mustDecide;
-    }
-
-    @Override
-    public String readyToDecide(BranchId branch) {
-        return decisions.enter(branch.gtrid());
-    }
-
-    /** The row first: where it is refused, the branch has not voted. */
-    @Override
-    public void decide(BranchId branch) throws SQLException {
-        answers.set();
-        MariaDbDecisionTable table = (MariaDbDecisionTable) decisions.table();
-        String row = table.insertCommitted(branch.gtrid()) + "; ";
-        String vote = row + vote(branch, DECIDED);
-        try {
-            hasWaited = numbers.run(
-                    connection, vote, "BEGIN NOT ATOMIC " + (mustDecide ? row + COMMIT_ALONE : vote) + "; END");
-        } catch (SQLException e) {
-            decisionFailed = true;
-            if (mustDecide && MariaDbErrors.is(e, MariaDbErrors.NO_SUCH_SAVEPOINT)) {
-                throw new SQLException(
-                        "a statement has committed or rolled back the work before its end; look for COMMIT and DDL in"
-                                + " routines",
-                        "40000",
-                        e.getErrorCode(),
-                        e);
-            }
-            if (MariaDbErrors.is(e, MariaDbErrors.NO_SUCH_TABLE)) {
-                decisions.lost(MariaDbErrors.words(e));
-            } else if (MariaDbErrors.isAboutRights(e)) {
-                decisions.refuse(MariaDbErrors.words(e), true);
-            }
-            throw e;
-        }
-    }
-
-    @Override
-    public void decisionCarriedOut(BranchId branch) {
-        decisions.carriedOut(branch.gtrid());
-    }
-
-    private boolean hasDecided() throws SQLException {
-        return DriverCalls.answer(() -> {
-            try (Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery("BEGIN NOT ATOMIC "
-                            + decisions.table().find(id.gtrid()) + "; COMMIT; SAVEPOINT nemcon; END")) {
-                return row.next() && DecisionTable.isCommitted(row.getString(1));
-            }
-        });
     }
 
     @Override

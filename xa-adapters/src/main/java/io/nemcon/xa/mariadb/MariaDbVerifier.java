@@ -4,10 +4,8 @@ import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Testimony;
-import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Deadline;
 import java.sql.SQLException;
@@ -148,28 +146,6 @@ final class MariaDbVerifier {
                     };
                 },
                 trouble -> OnePhaseEnd.unknown(unanswered + ": " + trouble));
-    }
-
-    /**
-     * Finds out whether a commit that decides its transaction was carried out: ends the connection, then reads the
-     * table of decisions, or writes a row there that rules the commit out.
-     */
-    OnePhaseEnd decided(Gtrid gtrid, Owner owner, DecisionTable decisions) {
-        return look(
-                inspection -> {
-                    if (!inspection.end(owner, departures)) {
-                        return null;
-                    }
-                    return decisions.decidedToCommit(
-                                    inspection.connection(),
-                                    gtrid,
-                                    MariaDbInspection.door(settings),
-                                    settings.verifyTimeout())
-                            ? OnePhaseEnd.COMMITTED
-                            : OnePhaseEnd.rolledBack("the connection was lost before " + gtrid + " was committed");
-                },
-                trouble -> OnePhaseEnd.unknown("XA COMMIT of " + gtrid + " on connection " + owner.connectionId()
-                        + " was not answered: " + trouble));
     }
 
     private OnePhaseEnd withoutRow(MariaDbInspection inspection, String unanswered, long sentNanos)

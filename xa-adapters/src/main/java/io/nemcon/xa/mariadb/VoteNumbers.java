@@ -35,15 +35,13 @@ final class VoteNumbers {
     /**
      * Runs a vote.
      *
-     * @param vote its statements, with semicolons between them
-     * @param usual the same as one command, for when it need not return the number
      * @return whether a statement of the branch had to wait for another one; the server says so only then
      */
-    boolean run(Connection connection, String vote, String usual) throws SQLException {
+    boolean run(Connection connection, String vote) throws SQLException {
         long due = dueNanos.get();
         long now = System.nanoTime();
         boolean asks = now - due >= 0 && dueNanos.compareAndSet(due, now + ASK_EVERY_NANOS);
-        return send(connection, asks ? "BEGIN NOT ATOMIC " + vote + ";" + tell + " END" : usual);
+        return send(connection, asks ? "BEGIN NOT ATOMIC " + vote + ";" + tell + " END" : vote);
     }
 
     /** Runs a vote as it is, for a server that has no such numbers. Returns the same. */

@@ -75,8 +75,8 @@ class DecidedInADatabaseTest {
         assertThat(TestPostgres.ask(orders, "select count(*) from pg_prepared_xacts where database = 'decided'"))
                 .isEqualTo("0");
         assertThat(TestMariaDb.ask(stock, "select count(*) from item")).isEqualTo("20");
-        assertThat(TestMariaDb.ask(stock, "select count(*) from nemcon_decision where outcome = 'S'"))
-                .as("sessions that decide there")
-                .isEqualTo("1");
+        assertThat(TestMariaDb.ask(stock, "show tables like 'nemcon_decision'"))
+                .as("MariaDB decides nothing")
+                .isNull();
     }
 }

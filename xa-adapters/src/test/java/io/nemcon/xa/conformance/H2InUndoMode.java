@@ -11,14 +11,8 @@ final class H2InUndoMode extends InUndoMode {
     }
 
     @Override
-    public String decisionText() {
-        return "NEMCON.VOTE";
-    }
-
-    /** It is parsed before it runs. */
-    @Override
-    public int messagesFromTextToDecision() {
-        return 1;
+    public boolean decides() {
+        return false;
     }
 
     @Override

@@ -10,9 +10,9 @@ class H2UndoConformanceTest {
     private static final ConformanceDatabase DATABASE = new H2InUndoMode();
 
     @Nested
-    class Decision extends DecisionConformance {
-        Decision() {
-            super(DATABASE);
+    class StoredDecisions extends StoredDecisionsConformance {
+        StoredDecisions() {
+            super(DATABASE, H2_TABLE);
         }
     }
 

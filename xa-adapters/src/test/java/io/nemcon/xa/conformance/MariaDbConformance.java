@@ -42,6 +42,11 @@ class MariaDbConformance implements ConformanceDatabase {
     }
 
     @Override
+    public boolean decides() {
+        return false;
+    }
+
+    @Override
     public void empty() throws SQLException {
         TestMariaDb.empty(NAME);
         TestMariaDb.makeWitnessTable(NAME);

@@ -55,9 +55,9 @@ class MariaDbConformanceTest {
 
     @Nested
     @Tag("long")
-    class Decision extends DecisionConformance {
-        Decision() {
-            super(DATABASE);
+    class StoredDecisions extends StoredDecisionsConformance {
+        StoredDecisions() {
+            super(DATABASE, MARIADB_TABLE);
         }
     }
 

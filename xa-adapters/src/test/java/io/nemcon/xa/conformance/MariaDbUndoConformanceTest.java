@@ -10,6 +10,11 @@ class MariaDbUndoConformanceTest {
 
     private static final ConformanceDatabase DATABASE = new InUndoMode(new MariaDbConformance()) {
         @Override
+        public boolean decides() {
+            return false;
+        }
+
+        @Override
         public Set<Trait> traits() {
             Set<Trait> traits = super.traits();
             traits.add(Trait.COMMITS_LATE);
@@ -28,9 +33,9 @@ class MariaDbUndoConformanceTest {
     };
 
     @Nested
-    class Decision extends DecisionConformance {
-        Decision() {
-            super(DATABASE);
+    class StoredDecisions extends StoredDecisionsConformance {
+        StoredDecisions() {
+            super(DATABASE, MARIADB_TABLE);
         }
     }
 

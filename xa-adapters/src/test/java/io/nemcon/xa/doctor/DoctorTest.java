@@ -14,7 +14,6 @@ import io.nemcon.xa.diagnosis.CommitMode;
 import io.nemcon.xa.diagnosis.Diagnosis;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
-import io.nemcon.xa.mariadb.MariaDbDecisionTable;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.testkit.FakeRegistrar;
@@ -174,13 +173,9 @@ class DoctorTest {
         assertThat(TestMariaDb.ask(maria, "show tables")).isNull();
 
         TestMariaDb.makeWitnessTable(DATABASE);
-        String makeDecisionTable =
-                new MariaDbDecisionTable(DATABASE).mend("app").split(";")[0];
-        TestMariaDb.execute(maria, makeDecisionTable);
         Diagnosis diagnosis = Doctor.examine(settings(maria));
         assertThat(diagnosis.problems()).isEmpty();
-        assertThat(checks(diagnosis, Verdict.OK))
-                .contains(DecisionCheck.CHECK, Trial.OWN_SESSION_KILLED, Trial.RESOLVE, Trial.WITNESS);
+        assertThat(checks(diagnosis, Verdict.OK)).contains(Trial.OWN_SESSION_KILLED, Trial.RESOLVE, Trial.WITNESS);
         assertThat(TestMariaDb.ask(maria, "select count(*) from nemcon_witness"))
                 .isEqualTo("0");
     }

@@ -1,7 +1,6 @@
 package io.nemcon.xa.mariadb;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.DecidedBy;
@@ -21,9 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two databases in undo mode of which the first decides: only the other one keeps what may have to be taken back. */
+/** Two databases in undo mode under a real client that would let a database decide. */
 @Tag("long")
-class MariaDbUndoDecidesTest {
+class MariaDbUndoWithClientTest {
 
     @TempDir
     private Path folder;
@@ -33,13 +32,13 @@ class MariaDbUndoDecidesTest {
     private NemconDataSource stock;
 
     private static String url(String name) {
-        return TestMariaDb.url("undo_decides_" + name, TestMariaDb.port());
+        return TestMariaDb.url("undo_client_" + name, TestMariaDb.port());
     }
 
     @BeforeEach
     void install() throws SQLException {
         for (String name : new String[] {"orders", "stock"}) {
-            TestMariaDb.create("undo_decides_" + name);
+            TestMariaDb.create("undo_client_" + name);
             TestMariaDb.execute(
                     url(name),
                     "create table account (id int primary key, balance int check (balance >= 0))",
@@ -95,49 +94,13 @@ class MariaDbUndoDecidesTest {
     }
 
     @Test
-    void theFirstKeepsNothingWhicheverItIs() throws Exception {
+    void theGroupDecidesEvenIfTheFirstDatabaseIsAskedTo() throws Exception {
         transfer(orders, stock);
-        assertThat(balances()).isEqualTo("90 110");
-        assertThat(kept("orders")).isEqualTo("0 0");
-        assertThat(kept("stock")).isEqualTo("1 1");
 
-        transfer(stock, orders);
-        assertThat(balances()).isEqualTo("100 100");
+        assertThat(balances()).isEqualTo("90 110");
         assertThat(kept("orders")).isEqualTo("1 1");
         assertThat(kept("stock")).isEqualTo("1 1");
-
-        nemcon.userTransaction().begin();
-        add(orders, 1);
-        nemcon.userTransaction().commit();
-        assertThat(kept("orders")).as("after one alone").isEqualTo("1 1");
-    }
-
-    /** By its number the group notices that a database was set back. */
-    @Test
-    void theLogReachesANewNumberSoonAfterEachDecision() throws Exception {
-        for (int i = 0; i < 5; i++) {
-            transfer(orders, stock);
-        }
-        String now = ask("orders", "select unix_timestamp(sysdate(3)) * 1000");
-
-        await().until(() -> ask("orders", "select max(since) >= " + now + " from nemcon_branch"), "1"::equals);
-    }
-
-    @Test
-    void aRoutineThatCommitsIsNoticed() throws Exception {
-        TestMariaDb.execute(
-                url("orders"),
-                "create procedure commits() begin update account set balance = 1 where id = 1; commit; end");
-        nemcon.userTransaction().begin();
-        try (Connection connection = orders.getConnection();
-                Statement statement = connection.createStatement()) {
-            statement.execute("call commits()");
-        }
-        add(stock, 10);
-
-        assertThatThrownBy(() -> nemcon.userTransaction().commit())
-                .hasStackTraceContaining("a statement has committed or rolled back the work before its end");
-        assertThat(ask("stock", "select balance from account")).isEqualTo("100");
+        assertThat(ask("orders", "show tables like 'nemcon_decision'")).isNull();
     }
 
     @Test
@@ -155,28 +118,5 @@ class MariaDbUndoDecidesTest {
 
         assertThat(balances()).isEqualTo("90 110");
         await().until(() -> ask("stock", "select state from nemcon_branch where shipped = 0"), "C"::equals);
-    }
-
-    @Test
-    void aLockNeedsTheGroupSoNothingIsCommitted() throws Exception {
-        nemcon.userTransaction().begin();
-        nemcon.userTransaction().lock("account:1");
-        add(orders, -10);
-        add(stock, 10);
-        assertThatThrownBy(() -> nemcon.userTransaction().commit()).hasMessageContaining("orders");
-        await().untilAsserted(() -> assertThat(balances()).isEqualTo("100 100"));
-    }
-
-    @Test
-    void whereARedoLogWasEverKeptAllIsCapturedWithinSeconds() throws Exception {
-        TestMariaDb.execute(
-                url("orders"), "update nemcon_redo set shipping_until = 1", "update account set balance = 1000000");
-
-        await().until(
-                        () -> {
-                            transfer(orders, stock);
-                            return ask("orders", "select count(*) from nemcon_images");
-                        },
-                        "1"::equals);
     }
 }
