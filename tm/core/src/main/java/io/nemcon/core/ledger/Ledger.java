@@ -60,6 +60,7 @@ public final class Ledger {
     final Searches searches = new Searches();
     final LockTable locks = new LockTable(this::lockGranted, this::lockWanted, this::electionChanged);
     final ServiceTable registry = new ServiceTable();
+    final IndexRanges ranges = new IndexRanges();
 
     /** Null until the first entry formed the group. */
     @Nullable
@@ -88,6 +89,7 @@ public final class Ledger {
     public Applied apply(long entryIndex, long entryTerm, Entry entry) {
         Invariant.check(entryIndex > index, "entry %s applied after entry %s", entryIndex, index);
         Invariant.check(entryTerm >= term, "entry %s is of term %s after term %s", entryIndex, entryTerm, term);
+        ranges.advance(index, entryIndex);
         index = entryIndex;
         term = entryTerm;
         timeMs = Math.max(timeMs, entry.leaderTimeMs()); // a new leader's clock may be behind
@@ -294,6 +296,7 @@ public final class Ledger {
         if (version > LedgerVersions.FIRST) {
             hash.add(version);
         }
+        ranges.hashInto(hash);
         return hash.value();
     }
 

@@ -28,7 +28,10 @@ import java.util.zip.CRC32C;
  */
 public final class LedgerSnapshot {
 
-    public static final int FORMAT_VERSION = 12;
+    public static final int FORMAT_VERSION = 13;
+
+    /** Format without {@link IndexRanges}; still written while each incarnation has used a single range. */
+    private static final int WITHOUT_RANGES = 12;
 
     /** Format without locks that wait for databases; still written where no session has any. */
     private static final int WITHOUT_KEPT_LOCKS = 11;
@@ -66,7 +69,8 @@ public final class LedgerSnapshot {
 
     public static byte[] write(Ledger ledger) {
         ByteWriter out = new ByteWriter(4_096);
-        boolean keptLocks = KeptLocksSnapshot.isNeeded(ledger);
+        boolean ranges = !ledger.ranges.isEmpty();
+        boolean keptLocks = ranges || KeptLocksSnapshot.isNeeded(ledger);
         boolean audit = keptLocks || !ledger.audit.isEmpty();
         boolean deciders = audit || ledger.sessions.all().stream().anyMatch(Session::decidesElsewhere);
         boolean announcements = deciders || !ledger.announcements.isEmpty();
@@ -76,7 +80,8 @@ public final class LedgerSnapshot {
         boolean locks = registry || !ledger.locks.isUntouched();
         boolean marks = locks || ledger.resources.anyMark();
         boolean joins = marks || hasJoins(ledger);
-        int withAudit = keptLocks ? FORMAT_VERSION : WITHOUT_KEPT_LOCKS;
+        int withKeptLocks = ranges ? FORMAT_VERSION : WITHOUT_RANGES;
+        int withAudit = keptLocks ? withKeptLocks : WITHOUT_KEPT_LOCKS;
         int withDeciders = audit ? withAudit : WITHOUT_AUDIT;
         int withAnnouncements = deciders ? withDeciders : WITHOUT_DECIDERS;
         int withDatabases = announcements ? withAnnouncements : WITHOUT_ANNOUNCEMENTS;
@@ -139,6 +144,9 @@ public final class LedgerSnapshot {
         }
         if (keptLocks) {
             KeptLocksSnapshot.write(out, ledger);
+        }
+        if (ranges) {
+            ledger.ranges.writeTo(out);
         }
         out.writeLong(ledger.hash());
         return out.writeInt(checksum(out.toByteArray(), out.length())).toByteArray();
@@ -213,6 +221,9 @@ public final class LedgerSnapshot {
             }
             if (version > WITHOUT_KEPT_LOCKS) {
                 KeptLocksSnapshot.read(in, ledger);
+            }
+            if (version > WITHOUT_RANGES) {
+                ledger.ranges.readFrom(in);
             }
         } catch (IllegalArgumentException badValue) {
             throw new MalformedBytesException("a snapshot with a bad value: " + badValue.getMessage());

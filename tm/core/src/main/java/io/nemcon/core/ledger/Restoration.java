@@ -11,15 +11,9 @@ import io.nemcon.core.protocol.EndReason;
  * and a person decides. A session that had ended decided nothing more. Decided branches are carried out as ever.
  *
  * <p>Locks are kept only for decided transactions that are not finished. Fencing tokens that were given out after the
- * backup are lower than any to come.
+ * backup are lower than any to come, and no session id is used again: see {@link IndexRanges}.
  */
 public final class Restoration {
-
-    /**
-     * Bits of an entry's index within its incarnation. Each incarnation has indexes of its own, so that no session id
-     * of the lost time is used again. 2^36 entries are enough for ten thousand a second for eighty days.
-     */
-    private static final int INDEX_BITS = 36;
 
     private Restoration() {}
 
@@ -27,13 +21,13 @@ public final class Restoration {
      * Turns the backup's ledger into the new one; the backup must not be used any more. The next entry is of term 1, as
      * in any new log.
      *
-     * @throws IllegalArgumentException if the backup is older than the group
+     * @throws IllegalArgumentException if the backup is older than the group, or no ids are left after it
      */
     public static Ledger of(Ledger backup) {
         if (backup.group == null) {
             throw new IllegalArgumentException("the backup is of a time before the group was formed");
         }
-        backup.index = ((backup.index >>> INDEX_BITS) + 1) << INDEX_BITS;
+        backup.index = backup.ranges.beginIncarnation(backup.index);
         backup.incarnation++;
         backup.term = 0;
         backup.notedIndex = 0;
@@ -55,8 +49,7 @@ public final class Restoration {
 
     /** Returns the incarnation in which this session was opened. */
     static int incarnationOf(SessionId session, Ledger ledger) {
-        long before = (ledger.index >>> INDEX_BITS) - (session.index() / Ledger.IDS_PER_ENTRY >>> INDEX_BITS);
-        return (int) (ledger.incarnation - before);
+        return ledger.incarnation - ledger.ranges.incarnationsSince(session, ledger.index);
     }
 
     /** Whether the session was alive in the backup, so that the outcomes of its undecided transactions are unknown. */

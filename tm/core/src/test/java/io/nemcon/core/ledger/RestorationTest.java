@@ -27,14 +27,20 @@ import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.core.protocol.Witness;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A group that is formed anew from a backup concludes nothing from what the backup does not say. */
 class RestorationTest {
 
     private static final ResourceName ORDERS = new ResourceName("orders");
+
+    /** The number of indexes in a range. */
+    private static final long RANGE = 1L << 36;
 
     private Ledger ledger = new Ledger();
     private long term = 1;
@@ -198,5 +204,78 @@ class RestorationTest {
     @Test
     void aBackupOfNoGroupIsRefused() {
         assertThatThrownBy(() -> Restoration.of(new Ledger())).hasMessageContaining("before the group was formed");
+    }
+
+    private void advanceTo(long index) {
+        ledger.apply(index, term, new Entry(1_000, List.of()));
+    }
+
+    @Test
+    void aSessionKeepsItsOutcomesAndGoesOnCommittingWhenTheLogEntersTheNextRange() {
+        advanceTo(RANGE - 1);
+        advanceTo(RANGE);
+
+        assertThat(ledger.outcome(gtrid(1, alive, 1))).isEqualTo(Outcome.COMMITTED);
+        assertThat(ledger.outcome(gtrid(1, ended, 2))).isEqualTo(Outcome.ABORTED);
+        assertThat(decide(gtrid(1, alive, 3), Decision.COMMIT))
+                .isEqualTo(new Result.Decided(Outcome.COMMITTED, Reason.NONE));
+    }
+
+    /** N: the log enters the next range. E: it advances to the end of its range. R: the group is restored. */
+    @ParameterizedTest
+    @ValueSource(strings = {"N", "NNN", "RN", "NR", "RRN", "NRR", "RNR", "NRNNRN", "ER", "ERN", "RERNER"})
+    void everySessionKeepsItsIncarnationThroughRangesAndRestorations(String history) {
+        List<Gtrid> committed = new ArrayList<>(List.of(gtrid(1, alive, 1), gtrid(1, ended, 1)));
+        for (char step : history.toCharArray()) {
+            long nextRange = (ledger.index() / RANGE + 1) * RANGE;
+            switch (step) {
+                case 'N' -> advanceTo(nextRange);
+                case 'E' -> advanceTo(nextRange - 100);
+                default -> restore();
+            }
+            Gtrid next = gtrid(ledger.incarnation(), open(100 + committed.size()), 1);
+            decide(next, Decision.COMMIT);
+            committed.add(next);
+            ledger = LedgerSnapshot.read(LedgerSnapshot.write(ledger));
+
+            for (Gtrid one : committed) {
+                assertThat(ledger.outcome(one)).isEqualTo(Outcome.COMMITTED);
+                assertThat(ledger.outcome(gtrid(one.incarnation() + 1, one.session(), 1)))
+                        .isEqualTo(Outcome.FORGOTTEN);
+                assertThat(ledger.outcome(gtrid(one.incarnation() - 1, one.session(), 1)))
+                        .isEqualTo(Outcome.FORGOTTEN);
+            }
+        }
+    }
+
+    @Test
+    void tokensKeepRisingIfTheLostGroupEnteredTheNextRangeAfterItsBackup() {
+        advanceTo(RANGE - 1);
+        byte[] backup = LedgerSnapshot.write(ledger);
+        advanceTo(RANGE + 1_000_000);
+        long lostToken = lock(open(3), 1);
+
+        ledger = LedgerSnapshot.read(backup);
+        restore();
+
+        assertThat(lock(open(4), 1)).isGreaterThan(lostToken);
+    }
+
+    /** The expected hashes and formats are those that the first release computes for the same entries. */
+    @Test
+    void theHashAndTheSnapshotFormatAreUnchangedWhileEachIncarnationUsesOneRange() {
+        advanceTo(RANGE / 4);
+        restore();
+        advanceTo(2 * RANGE - 1);
+
+        assertThat(ledger.hash() + " in format " + LedgerSnapshot.write(ledger)[0])
+                .isEqualTo("-8237894044471292911 in format 2");
+    }
+
+    @Test
+    void aRestorationThatWouldLeaveNoIdsIsRefused() {
+        advanceTo(Long.MAX_VALUE / Ledger.IDS_PER_ENTRY - 100);
+
+        assertThatThrownBy(this::restore).hasMessageContaining("limit rangesMax of 32768");
     }
 }

@@ -106,8 +106,9 @@ public final class GroupRestore {
     private static Ledger restored(Ledger backup, Path copy) throws LogException {
         try {
             return Restoration.of(backup);
-        } catch (IllegalArgumentException empty) {
-            throw new LogException("the copy " + copy + " holds no group: " + empty.getMessage(), empty);
+        } catch (IllegalArgumentException unusable) {
+            throw new LogException(
+                    "the copy " + copy + " holds no group that can be restored: " + unusable.getMessage(), unusable);
         }
     }
 
