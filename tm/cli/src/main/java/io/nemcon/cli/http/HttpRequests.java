@@ -50,6 +50,7 @@ final class HttpRequests implements HttpHandler {
         HttpAnswer answer;
         try {
             otherSites.check(exchange);
+            refuseQueryOfChange(exchange);
             answer = path.equals(HttpSessionRequests.PATH)
                     ? sessions.answer(exchange, body(exchange))
                     : answer(exchange, path);
@@ -57,6 +58,21 @@ final class HttpRequests implements HttpHandler {
             answer = refusal.answer(path);
         }
         replies.send(exchange, answer);
+    }
+
+    /**
+     * Refuses a query with any method but GET and HEAD. Those methods take their fields from the body, and a {@code
+     * ?dryRun=true} that was ignored would make the change that the caller only wanted to try.
+     */
+    private static void refuseQueryOfChange(HttpExchange exchange) throws HttpRefusal {
+        String method = exchange.getRequestMethod();
+        String query = exchange.getRequestURI().getRawQuery();
+        if (query != null && !query.isEmpty() && !method.equals("GET") && !method.equals("HEAD")) {
+            throw new HttpRefusal(
+                    BAD_REQUEST,
+                    "only GET and HEAD take query parameters, so nothing was changed: remove the query, and send"
+                            + " fields such as dryRun in the JSON body");
+        }
     }
 
     private HttpAnswer answer(HttpExchange exchange, String path) throws IOException, HttpRefusal {

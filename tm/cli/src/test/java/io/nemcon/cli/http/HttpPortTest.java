@@ -209,4 +209,16 @@ class HttpPortTest {
         assertThat(streamEnded.await(30, TimeUnit.SECONDS)).isTrue();
         assertThatThrownBy(() -> caller.get("/")).isInstanceOf(IOException.class);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POST", "PUT", "PATCH", "DELETE"})
+    void aRequestThatChangesSomethingIsRefusedIfItHasAQuery(String method) throws Exception {
+        for (String path : new String[] {"/api/v1/locks/a/release?dryRun=true", "/api/v1/x?y", "/api/v1/session?a=b"}) {
+            HttpResponse<String> answer = caller.send(method, path, "{}");
+
+            assertThat(answer.statusCode()).as(path).isEqualTo(400);
+            assertThat(answer.body()).contains("nothing was changed", "dryRun in the JSON body", "\"exitCode\":2");
+        }
+        assertThat(caller.send(method, "/api/v1/locks/a/release", "{}").body()).startsWith(method + " /api/v1/locks");
+    }
 }
