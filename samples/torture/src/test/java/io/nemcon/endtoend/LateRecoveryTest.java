@@ -7,6 +7,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.samples.harness.database.BankLogin;
 import io.nemcon.samples.harness.database.BankServer;
+import io.nemcon.samples.harness.database.BaseBackup;
 import io.nemcon.samples.harness.database.ServerDatabases;
 import io.nemcon.samples.harness.group.AgentProcess;
 import io.nemcon.torture.indoubt.Balances;
@@ -67,14 +68,14 @@ class LateRecoveryTest extends EndToEnd {
         String group = startNode("group", "outcomes.retention=7d");
         InDoubtProcess app = prepare(group);
         BankServer first = databases.servers().get(0);
-        BaseBackup backup = BaseBackup.take(first, folder.resolve("backup"));
+        BaseBackup backup = BaseBackup.take(first);
         app.decide();
         app.kill();
         teardown.add(AgentProcess.start("agent", group, databases.logins("agent"), folder));
         await().atMost(PATIENCE).until(() -> databases.prepared() == 0);
         assertThat(Balances.areAsDecided(databases, BRANCHES)).isTrue();
 
-        backup.restore(first);
+        backup.restore();
         await().atMost(PATIENCE)
                 .ignoreExceptions() // while the server is starting
                 .until(() -> databases.prepared() == 0 && Balances.areAsDecided(databases, BRANCHES));

@@ -19,6 +19,7 @@ import io.nemcon.xa.spi.Mode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,9 @@ class LostTransfersTest extends EndToEnd {
         databases.create(10, 100);
         first = databases.servers().get(0);
         login = databases.login(first.bank(), "app");
+        if (kind() == DatabaseKind.POSTGRESQL) { // as docs/redo.md says
+            PlainSql.execute(first.admin(), "GRANT SET ON PARAMETER session_replication_role TO " + login.user());
+        }
         shell.expect(0, "undo", "install", "--url", login.url(), "--user", login.user(), "--all");
         node = startNode("node");
         nemcon = connect(node, "app");
@@ -107,7 +112,7 @@ class LostTransfersTest extends EndToEnd {
                 .contains("\"transactions\":[]"));
         Path data = data();
         first.lives().stop();
-        BaseBackup.copyTree(data, folder.resolve("copy"), false);
+        copyTree(data, folder.resolve("copy"));
         first.lives().startAgain();
         eventually().until(banks::transferred);
         banks.transfer(AFTER - 1);
@@ -116,7 +121,7 @@ class LostTransfersTest extends EndToEnd {
 
         first.lives().crash();
         RunFolder.delete(data);
-        BaseBackup.copyTree(folder.resolve("copy"), data, false);
+        copyTree(folder.resolve("copy"), data);
         first.lives().startAgain();
         eventually().untilAsserted(() -> assertThat(
                         shell.expect(0, "incident", "list", "--nodes", node, "--output", "json"))
@@ -139,6 +144,14 @@ class LostTransfersTest extends EndToEnd {
         assertThat(first.bank().money()).isEqualTo(10 * 100 - BEFORE - AFTER - 1);
         assertThat(redo("apply")).isZero();
         assertThat(shell.said()).containsPattern("(?m)^0 transactions with 0 rows put back, 0 left out, ");
+    }
+
+    private static void copyTree(Path from, Path to) throws IOException {
+        try (Stream<Path> all = Files.walk(from)) {
+            for (Path one : all.toList()) {
+                Files.copy(one, to.resolve(from.relativize(one)), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
     }
 
     /** The lines of docs/redo.md that a person types. */
@@ -194,6 +207,6 @@ class LostTransfersTest extends EndToEnd {
     }
 
     final String ask(String query) throws SQLException {
-        return PlainSql.text(first.bank().plain(), query);
+        return PlainSql.text(first.admin(), query);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.samples.harness.database.BankServer;
+import io.nemcon.samples.harness.database.BaseBackup;
 import io.nemcon.samples.harness.database.ServerDatabases;
 import io.nemcon.torture.indoubt.Balances;
 import io.nemcon.xa.NemconDataSource;
@@ -55,7 +56,7 @@ class RestoredDatabaseTest extends EndToEnd {
     @Test
     void whatARestoredBackupLostIsSeenAndNothingNewIsDoneThereUntilAPersonSaysSo() throws Exception {
         banks.transfer(BEFORE);
-        BaseBackup backup = BaseBackup.take(first, folder.resolve("backup"));
+        BaseBackup backup = BaseBackup.take(first);
         banks.transfer(AFTER);
         first.lives().crash();
         first.lives().startAgain();
@@ -64,7 +65,7 @@ class RestoredDatabaseTest extends EndToEnd {
         eventually()
                 .untilAsserted(() -> assertThat(shell.expect(0, "tx", "list")).contains("\"transactions\":[]"));
 
-        backup.restore(first);
+        backup.restore();
         eventually().untilAsserted(() -> assertThat(shell.expect(0, "incident", "list"))
                 .contains("RESOURCE_SET_BACK", "\"resource\":\"bank-a\"", "its next transaction has number "));
         assertThat(shell.incidents()).hasSize(1);

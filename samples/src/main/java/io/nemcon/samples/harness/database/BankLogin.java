@@ -32,6 +32,11 @@ public record BankLogin(String database, String url, String user, String passwor
         return new BankLogin(resource, url, user, password, mode);
     }
 
+    /** Returns the same login, with another URL. */
+    public BankLogin at(String otherUrl) {
+        return new BankLogin(database, otherUrl, user, password, mode);
+    }
+
     public boolean isInUndoMode() {
         return mode.equals(UNDO);
     }

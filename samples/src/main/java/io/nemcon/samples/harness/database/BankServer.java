@@ -1,7 +1,9 @@
 package io.nemcon.samples.harness.database;
 
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
+import javax.sql.DataSource;
 
 /**
  * A database server that this process has started, with the operations that differ between databases. Thread-safe,
@@ -9,7 +11,14 @@ import java.util.List;
  */
 public interface BankServer extends AutoCloseable {
 
+    /** Returns its database, accessed as the user of the apps. On PostgreSQL that is the owner, and no superuser. */
     BankDatabase bank();
+
+    /** Returns connections of the server's administrator to that database. */
+    DataSource admin();
+
+    /** Starts it if it is not running, and waits until it accepts connections. */
+    void startAgain() throws IOException;
 
     /** Returns its processes. */
     ServerLives lives();

@@ -18,6 +18,9 @@ public enum DatabaseKind {
         }
     };
 
+    /** The role of apps and agents on PostgreSQL. */
+    public static final String POSTGRESQL_USER = "bank";
+
     private final String words;
 
     DatabaseKind(String words) {

@@ -16,11 +16,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A MariaDB server with its data in a folder of the demo. Isolation is READ COMMITTED by default, as in PostgreSQL. The
+ * A MariaDB server with a binary log, and with its data in a folder of the demo. Isolation is READ COMMITTED by default, as in PostgreSQL. The
  * performance schema is on, since only there the server tells which app a connection belongs to; its measurements are
  * off, as they are in a server with MariaDB's defaults.
  */
@@ -124,6 +125,9 @@ final class MariaDbBankServer extends StartedServer {
                 "--max-connections=" + (2 * clients + SPARE_CONNECTIONS),
                 "--transaction-isolation=READ-COMMITTED",
                 "--innodb-flush-log-at-trx-commit=1",
+                "--log-bin=binlog",
+                "--sync-binlog=1",
+                "--server-id=1",
                 "--innodb-lock-wait-timeout=" + LOCK_TIMEOUT_SECONDS,
                 "--lock-wait-timeout=" + LOCK_TIMEOUT_SECONDS,
                 "--performance-schema=ON",
@@ -165,10 +169,22 @@ final class MariaDbBankServer extends StartedServer {
 
     @Override
     void checkDurable() throws IOException, SQLException {
-        int setting = PlainSql.number(bank().plain(), "SELECT @@innodb_flush_log_at_trx_commit");
-        if (setting != 1) {
-            throw new IOException(bank().name() + " runs with innodb_flush_log_at_trx_commit = " + setting);
+        for (String setting : List.of("innodb_flush_log_at_trx_commit", "log_bin", "sync_binlog")) {
+            int value = PlainSql.number(bank().plain(), "SELECT @@" + setting + " + 0");
+            if (value != 1) {
+                throw new IOException(bank().name() + " runs with " + setting + " = " + value + ", and not 1");
+            }
         }
+    }
+
+    @Override
+    public DataSource admin() {
+        return bank().plain();
+    }
+
+    @Override
+    Connection connect() throws SQLException {
+        return DriverManager.getConnection(url(port), USER, "");
     }
 
     private static String url(int port) {

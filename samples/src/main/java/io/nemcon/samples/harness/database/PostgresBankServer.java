@@ -1,27 +1,39 @@
 package io.nemcon.samples.harness.database;
 
 import com.zaxxer.hikari.HikariConfig;
+import io.nemcon.samples.harness.process.FreePorts;
 import io.nemcon.samples.harness.process.Signals;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.ds.PGSimpleDataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A PostgreSQL server with its data in a folder of the demo. */
+/**
+ * A PostgreSQL server with its data in a folder of the demo. Apps and agents log in as the owner of the database, which
+ * is no superuser.
+ */
 final class PostgresBankServer extends StartedServer {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresBankServer.class);
     /** Message of the library that starts servers, if it has no programs for this platform. */
     private static final String NO_BINARIES = "Missing embedded postgres binaries";
 
-    private static final String USER = "postgres";
+    static final String SUPERUSER = "postgres";
+
+    private static final String USER = DatabaseKind.POSTGRESQL_USER;
+    private static final String DATABASE = "postgres";
     private static final String ROOT = "root";
     private static final int STARTS_MAX = 3;
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
@@ -30,11 +42,41 @@ final class PostgresBankServer extends StartedServer {
 
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
 
-    private final EmbeddedPostgres server;
+    private final Path data;
+    private final int port;
 
-    private PostgresBankServer(String name, HikariConfig pool, EmbeddedPostgres server, ServerLives lives) {
-        super(name, pool, lives, UndoTables.IN_SCHEMA);
+    /** Null in a server that runs on a copy of another one's data. */
+    private final @Nullable EmbeddedPostgres server;
+
+    private final AtomicInteger folders = new AtomicInteger();
+
+    private PostgresBankServer(String name, Path data, int port, @Nullable EmbeddedPostgres server, ServerLives lives) {
+        super(name, pool(port), lives, UndoTables.IN_SCHEMA);
+        this.data = data;
+        this.port = port;
         this.server = server;
+    }
+
+    /** @throws IllegalArgumentException if it is a server of another kind */
+    static PostgresBankServer of(BankServer server) {
+        if (server instanceof PostgresBankServer postgres) {
+            return postgres;
+        }
+        throw new IllegalArgumentException(server.bank().name() + " is not a PostgreSQL server");
+    }
+
+    private static HikariConfig pool(int port) {
+        HikariConfig pool = new HikariConfig();
+        pool.setDataSource(connections(port, USER));
+        pool.setInitializationFailTimeout(-1);
+        return pool;
+    }
+
+    private static DataSource connections(int port, String user) {
+        PGSimpleDataSource connections = new PGSimpleDataSource();
+        connections.setUrl(url(port));
+        connections.setUser(user);
+        return connections;
     }
 
     /** Starts a server; tries again if another process has taken its port. */
@@ -65,8 +107,9 @@ final class PostgresBankServer extends StartedServer {
                 e);
     }
 
-    private static EmbeddedPostgres.Builder builder(Path data, Path log, int clients, int branches) {
+    private static EmbeddedPostgres.Builder builder(Path data, Path log, int clients, int branches) throws IOException {
         return EmbeddedPostgres.builder()
+                .setPort(FreePorts.find(1).get(0))
                 .setDataDirectory(data)
                 .setCleanDataDirectory(false)
                 .setPGStartupWait(START_TIMEOUT)
@@ -91,12 +134,69 @@ final class PostgresBankServer extends StartedServer {
                 Files.readAllLines(data.resolve("postmaster.pid")).get(0).trim());
         ProcessHandle postmaster = ProcessHandle.of(pid)
                 .orElseThrow(() -> new IOException("PostgreSQL for " + name + " ended at once, pid " + pid));
-        HikariConfig pool = new HikariConfig();
-        pool.setDataSource(server.getPostgresDatabase());
-        PostgresBankServer started = new PostgresBankServer(
-                name, pool, server, new ServerLives(name, command(postmaster), Signals.INT, log, postmaster));
+        ServerLives lives = new ServerLives(name, command(postmaster), Signals.INT, log, postmaster);
+        PostgresBankServer started = new PostgresBankServer(name, data, server.getPort(), server, lives);
+        try {
+            PlainSql.execute(
+                    started.admin(),
+                    "CREATE ROLE " + USER + " LOGIN IN ROLE pg_checkpoint",
+                    "ALTER DATABASE " + DATABASE + " OWNER TO " + USER);
+        } catch (SQLException e) {
+            started.close();
+            throw new IOException("the role " + USER + " could not be created: " + e.getMessage(), e);
+        }
         started.requireDurable();
         return started;
+    }
+
+    /** Starts another server with this one's settings on a copy of its data, and waits until it accepts connections. */
+    PostgresBankServer startOn(Path copy) throws IOException {
+        int otherPort = FreePorts.find(1).get(0);
+        List<String> command = new ArrayList<>(lives().command());
+        if (!command.contains("-D") || !command.contains("-p")) {
+            throw new IOException(bank().name() + " cannot be copied: this system does not tell its command");
+        }
+        command.set(command.indexOf("-D") + 1, copy.toString());
+        command.set(command.indexOf("-p") + 1, Integer.toString(otherPort));
+        String label = String.valueOf(copy.getFileName());
+        ServerLives lives = ServerLives.start(label, command, Signals.INT, copy.resolveSibling(label + ".log"));
+        PostgresBankServer started = new PostgresBankServer(bank().name(), copy, otherPort, null, lives);
+        started.useModeOf(this);
+        try {
+            started.startAgain();
+            return started;
+        } catch (IOException e) {
+            started.close();
+            throw e;
+        }
+    }
+
+    Path data() {
+        return data;
+    }
+
+    /** Returns an unused name for a folder beside its data. */
+    Path newFolder(String purpose) {
+        return data.resolveSibling(data.getFileName() + "-" + purpose + "-" + folders.incrementAndGet());
+    }
+
+    /** Changes a setting that takes no restart. The server's processes read it a moment later. */
+    void set(String setting, String value) throws SQLException {
+        PlainSql.execute(admin(), "ALTER SYSTEM SET " + setting + " = '" + value + "'", "SELECT pg_reload_conf()");
+    }
+
+    void setLockTimeoutOfRole() throws SQLException {
+        PlainSql.execute(admin(), "ALTER ROLE " + USER + " SET lock_timeout = " + LOCK_TIMEOUT.toMillis());
+    }
+
+    @Override
+    Connection connect() throws SQLException {
+        return admin().getConnection();
+    }
+
+    @Override
+    public DataSource admin() {
+        return connections(port, SUPERUSER);
     }
 
     /** Returns the command that started the server; empty if the operating system does not tell it. */
@@ -105,13 +205,17 @@ final class PostgresBankServer extends StartedServer {
         if (program.isEmpty()) {
             return List.of();
         }
-        List<String> command = new ArrayList<>();
-        if (ROOT.equals(System.getProperty("user.name"))) {
-            command.addAll(List.of("unshare", "-U")); // PostgreSQL refuses to run as root
-        }
-        command.add(program);
+        List<String> command = new ArrayList<>(List.of(program));
         command.addAll(List.of(postmaster.info().arguments().orElse(new String[0])));
-        return command;
+        return notAsRoot(command);
+    }
+
+    /** PostgreSQL and PgBouncer refuse to run as root, so root gives them a user namespace. */
+    static List<String> notAsRoot(List<String> command) {
+        List<String> all =
+                new ArrayList<>(ROOT.equals(System.getProperty("user.name")) ? List.of("unshare", "-U") : List.of());
+        all.addAll(command);
+        return all;
     }
 
     /** The library that starts the server turns both off unless told otherwise. */
@@ -127,13 +231,20 @@ final class PostgresBankServer extends StartedServer {
 
     @Override
     public int port() {
-        return server.getPort();
+        return port;
     }
 
     @Override
     String url(String app, int port) {
-        return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?ApplicationName=" + app
-                + "&options=-c%20lock_timeout%3D" + LOCK_TIMEOUT.toMillis();
+        return urlWithoutOptions(app, port) + "&options=-c%20lock_timeout%3D" + LOCK_TIMEOUT.toMillis();
+    }
+
+    static String urlWithoutOptions(String app, int port) {
+        return url(port) + "?ApplicationName=" + app;
+    }
+
+    private static String url(int port) {
+        return "jdbc:postgresql://127.0.0.1:" + port + "/" + DATABASE;
     }
 
     @Override
@@ -159,6 +270,10 @@ final class PostgresBankServer extends StartedServer {
     @Override
     public void close() {
         super.close();
+        if (server == null) {
+            lives().crash();
+            return;
+        }
         try {
             server.close();
         } catch (IOException e) {

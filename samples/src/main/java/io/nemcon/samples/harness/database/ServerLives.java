@@ -43,6 +43,37 @@ public final class ServerLives implements AutoCloseable {
         this.leash = Leash.on(server.pid(), ending);
     }
 
+    /** Starts the first process of a server. It accepts connections a little later. */
+    static ServerLives start(String name, List<String> command, Signals ending, Path log) throws IOException {
+        return new ServerLives(name, command, ending, log, launch(command, log));
+    }
+
+    private static ProcessHandle launch(List<String> command, Path log) throws IOException {
+        ProcessBuilder.Redirect toLog = ProcessBuilder.Redirect.appendTo(log.toFile());
+        return new ProcessBuilder(command)
+                .redirectOutput(toLog)
+                .redirectError(toLog)
+                .start()
+                .toHandle();
+    }
+
+    List<String> command() {
+        return command;
+    }
+
+    /**
+     * Starts it as often as it takes until it answers. A start fails while the port, or the shared memory of killed
+     * processes, is not free yet.
+     */
+    void startUntil(Waiting.Condition answers) throws IOException {
+        Waiting.until(name + " accepts connections; its log is " + log, () -> {
+            if (!isAlive()) {
+                startAgain();
+            }
+            return answers.holds();
+        });
+    }
+
     public boolean isAlive() {
         return server.isAlive();
     }
@@ -69,12 +100,8 @@ public final class ServerLives implements AutoCloseable {
         if (command.isEmpty()) {
             throw new IOException(name + " cannot be started again: this system does not tell its command");
         }
-        ProcessBuilder.Redirect toLog = ProcessBuilder.Redirect.appendTo(log.toFile());
-        Process started = new ProcessBuilder(command)
-                .redirectOutput(toLog)
-                .redirectError(toLog)
-                .start();
-        server = started.toHandle();
+        leash.close();
+        server = launch(command, log);
         leash = Leash.on(server.pid(), ending);
     }
 
@@ -87,7 +114,9 @@ public final class ServerLives implements AutoCloseable {
     }
 
     private List<ProcessHandle> all() {
-        return Stream.concat(Stream.of(server), server.descendants()).toList();
+        // The id of a process that has ended may belong to another one by now.
+        return Stream.concat(Stream.of(server), server.isAlive() ? server.descendants() : Stream.empty())
+                .toList();
     }
 
     private void awaitEnd(List<ProcessHandle> processes) {

@@ -3,6 +3,7 @@ package io.nemcon.samples.harness.database;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ abstract class StartedServer implements BankServer {
      */
     StartedServer(String name, HikariConfig pool, ServerLives lives, String undoTable) {
         pool.setPoolName("demo-" + name);
+        pool.setMinimumIdle(0); // or the pool retries ever more slowly while the server is down
         pool.setMaximumPoolSize(OWN_CONNECTIONS);
         this.bank = new BankDatabase(name, new HikariDataSource(pool));
         this.lives = lives;
@@ -51,6 +53,9 @@ abstract class StartedServer implements BankServer {
 
     abstract String user();
 
+    /** Opens a connection without the pool, which would wait for a server that is down. */
+    abstract Connection connect() throws SQLException;
+
     @Override
     public final BankDatabase bank() {
         return bank;
@@ -59,6 +64,20 @@ abstract class StartedServer implements BankServer {
     @Override
     public final ServerLives lives() {
         return lives;
+    }
+
+    @Override
+    public final void startAgain() throws IOException {
+        lives.startUntil(() -> {
+            connect().close();
+            return true;
+        });
+        ((HikariDataSource) bank.plain()).getHikariPoolMXBean().softEvictConnections();
+    }
+
+    /** Takes over the mode of the server that this one is a copy of. */
+    final void useModeOf(StartedServer original) {
+        undo = original.undo == null ? null : new UndoTables(bank, undoTable);
     }
 
     @Override

@@ -1,5 +1,7 @@
 /**
- * Database servers with a bank in each: starts, crashes and stops them, and looks for prepared branches.
+ * Database servers with a bank in each: starts, crashes and stops them, and looks for prepared branches. A
+ * PostgreSQL server can have a {@link io.nemcon.samples.harness.database.Standby}, a
+ * {@link io.nemcon.samples.harness.database.BaseBackup} and a {@link io.nemcon.samples.harness.database.PgBouncer}.
  *
  * <p>May import {@code harness.process}. Start reading at {@link io.nemcon.samples.harness.database.BankServer}.
  */

@@ -6,8 +6,8 @@ import io.nemcon.endtoend.EndToEnd;
 import io.nemcon.endtoend.NemconShell;
 import io.nemcon.endtoend.OwnNode;
 import io.nemcon.node.host.Host;
-import io.nemcon.samples.harness.database.BankDatabase;
 import io.nemcon.samples.harness.database.BankLogin;
+import io.nemcon.samples.harness.database.BankServer;
 import io.nemcon.samples.harness.database.PlainSql;
 import io.nemcon.samples.harness.database.ServerDatabases;
 import io.nemcon.samples.harness.group.AgentProcess;
@@ -73,13 +73,13 @@ class LongPreparedTest extends EndToEnd {
     }
 
     private Puppet shop() throws Exception {
-        return teardown.add(Puppet.start("shop", node, logins("postgres"), folder))
+        return teardown.add(Puppet.start("shop", node, databases.logins("shop"), folder))
                 .ready();
     }
 
     private void execute(String sql) throws SQLException {
-        for (BankDatabase bank : databases.both()) {
-            PlainSql.execute(bank.plain(), sql);
+        for (BankServer server : databases.servers()) {
+            PlainSql.execute(server.admin(), sql);
         }
     }
 
@@ -101,7 +101,7 @@ class LongPreparedTest extends EndToEnd {
     void aBranchThatItsLivingOwnerLeavesPreparedIsLeftToItAndItsAgeIsTold() throws Exception {
         node(Host.real());
         Puppet shop = shop();
-        agentAs("postgres");
+        agentAs(databases.logins("beside").get(0).user());
         assertThat(shop.does("begin")).isEqualTo("done");
         assertThat(shop.does("write 70")).isEqualTo("done");
         shop.arm("CLIENT_BEFORE_DECIDE", "PAUSE");

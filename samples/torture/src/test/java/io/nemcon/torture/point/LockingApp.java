@@ -7,6 +7,7 @@ import io.nemcon.client.jta.RolledBackException;
 import io.nemcon.client.lock.DistributedLock;
 import io.nemcon.client.lock.LockException;
 import io.nemcon.client.lock.LockingTransaction;
+import io.nemcon.samples.harness.database.DatabaseKind;
 import io.nemcon.xa.NemconDataSource;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -63,7 +64,7 @@ public final class LockingApp {
             String[] database = arguments[i].split("=", 2);
             databases.add(NemconDataSource.builder(nemcon, database[0])
                     .url(database[1])
-                    .user("postgres")
+                    .user(DatabaseKind.POSTGRESQL_USER)
                     .connectionTimeout(Duration.ofSeconds(5))
                     .build());
         }

@@ -6,6 +6,7 @@ import io.nemcon.client.DecidedBy;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.NamedXa;
+import io.nemcon.samples.harness.database.DatabaseKind;
 import io.nemcon.xa.NemconDataSource;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;
@@ -53,7 +54,7 @@ public final class QueueingApp {
         String[] address = arguments[3].split("=", 2);
         NemconDataSource database = NemconDataSource.builder(nemcon, address[0])
                 .url(address[1])
-                .user("postgres")
+                .user(DatabaseKind.POSTGRESQL_USER)
                 .build();
         QueueingApp app = new QueueingApp(nemcon, database, broker);
         Parent.listen(line -> new Thread(app::send).start());
