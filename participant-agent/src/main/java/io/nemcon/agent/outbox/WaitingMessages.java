@@ -27,6 +27,9 @@ final class WaitingMessages {
 
     private static final int FAILURE_MAX = 1_000;
 
+    /** Names the id too, because a table that was dropped and created again gives out the same numbers. */
+    private static final String ONE_MESSAGE = " WHERE seq = ? AND id = ?";
+
     private static final long PAUSE_MIN_MS = 500;
     private static final long PAUSE_MAX_MS = 30_000;
     private static final int PAUSE_DOUBLINGS = 10;
@@ -125,10 +128,10 @@ final class WaitingMessages {
 
     /** Removes delivered messages. */
     void remove(OutboxTable table, Collection<WaitingMessage> delivered) throws SQLException {
-        change(
-                "DELETE FROM " + table.table() + " WHERE seq = ?",
-                delivered,
-                (delete, one) -> delete.setLong(1, one.seq()));
+        change("DELETE FROM " + table.table() + ONE_MESSAGE, delivered, (delete, one) -> {
+            delete.setLong(1, one.seq());
+            delete.setString(2, one.message().id());
+        });
     }
 
     /** A message that was not accepted. */
@@ -141,7 +144,7 @@ final class WaitingMessages {
      */
     void failed(OutboxTable table, Collection<Failed> failures, PausedTopics paused, long nowMs) throws SQLException {
         change(
-                "UPDATE " + table.table() + " SET failures = ?, failure = ?, retry_at = ? WHERE seq = ?",
+                "UPDATE " + table.table() + " SET failures = ?, failure = ?, retry_at = ?" + ONE_MESSAGE,
                 failures,
                 (update, one) -> {
                     update.setInt(1, one.message().failures() + 1);
@@ -157,6 +160,7 @@ final class WaitingMessages {
                                                             .message()
                                                             .topic())));
                     update.setLong(4, one.message().seq());
+                    update.setString(5, one.message().message().id());
                 });
     }
 

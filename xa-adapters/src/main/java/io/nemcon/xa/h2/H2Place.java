@@ -29,10 +29,15 @@ final class H2Place {
         return path == null ? null : new NumberedPlace(at(path), number(connection));
     }
 
+    /** Whether the constant exists. */
+    static boolean isNumbered(Connection connection) throws SQLException {
+        return text(connection, "SELECT 1 FROM INFORMATION_SCHEMA.CONSTANTS WHERE CONSTANT_NAME = 'NEMCON_DATABASE'")
+                != null;
+    }
+
     /** Returns null where this user may not create the constant, and nobody else has. */
     private static @Nullable Long number(Connection connection) throws SQLException {
-        String there = "SELECT 1 FROM INFORMATION_SCHEMA.CONSTANTS WHERE CONSTANT_NAME = 'NEMCON_DATABASE'";
-        if (text(connection, there) == null) {
+        if (!isNumbered(connection)) {
             try (Statement statement = connection.createStatement()) {
                 statement.execute("CREATE CONSTANT IF NOT EXISTS " + NUMBER + " VALUE "
                         + ThreadLocalRandom.current().nextLong(1, NUMBER_MAX));

@@ -28,6 +28,12 @@ final class H2Recovery implements RecoverableResource {
     private final H2Prepared prepared;
     private volatile @Nullable Connection connection;
 
+    /** Whether the last {@link #place} had a number. */
+    private boolean numberTold;
+
+    /** Whether that number has been dropped since, so that {@link #place} has to create another one. */
+    private boolean numberLost;
+
     H2Recovery(ResourceName name, H2XaDataSource source, H2Prepared prepared) {
         this.name = name;
         this.source = source;
@@ -94,13 +100,27 @@ final class H2Recovery implements RecoverableResource {
 
     @Override
     public boolean mayBeSetBack() {
-        return connection == null;
+        return connection == null || numberLost;
     }
 
     @Override
     public @Nullable NumberedPlace place() throws ResourceUnreachableException {
         try {
-            return H2Place.of(connection());
+            NumberedPlace place = H2Place.of(connection());
+            numberTold = place != null && place.number() != null;
+            numberLost = false;
+            return place;
+        } catch (SQLException e) {
+            throw unreachable(e);
+        }
+    }
+
+    /** Deletes nothing, but notices if somebody has emptied the database. */
+    @Override
+    public boolean tidy() throws ResourceUnreachableException {
+        try {
+            numberLost = numberTold && !H2Place.isNumbered(connection());
+            return false;
         } catch (SQLException e) {
             throw unreachable(e);
         }

@@ -42,6 +42,11 @@ final class MariaDbPlace {
         try (Statement statement = connection.createStatement()) {
             statement.execute(table.tryToNumber(ThreadLocalRandom.current().nextLong(1, NUMBER_MAX)));
         }
+        return storedNumber(connection, table);
+    }
+
+    /** The number in the witness table; null if there is no table, or no number in it. Changes nothing. */
+    static @Nullable Long storedNumber(Connection connection, WitnessTable table) throws SQLException {
         String number = text(connection, table.catalog("1")) == null ? null : text(connection, table.number());
         return number == null ? null : Long.valueOf(number);
     }

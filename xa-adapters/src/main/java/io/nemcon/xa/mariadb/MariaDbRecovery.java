@@ -278,6 +278,7 @@ final class MariaDbRecovery implements RecoverableResource {
     @Override
     public List<WitnessedBranch> oldWitnesses(GroupId group, int max) throws ResourceUnreachableException {
         return ask(inspection -> {
+            numberTold = numberTold && MariaDbPlace.storedNumber(inspection.connection(), table) != null; // or dropped
             tableSeen |= !numberTold && MariaDbPlace.mayBeNumbered(inspection.connection(), table);
             return sweep.next(inspection, group, max);
         });

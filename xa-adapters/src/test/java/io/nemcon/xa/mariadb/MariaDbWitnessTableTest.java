@@ -14,6 +14,7 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.DatabaseResourceAdapter;
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.TestMariaDb;
 import java.sql.SQLException;
@@ -90,6 +91,24 @@ class MariaDbWitnessTableTest extends MariaDbTest {
         second.release();
         assertThat(witnesses()).isEqualTo("1");
         assertThat(balance(1)).isEqualTo("80");
+    }
+
+    @Test
+    void theAgentNumbersATableThatWasCreatedAgain() throws Exception {
+        NemconDataSource orders = open("orders");
+        withdrawTen(orders);
+        transactions.commit();
+        RecoverableResource agent = registrar.resource("orders");
+        Long before = agent.place().number();
+        TestMariaDb.execute(url, "drop table nemcon_witness");
+        withdrawTen(orders);
+        transactions.commit();
+
+        agent.oldWitnesses(FakeTransactions.GROUP, 10);
+
+        assertThat(agent.mayBeSetBack()).isTrue();
+        assertThat(agent.place().number()).isNotNull().isNotEqualTo(before);
+        assertThat(agent.mayBeSetBack()).isFalse();
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -130,6 +131,58 @@ abstract class OutboxConformance {
     }
 
     /** Its number is lower than those of messages that are long delivered and removed. */
+    private void dropTable() throws SQLException {
+        try (Connection connection = orders.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("drop table " + table());
+        }
+    }
+
+    /** Whether a failed statement ends its transaction, so that the one that finds no table has to be repeated. */
+    protected boolean failsWithItsStatement() {
+        return false;
+    }
+
+    private void commitIntoNewTable(String message) throws Exception {
+        dropTable();
+        if (failsWithItsStatement()) {
+            assertThatThrownBy(() -> committed(message))
+                    .isInstanceOfSatisfying(
+                            SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("40001"))
+                    .hasMessageContaining("repeat the transaction");
+            nemcon.userTransaction().rollback();
+        }
+        committed(message);
+    }
+
+    @Test
+    void aTableThatWasDroppedIsCreatedAgain() throws Exception {
+        committed("a1");
+
+        commitIntoNewTable("a2");
+
+        deliver();
+        awaitTexts("a2");
+    }
+
+    @Test
+    void aMessageInANewTableIsNotTakenForTheDeliveredOneWithItsNumber() throws Exception {
+        committed("a1");
+        CompletableFuture<Void> replaced = new CompletableFuture<>();
+        delivery = OutboxDelivery.start(nemcon, "orders", orders, message -> {
+            received.add(message);
+            replaced.join();
+        });
+        try {
+            awaitTexts("a1");
+            commitIntoNewTable("a2");
+        } finally {
+            replaced.complete(null);
+        }
+
+        awaitTexts("a2");
+    }
+
     @Test
     void aMessageThatIsCommittedLateIsNotSkipped() throws Exception {
         deliver();

@@ -18,4 +18,9 @@ class PostgresOutboxTest extends OutboxConformance {
     protected String table() {
         return "nemcon_messages.nemcon_outbox";
     }
+
+    @Override
+    protected boolean failsWithItsStatement() {
+        return true;
+    }
 }

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /*
@@ -138,6 +139,9 @@ public enum OutboxTable {
     /** SQLSTATE for something that is not in the state for it. */
     private static final String UNFIT = "55000";
 
+    /** SQLSTATEs for a table that does not exist: that of PostgreSQL, the standard one, and two more of H2. */
+    private static final Set<String> MISSING = Set.of("42P01", "42S02", "42S03", "42S04");
+
     private final String table;
     private final String settledView;
 
@@ -176,6 +180,16 @@ public enum OutboxTable {
     /** Query that returns why the table is not created without an administrator; no row if it can be. */
     String hindrance() {
         return "";
+    }
+
+    /** Whether a statement failed because the table does not exist. */
+    static boolean isMissing(SQLException error) {
+        return MISSING.contains(String.valueOf(error.getSQLState()));
+    }
+
+    /** Whether a transaction can go on after one of its statements has failed. */
+    final boolean goesOnAfterErrors() {
+        return this != POSTGRESQL;
     }
 
     final String insert() {

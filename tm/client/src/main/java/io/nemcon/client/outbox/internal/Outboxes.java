@@ -65,6 +65,11 @@ public final class Outboxes {
         return table;
     }
 
+    /** Called when the table has been dropped, so that {@link #tableOf} creates it again. */
+    void forget(DataSource dataSource) {
+        seen.remove(dataSource);
+    }
+
     /** Looks at the new table again: the transaction may be in undo mode, and the table has no guards yet. */
     private static void requireSeen(OutboxTable table, Connection connection) throws SQLException {
         if (!table.isThere(connection)) {

@@ -59,22 +59,53 @@ final class TableOutbox implements Outbox {
         OutboxTable table;
         try (Connection connection = dataSource.getConnection()) {
             requireCommit(connection, topic, inTransaction);
-            table = client.tableOf(dataSource, connection);
-            try (PreparedStatement insert = connection.prepareStatement(table.insert())) {
+            table = write(connection, inTransaction, insert -> {
                 insert.setString(1, id);
                 insert.setString(2, topic);
                 insert.setString(3, key);
                 insert.setString(4, encoded);
                 insert.setBytes(5, body);
                 insert.setLong(6, nowMs);
-                insert.executeUpdate();
-            }
+            });
         }
         if (inTransaction && !client.participants().contains(dataSource)) {
             requirePart(table, topic, id);
             client.participants().add(dataSource);
         }
         return id;
+    }
+
+    private interface Values {
+        void bind(PreparedStatement insert) throws SQLException;
+    }
+
+    /** Inserts a message, and creates the table again if it has been dropped. Returns the table. */
+    private OutboxTable write(Connection connection, boolean inTransaction, Values values) throws SQLException {
+        OutboxTable table = client.tableOf(dataSource, connection);
+        try {
+            insert(connection, table, values);
+        } catch (SQLException e) {
+            if (!OutboxTable.isMissing(e)) {
+                throw e;
+            }
+            client.forget(dataSource);
+            if (inTransaction && !table.goesOnAfterErrors()) {
+                throw new SQLException(
+                        table.table()
+                                + " has been dropped, and the next message creates it again: repeat the transaction",
+                        "40001",
+                        e);
+            }
+            insert(connection, client.tableOf(dataSource, connection), values);
+        }
+        return table;
+    }
+
+    private static void insert(Connection connection, OutboxTable table, Values values) throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement(table.insert())) {
+            values.bind(insert);
+            insert.executeUpdate();
+        }
     }
 
     /**
