@@ -8,6 +8,9 @@
  * such a transaction. Its owner may also leave it to the group, with all three branches prepared: a lock came in, or the group has not
  * confirmed where the session decides. Messages are late or lost, the client dies, or is taken for dead while it works.
  *
+ * No database loses a commit here, so the row may go as soon as every branch is committed. standby.pml and handover.pml add failovers
+ * and restores, and show why it has to stay until the group has acknowledged the commit.
+ *
  * ASSERTED, when nothing can happen any more:
  *   all branches are committed, or none is;
  *   nothing is prepared;

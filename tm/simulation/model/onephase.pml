@@ -6,12 +6,18 @@
  * question to the group. The server may crash: what was not committed is gone then, and ids of lost transactions are given
  * out again, to transactions of others.
  *
- * ASSERTED: what the application is told, committed or rolled back, is so, and stays so when nothing can happen any more.
- * COVERED: each of committed, rolled back and unknown is told.
+ * With BINLOG (MariaDB with a binary log, and a row as the witness) a crash may bring the branch back as prepared, even after
+ * its commit was acknowledged. An agent commits it. Its row is not visible until then, so the owner reads the list of
+ * prepared branches first, and on the same connection.
+ *
+ * ASSERTED: what the application is told, committed or rolled back, is so, and stays so when nothing can happen any more;
+ *   nothing stays prepared.
+ * COVERED: each of committed, rolled back and unknown is told; an acknowledged commit comes back as prepared.
  */
 #define WORKING 0
 #define DONE    1
 #define UNDONE  2
+#define PREPARED 3
 
 #define COMMITTED   1
 #define ROLLED_BACK 2
@@ -36,7 +42,11 @@ end: do
   :: atomic { sent && connection && br==WORKING -> sent=0; if :: br=DONE :: br=UNDONE fi }
   :: atomic { connection && !ending -> connection=0; if :: br==WORKING -> br=UNDONE :: else fi }  /* lost on the way */
   :: atomic { ending && connection -> connection=0; if :: br==WORKING -> br=UNDONE :: else fi }
-  :: atomic { mayCrash && !crashes -> crashes=1; connection=0; sent=0;
+  :: atomic { mayCrash && !crashes -> crashes=1; connection=0;
+#ifdef BINLOG
+       if :: br==WORKING && sent || br==DONE && !old -> br=PREPARED :: skip fi;
+#endif
+       sent=0;
        if :: br==WORKING -> br=UNDONE; if :: reused=1 :: reused=1; reusedDone=1 :: skip fi
           :: br==UNDONE -> if :: reused=1 :: reused=1; reusedDone=1 :: skip fi
           :: else fi }
@@ -44,6 +54,23 @@ end: do
   :: atomic { old && !removed -> removed=1 }           /* OldWitnesses.remove */
   od
 }
+
+#ifdef BINLOG
+proctype Agent() {
+end: atomic { br==PREPARED ->
+#ifdef COVER4
+    assert(told!=COMMITTED);
+#endif
+#if defined(BUG_ROLLSBACK)     /* the group knows no decision, so the branch is taken for aborted */
+    br=UNDONE
+#elif defined(BUG_LEFTPREPARED)
+    skip
+#else
+    br=DONE
+#endif
+  }
+}
+#endif
 
 proctype Owner() {
 #if defined(XIDS) && defined(TOLD)
@@ -81,8 +108,16 @@ proctype Owner() {
     :: SAYSUNDONE -> told=ROLLED_BACK
     :: else -> told=UNKNOWN fi };
 #else
+#if defined(BINLOG) && !defined(BUG_NOLIST)
+  atomic { sawCrash=crashes; if :: br==PREPARED -> told=UNKNOWN; goto over :: else fi };
+#endif
   /* first the row, then how old the branch is */
-  atomic { if :: SAYSDONE -> told=COMMITTED; goto over :: else fi };
+  atomic { if
+    :: SAYSDONE -> told=COMMITTED; goto over
+#if defined(BINLOG) && !defined(BUG_NOLIST) && !defined(BUG_TWOCONNECTIONS)
+    :: !SAYSDONE && crashes && !sawCrash -> told=UNKNOWN; goto over       /* the connection that read the list is lost */
+#endif
+    :: else fi };
 #ifdef BUG_AGENOTASKED         /* a missing row is a rollback, however long ago */
   atomic { told=ROLLED_BACK };
 #else
@@ -97,6 +132,7 @@ proctype Quiet() {
     assert(told!=COMMITTED || br==DONE);
     assert(told!=ROLLED_BACK || br!=DONE);
     assert(told!=0);
+    assert(br!=PREPARED);
 #ifdef COVER1
     assert(!(told==COMMITTED && ending));
 #endif
@@ -108,4 +144,8 @@ proctype Quiet() {
 #endif
   } }
 
-init { atomic { if :: mayCrash=1 :: skip fi; run Database(); run Owner(); run Quiet() } }
+init { atomic { if :: mayCrash=1 :: skip fi; run Database(); run Owner(); run Quiet();
+#ifdef BINLOG
+  run Agent()
+#endif
+} }
