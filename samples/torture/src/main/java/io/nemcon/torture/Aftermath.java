@@ -29,6 +29,11 @@ record Aftermath(
         prepared = Collections.unmodifiableMap(new LinkedHashMap<>(prepared));
     }
 
+    /** Returns this, with the hidden branches of an earlier round that left nothing else. */
+    Aftermath after(Aftermath earlier) {
+        return new Aftermath(idle, prepared, hidden + earlier.hidden, unfinished, incidents, locks);
+    }
+
     int preparedLeft() {
         return count(prepared);
     }

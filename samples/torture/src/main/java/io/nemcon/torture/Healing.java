@@ -50,11 +50,24 @@ final class Healing {
     List<String> awaitWork(Map<String, Long> before) throws SQLException, InterruptedException, IOException {
         return await(
                 WORK_TIMEOUT,
-                () -> world.committed().entrySet().stream()
-                        .filter(app -> app.getValue() <= before.getOrDefault(app.getKey(), 0L))
-                        .map(Map.Entry::getKey)
-                        .toList(),
+                () -> {
+                    world.closeIncidentsOfLoss();
+                    return world.committed().entrySet().stream()
+                            .filter(app -> app.getValue() <= before.getOrDefault(app.getKey(), 0L))
+                            .map(Map.Entry::getKey)
+                            .toList();
+                },
                 List::isEmpty);
+    }
+
+    /** Waits until a transfer is committed, since work in one database alone shows little. False if none is. */
+    boolean awaitTransfer() throws SQLException, InterruptedException, IOException {
+        Look<Integer> transfers = () -> {
+            world.closeIncidentsOfLoss();
+            return world.banks().transfers();
+        };
+        int before = await(WORK_TIMEOUT, transfers, any -> true);
+        return await(WORK_TIMEOUT, transfers, now -> now > before) > before;
     }
 
     /** A look at the world, which may have no answer just now. */
@@ -91,9 +104,9 @@ final class Healing {
     Aftermath awaitQuiet(List<String> idle) throws SQLException, InterruptedException, IOException {
         Map<String, List<String>> prepared = quiet();
         int hidden = 0;
-        if (Aftermath.count(prepared) == 0 && world.reveal()) {
+        if (Aftermath.count(prepared) == 0 && world.banks().reveal()) {
             // what databases list right after a restart, before the agent can have finished any of it
-            hidden = Aftermath.count(await(HIDDEN_TIMEOUT, world::prepared, any -> true));
+            hidden = Aftermath.count(await(HIDDEN_TIMEOUT, world.banks()::prepared, any -> true));
             prepared = quiet();
         }
         NodeStatus ledger = await(LEADER_TIMEOUT, world::ledger, Optional::isPresent)
@@ -104,12 +117,18 @@ final class Healing {
     }
 
     /** Waits until nothing is prepared. Returns what still is after a long time. */
-    private Map<String, List<String>> quiet() throws SQLException, InterruptedException {
+    private Map<String, List<String>> quiet() throws SQLException, InterruptedException, IOException {
         long deadline = System.nanoTime() + QUIET_TIMEOUT.toNanos();
         long toldNs = System.nanoTime();
         int quietLooks = 0;
         while (true) {
-            Map<String, List<String>> prepared = world.prepared();
+            Map<String, List<String>> prepared = await(
+                    LEADER_TIMEOUT,
+                    () -> {
+                        world.closeIncidentsOfLoss();
+                        return world.banks().prepared();
+                    },
+                    any -> true);
             Optional<NodeStatus> ledger = world.ledger();
             Optional<Integer> unfinished = ledger.map(NodeStatus::unfinished);
             // incidents don't go away by waiting, and fail the run anyway

@@ -1,16 +1,14 @@
 package io.nemcon.torture;
 
-import io.nemcon.client.DecidedBy;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.samples.harness.Counts;
 import io.nemcon.samples.harness.Screen;
 import io.nemcon.samples.harness.Teardown;
 import io.nemcon.samples.harness.ToldOutcome;
-import io.nemcon.samples.harness.database.BankDatabase;
 import io.nemcon.samples.harness.database.DatabaseKind;
-import io.nemcon.torture.app.Lists;
 import io.nemcon.torture.check.Anomaly;
 import io.nemcon.torture.check.Checker;
+import io.nemcon.torture.check.Contents;
 import io.nemcon.torture.check.Found;
 import io.nemcon.torture.check.LockOrder;
 import io.nemcon.torture.history.History;
@@ -18,45 +16,39 @@ import io.nemcon.torture.history.Hold;
 import io.nemcon.torture.history.Holds;
 import io.nemcon.torture.plan.FaultPlan;
 import io.nemcon.torture.plan.PlannedFaultKind;
-import io.nemcon.torture.plan.ProcessNames;
+import io.nemcon.torture.plan.Setup;
 import io.nemcon.torture.report.Logs;
 import io.nemcon.torture.report.Stories;
+import io.nemcon.torture.world.Banks;
 import io.nemcon.torture.world.FaultRunner;
 import io.nemcon.torture.world.RunSetting;
 import io.nemcon.torture.world.TortureWorld;
-import io.nemcon.xa.spi.Mode;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * One run: starts everything, injects faults while the apps work, heals everything, waits for branches that are
+ * One round: starts everything, injects faults while the apps work, heals everything, waits for branches that are
  * prepared, and then checks the results. Used by one thread; everything that it starts is handed to the
  * {@link Teardown}.
  */
 final class Torture {
 
-    private static final ProcessNames CAST = ProcessNames.usual();
     private static final Duration TELL_EVERY = Duration.ofSeconds(3);
     private static final Duration LOOK_EVERY = Duration.ofMillis(200);
-    /** Time for faults whose end takes long, such as the restart of a database. */
-    private static final Duration OVERTIME = Duration.ofSeconds(90);
+    /** Time for faults whose end takes long, such as a restore that waits for its incident. */
+    private static final Duration OVERTIME = Duration.ofMinutes(6);
     /** How long the apps go on after everything was healed, to show that they can. */
     private static final Duration AFTER_HEAL = Duration.ofSeconds(2);
 
@@ -64,7 +56,6 @@ final class Torture {
     static final String ENDED_BY_ITSELF = "a process ended that nobody had ended";
 
     private static final int STORIES_MAX = 5;
-    private static final Pattern GTRID = Pattern.compile("[0-9a-f]{" + 2 * Gtrid.LENGTH_BYTES + "}");
 
     private final FaultPlan plan;
     private final RunSetting setting;
@@ -73,28 +64,25 @@ final class Torture {
     private final Teardown teardown;
     private long beganNs = System.nanoTime();
 
-    Torture(FaultPlan plan, RunSetting setting, Path folder, Screen progress, Teardown teardown) {
-        this.plan = plan;
+    Torture(RunSetting setting, Path folder, Screen progress, Teardown teardown) {
+        this.plan = setting.plan();
         this.setting = setting;
         this.folder = folder;
         this.progress = progress;
         this.teardown = teardown;
     }
 
-    static FaultPlan plan(long seed, int seconds) {
-        return FaultPlan.draw(seed, seconds * 1_000L, CAST);
-    }
-
-    /**
-     * Returns what a run of this length starts.
-     *
-     * @param httpPort of the first node; the others have the next ones. 0 for none
-     * @param jvmOptions of all nodes and apps, in addition to the usual ones
-     */
-    static RunSetting setting(
-            Db db, Mode mode, DecidedBy decidedBy, int seconds, int httpPort, List<String> jvmOptions) {
-        return new RunSetting(
-                CAST, db.first(), db.second(), mode, decidedBy, Duration.ofSeconds(seconds), httpPort, jvmOptions);
+    private String describeDatabases() {
+        Setup setup = setting.round().setup();
+        return DatabaseKind.describe(setting.firstDatabase(), setting.secondDatabase())
+                + switch (setup) {
+                    case PLAIN -> "";
+                    case THREE_DATABASES -> ", a third one";
+                    default ->
+                        " (" + setting.subject() + ": " + setup
+                                + (setup.hasPooler() && setting.hasOwnDataSource() ? ", " + Setup.OWN_DATA_SOURCE : "")
+                                + ")";
+                };
     }
 
     /**
@@ -102,7 +90,7 @@ final class Torture {
      *     people
      */
     TortureResult run() throws IOException, SQLException, InterruptedException {
-        progress.say("Starting " + DatabaseKind.describe(setting.firstDatabase(), setting.secondDatabase())
+        progress.say("Starting " + describeDatabases()
                 + ", three TM nodes, two apps, an agent, and proxies between them ...");
         TortureWorld world = TortureWorld.start(teardown, setting, folder);
         progress.say("Seed " + plan.seed() + ": " + plan.faults().size() + " faults in "
@@ -116,11 +104,15 @@ final class Torture {
         world.heal();
         Healing healing = new Healing(world, progress);
         watch(world, faults, AFTER_HEAL);
-        List<String> idle = healing.awaitWork(world.committed());
+        List<String> idle = new ArrayList<>(healing.awaitWork(world.committed()));
+        if (idle.isEmpty() && !healing.awaitTransfer()) {
+            idle.add("Transfers over all databases");
+        }
         requireAlive(world);
         world.stopWork();
         Aftermath aftermath = healing.awaitQuiet(idle);
         requireAlive(world);
+        world.loss().ifPresent(loss -> progress.say(loss.describe()));
         progress.say("Checking ...");
         return judge(world, faults, aftermath);
     }
@@ -168,8 +160,12 @@ final class Torture {
     private TortureResult judge(TortureWorld world, FaultRunner faults, Aftermath aftermath)
             throws IOException, SQLException {
         History history = History.read(world.histories());
-        Found found = found(world);
-        List<Anomaly> anomalies = new ArrayList<>(new Checker(history, found).check());
+        long moneyBefore = world.banks().moneyBefore();
+        List<Contents> contents = world.banks().contents();
+        Found found = Found.of(moneyBefore, contents);
+        List<Anomaly> anomalies = new ArrayList<>(world.loss()
+                .map(loss -> loss.check(history, moneyBefore, contents))
+                .orElseGet(() -> new Checker(history, found).check()));
         List<Hold> holds = Holds.read(world.histories());
         anomalies.addAll(LockOrder.check(holds, world.locksTaken()));
         Map<String, List<String>> prepared = aftermath.prepared();
@@ -199,7 +195,7 @@ final class Torture {
             throws IOException {
         Set<Gtrid> named = new LinkedHashSet<>();
         anomalies.forEach(one -> named.addAll(one.transactions()));
-        prepared.values().stream().flatMap(List::stream).forEach(name -> gtridIn(name)
+        prepared.values().stream().flatMap(List::stream).forEach(name -> Banks.gtridIn(name)
                 .ifPresent(named::add));
         List<String> lines = new ArrayList<>();
         for (Gtrid gtrid : named.stream().limit(STORIES_MAX).toList()) {
@@ -211,25 +207,6 @@ final class Torture {
             lines.add("... and " + (named.size() - STORIES_MAX) + " more transactions.");
         }
         return lines;
-    }
-
-    private static Optional<Gtrid> gtridIn(String preparedName) {
-        Matcher hex = GTRID.matcher(preparedName);
-        return hex.find() ? Optional.ofNullable(Gtrid.parse(hex.group())) : Optional.empty();
-    }
-
-    private static Found found(TortureWorld world) throws SQLException {
-        long money = 0;
-        List<Set<Gtrid>> transfers = new ArrayList<>();
-        Map<String, List<Long>> lists = new HashMap<>();
-        for (BankDatabase bank : world.banks()) {
-            money += bank.money();
-            transfers.add(bank.transfers());
-            try (Connection connection = bank.plain().getConnection()) {
-                lists.putAll(Lists.readAll(bank.name(), connection));
-            }
-        }
-        return new Found(world.moneyBefore(), money, transfers, lists);
     }
 
     private static OptionalLong failoverMaxMs(History history, List<Long> leaderKills) {

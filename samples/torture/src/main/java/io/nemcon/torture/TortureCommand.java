@@ -5,17 +5,16 @@ import io.nemcon.samples.harness.FolderRun;
 import io.nemcon.samples.harness.ModeFlags;
 import io.nemcon.samples.harness.QuietLogs;
 import io.nemcon.samples.harness.Screen;
+import io.nemcon.samples.harness.database.DatabaseKind;
+import io.nemcon.samples.harness.database.PgBouncer;
 import io.nemcon.torture.beside.Beside;
 import io.nemcon.torture.beside.BesideCell;
 import io.nemcon.torture.matrix.Choice;
-import io.nemcon.torture.plan.FaultPlan;
+import io.nemcon.torture.plan.Round;
+import io.nemcon.torture.plan.Setup;
 import io.nemcon.torture.world.RunSetting;
 import io.nemcon.xa.spi.Mode;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -42,10 +41,15 @@ import picocli.CommandLine.Spec;
         description = {
             "Tests Nemcon with killed processes, crashing databases and a faulty network.",
             "",
-            "Runs transactions over two databases under these faults, then repairs everything and checks that each"
+            "Runs transactions over several databases under these faults, then repairs everything and checks that each"
                     + " transaction ended as its application was told. The same seed gives the same plan of faults,"
                     + " but not the same timing: a failure may need several runs to appear again. Needs Linux or"
-                    + " macOS (MariaDB: Linux), and takes about 30 seconds more than --seconds."
+                    + " macOS (MariaDB: Linux).",
+            "",
+            "A run consists of rounds of at most two minutes, and ends with the first one that fails. Each has new"
+                    + " processes and databases in one set-up, and takes about 30 seconds to start and to check."
+                    + " Sixteen minutes cover all set-ups, and twice as long each with both ways of deciding. With"
+                    + " --stay or --http-port there is only one round."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -59,6 +63,7 @@ import picocli.CommandLine.Spec;
             "  nemcon torture --matrix --mode undo --sample 10",
             "  nemcon torture",
             "  nemcon torture --seconds 600 --seed 17",
+            "  nemcon torture --setup sync-standby",
             "  nemcon torture --db mixed",
             "  nemcon torture --mode undo",
             "  nemcon torture --decided-by auto",
@@ -78,7 +83,6 @@ public final class TortureCommand implements Callable<Integer> {
     private static final int PORT_MAX = 65_533;
 
     private static final int SEEDS = 1_000_000;
-    private static final int ANOMALIES_TOLD_MAX = 20;
 
     @Option(
             names = "--seconds",
@@ -99,6 +103,13 @@ public final class TortureCommand implements Callable<Integer> {
             description = "Databases: ${COMPLETION-CANDIDATES} (default ${DEFAULT-VALUE}). With mixed the second one is"
                     + " MariaDB.")
     private Db db = Db.postgres;
+
+    @Option(
+            names = "--setup",
+            paramLabel = "NAME",
+            description = "Set-up of all rounds: ${COMPLETION-CANDIDATES} (default: all in turn, in an order that the"
+                    + " seed determines).")
+    private @Nullable Setup setup;
 
     @Mixin
     private ModeFlags modes = new ModeFlags();
@@ -177,6 +188,9 @@ public final class TortureCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         CommandLine command = Objects.requireNonNull(spec).commandLine();
         requireMode(command);
+        if (matrix && setup != null) {
+            throw new ParameterException(command, "--matrix takes no --setup");
+        }
         if (matrix) {
             return runMatrix(command);
         }
@@ -191,17 +205,27 @@ public final class TortureCommand implements Callable<Integer> {
             throw new ParameterException(command, "--http-port takes 1 to " + PORT_MAX + ", not " + httpPort);
         }
         long drawn = seed == null ? ThreadLocalRandom.current().nextInt(SEEDS) : seed;
-        FaultPlan plan = Torture.plan(drawn, seconds);
+        Screen progress = new Screen(command.getErr());
+        int roundSecondsMax = stay || httpPort != 0 ? seconds : Round.SECONDS_MAX; // who watches needs one group
+        List<RunSetting> rounds = Round.draw(drawn, seconds, roundSecondsMax, setups(command, progress)).stream()
+                .map(this::setting)
+                .toList();
         if (planOnly) {
-            print(command.getOut(), plan);
+            print(command.getOut(), rounds);
             return 0;
         }
         QuietLogs.ofLostConnections("com.zaxxer.hikari");
-        TortureResult result = run(plan, new Screen(command.getErr()));
-        if (result != null) {
-            report(result, command.getOut());
+        List<TortureResult> results = new Rounds(progress, keep, stay, this::commandOf).run(rounds);
+        if (results.isEmpty()) {
+            return FAILED;
         }
-        return result != null && result.ok() ? 0 : FAILED;
+        TortureResult total = results.stream().reduce(TortureResult::plus).orElseThrow();
+        List<Setup> setups = rounds.stream()
+                .limit(results.size())
+                .map(one -> one.round().setup())
+                .toList();
+        report(total, setups, command.getOut());
+        return total.ok() ? 0 : FAILED;
     }
 
     private void requireMode(CommandLine command) {
@@ -253,74 +277,63 @@ public final class TortureCommand implements Callable<Integer> {
         return run.run(chosen, json, folders, command.getOut()) ? 0 : FAILED;
     }
 
-    /** Returns null if there is no result; then the reason was printed. */
-    private @Nullable TortureResult run(FaultPlan plan, Screen progress) throws InterruptedException {
-        RunSetting setting = Torture.setting(db, modes.mode(), modes.decidedBy(), seconds, httpPort, jvmOptions);
-        TortureResult result = new FolderRun("nemcon torture", progress, keep)
-                .of(
-                        (folder, teardown) -> {
-                            TortureResult done = new Torture(plan, setting, folder, progress, teardown).run();
-                            tellWrongs(done, folder, progress);
-                            if (stay) {
-                                progress.say("Everything stays as it is until standard input ends; its files are in "
-                                        + folder + ".");
-                                System.in.transferTo(OutputStream.nullOutputStream());
-                            }
-                            return done;
-                        },
-                        TortureResult::ok);
-        if (result == null || !result.ok()) {
-            progress.say("Once more with these faults: ./nemcon torture --seconds " + seconds + " --seed " + plan.seed()
-                    + (db == Db.postgres ? "" : " --db " + db) + modes.typed());
+    /** Returns the set-ups that can be run here with these options, and says which are left out. */
+    private List<Setup> setups(CommandLine command, Screen progress) {
+        List<Setup> possible = new ArrayList<>();
+        for (Setup one : setup == null ? List.of(Setup.values()) : List.of(setup)) {
+            String whyNot = whyNot(one);
+            if (whyNot.isEmpty()) {
+                possible.add(one);
+            } else if (setup == null) {
+                progress.say("The set-up " + one + " is left out: " + whyNot + ".");
+            } else {
+                throw new ParameterException(command, "--setup " + one + " cannot be run: " + whyNot);
+            }
         }
-        return result;
+        return possible;
     }
 
-    private static void tellWrongs(TortureResult result, Path folder, Screen progress) throws IOException {
-        if (result.ok()) {
-            return;
+    private String whyNot(Setup one) {
+        if (one.needsPostgres() && db.first() != DatabaseKind.POSTGRESQL) {
+            return "it needs PostgreSQL";
         }
-        List<String> lines = new ArrayList<>();
-        if (result.committed() == 0) {
-            lines.add(NOTHING_CHECKED);
+        if (one == Setup.OWN_DATA_SOURCE && modes.mode() == Mode.UNDO) {
+            return "an application's own DataSource has no undo mode";
         }
-        lines.addAll(wrongAfterwards(result.aftermath()));
-        result.failures().forEach(failure -> lines.add("The run could not do what it had planned: " + failure));
-        result.anomalies().stream().limit(ANOMALIES_TOLD_MAX).forEach(one -> lines.add(one.toString()));
-        if (result.anomalies().size() > ANOMALIES_TOLD_MAX) {
-            lines.add("... and " + (result.anomalies().size() - ANOMALIES_TOLD_MAX) + " more like these.");
+        if (one == Setup.OWN_DATA_SOURCE && modes.decidedBy(DecidedBy.AUTO) == DecidedBy.GROUP) {
+            return "an application's own DataSource cannot prepare, so the group cannot decide";
         }
-        lines.add("Times are seconds since " + result.began() + ".");
-        lines.addAll(result.stories());
-        lines.add("");
-        lines.forEach(progress::say);
-        Files.write(folder.resolve("report.txt"), lines);
+        return one.hasPooler() && !PgBouncer.isInstalled() ? PgBouncer.NOT_INSTALLED : "";
     }
 
-    private static List<String> wrongAfterwards(Aftermath aftermath) {
-        List<String> lines = new ArrayList<>();
-        aftermath.idle().forEach(app -> lines.add(app + " committed nothing more once everything was healed."));
-        if (aftermath.unfinished() > 0) {
-            lines.add(aftermath.unfinished() + " decided transactions have branches that nobody reports finished.");
-        }
-        if (aftermath.incidents() > 0) {
-            lines.add(aftermath.incidents() + " incidents wait for a person; the nodes' logs name them ('incident').");
-        }
-        if (!aftermath.locks().isEmpty()) {
-            lines.add(
-                    "Held or waited for, though nobody works any more: " + String.join(", ", aftermath.locks()) + ".");
-        }
-        return lines;
+    private RunSetting setting(Round round) {
+        DecidedBy decidedBy = modes.decidedBy(round.groupDecides() ? DecidedBy.GROUP : DecidedBy.AUTO);
+        return new RunSetting(round, db.first(), db.second(), modes.mode(), decidedBy, httpPort, jvmOptions);
     }
 
-    private static void print(PrintWriter out, FaultPlan plan) {
-        plan.faults().forEach(out::println);
+    /** Returns the command that runs this round alone. */
+    private String commandOf(RunSetting setting) {
+        Round round = setting.round();
+        return "./nemcon torture --seconds " + round.seconds() + " --seed " + round.seed() + " --setup " + round.setup()
+                + " --decided-by " + setting.decidedBy().name().toLowerCase(Locale.ROOT)
+                + (db == Db.postgres ? "" : " --db " + db)
+                + (setting.mode() == Mode.TWO_PHASE ? "" : " --mode " + setting.mode())
+                + (round.seconds() > Round.SECONDS_MAX ? " --stay" : "");
+    }
+
+    private void print(PrintWriter out, List<RunSetting> rounds) {
+        for (RunSetting round : rounds) {
+            if (rounds.size() > 1) {
+                out.println(commandOf(round));
+            }
+            round.plan().faults().forEach(out::println);
+        }
         out.flush();
     }
 
-    private void report(TortureResult result, PrintWriter out) {
+    private void report(TortureResult result, List<Setup> setups, PrintWriter out) {
         if (json) {
-            out.println(TortureJson.of(result));
+            out.println(TortureJson.of(result, setups));
         } else {
             out.printf(
                     Locale.ROOT,

@@ -3,7 +3,10 @@ package io.nemcon.torture;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.samples.harness.OneLineJson;
 import io.nemcon.torture.plan.PlannedFaultKind;
+import io.nemcon.torture.plan.Setup;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** Formats the result for a program, as one JSON object on one line. The fields for checks count what is wrong. */
@@ -11,7 +14,8 @@ final class TortureJson {
 
     private TortureJson() {}
 
-    static String of(TortureResult result) {
+    /** @param setups that of each round that was run */
+    static String of(TortureResult result, List<Setup> setups) {
         return OneLineJson.of(json -> {
             json.writeNumberField("seed", result.seed());
             json.writeNumberField("seconds", result.seconds());
@@ -39,6 +43,11 @@ final class TortureJson {
             json.writeNumberField("hiddenPrepared", result.aftermath().hidden());
             write(json, "failoverMaxMs", result.failoverMaxMs());
             write(json, "resolveMaxMs", result.resolveMaxMs());
+            json.writeObjectFieldStart("rounds");
+            for (Setup setup : Setup.values()) {
+                json.writeNumberField(setup.toString(), Collections.frequency(setups, setup));
+            }
+            json.writeEndObject();
             json.writeBooleanField("ok", result.ok());
         });
     }

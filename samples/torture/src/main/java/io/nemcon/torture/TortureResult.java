@@ -4,14 +4,17 @@ import io.nemcon.torture.check.Anomaly;
 import io.nemcon.torture.check.Anomaly.Kind;
 import io.nemcon.torture.plan.PlannedFaultKind;
 import java.time.LocalTime;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /**
- * Result of a run. Immutable.
+ * Result of a round, or of a whole run. Immutable.
  *
  * @param grants grants of locks whose order was checked
  * @param began when the faults began, in the time format of logs
@@ -50,6 +53,33 @@ record TortureResult(
         anomalies = List.copyOf(anomalies);
         stories = List.copyOf(stories);
         failures = List.copyOf(failures);
+    }
+
+    /** Adds the result of the next round to this one, which has passed. */
+    TortureResult plus(TortureResult next) {
+        Map<PlannedFaultKind, Integer> allFaults = new HashMap<>(faults);
+        next.faults.forEach((kind, count) -> allFaults.merge(kind, count, Integer::sum));
+        List<String> allFailures = new ArrayList<>(next.failures);
+        if (next.committed == 0) {
+            allFailures.add("nothing was committed in the last round");
+        }
+        return new TortureResult(
+                seed,
+                seconds + next.seconds,
+                committed + next.committed,
+                rolledBack + next.rolledBack,
+                unknown + next.unknown,
+                grants + next.grants,
+                allFaults,
+                next.began,
+                next.anomalies,
+                next.stories,
+                next.aftermath.after(aftermath),
+                allFailures,
+                LongStream.concat(failoverMaxMs.stream(), next.failoverMaxMs.stream())
+                        .max(),
+                LongStream.concat(resolveMaxMs.stream(), next.resolveMaxMs.stream())
+                        .max());
     }
 
     long bankSum() {

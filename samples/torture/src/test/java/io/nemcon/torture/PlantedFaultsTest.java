@@ -61,7 +61,13 @@ class PlantedFaultsTest {
         int firstSeed = Integer.getInteger("torture.firstSeed", 1);
         List<String> bug = List.of(plant.jvmOption(folder));
         CommandRun torture = new CommandRun(
-                () -> new CommandLine(new TortureCommand(bug)), "--db", System.getProperty("torture.db", "postgres"));
+                () -> new CommandLine(new TortureCommand(bug)),
+                "--setup",
+                "plain",
+                "--decided-by",
+                "group",
+                "--db",
+                System.getProperty("torture.db", "postgres"));
         boolean found = false;
         for (int seed = firstSeed; seed < firstSeed + seeds && !found; seed++) {
             long beganNs = System.nanoTime();

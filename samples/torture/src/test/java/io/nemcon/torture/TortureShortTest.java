@@ -23,7 +23,7 @@ class TortureShortTest {
 
     @Test
     void allChecksHoldAfterSomeSecondsOfFaults() {
-        int exit = torture.run("--seconds", "12", "--seed", "17", "--json");
+        int exit = torture.run("--seconds", "12", "--seed", "17", "--setup", "plain", "--json");
 
         assertThat(exit).as("exit code; it said: %s", torture.err()).isZero();
         assertThat(torture.out().lines())
@@ -35,6 +35,23 @@ class TortureShortTest {
         assertThat(ProcessHandle.current().descendants())
                 .as("nothing is left running")
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"async-standby", "restore"})
+    void aLossOfCommitsIsReportedAndEverythingElseIsRight(String setup) {
+        int exit = torture.run("--seconds", "8", "--seed", "17", "--setup", setup);
+
+        assertThat(exit).as("exit code; it said: %s", torture.err()).isZero();
+        assertThat(torture.err()).contains(" lost commits as planned");
+    }
+
+    @Test
+    void aSetupThatTheDatabasesCannotHaveIsRefusedOrLeftOut() {
+        assertThat(torture.run("--plan", "--db", "mariadb", "--setup", "restore"))
+                .isEqualTo(2);
+        assertThat(torture.run("--plan", "--db", "mariadb")).isZero();
+        assertThat(torture.err()).contains("The set-up restore is left out: it needs PostgreSQL.");
     }
 
     @Test

@@ -28,8 +28,11 @@ final class Claims {
         if (request.body() instanceof LockCommand.Acquire acquire) {
             claims.putIfAbsent(key(request), new Heard(acquire.sequence(), 0, 0));
         } else if (request.body() instanceof LockCommand.Release release) {
+            // A grant stays: a timeout may release it before the thread that has got it asks here.
             release.claims()
-                    .forEach(number -> claims.remove(new Key(key(request).session(), number)));
+                    .forEach(number -> claims.computeIfPresent(
+                            new Key(key(request).session(), number),
+                            (key, heard) -> heard.token() == 0 ? null : heard));
         }
     }
 

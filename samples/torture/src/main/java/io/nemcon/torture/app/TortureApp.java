@@ -1,5 +1,7 @@
 package io.nemcon.torture.app;
 
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool.PoolInitializationException;
 import io.nemcon.client.HostedClient;
 import io.nemcon.client.Nemcon;
@@ -27,6 +29,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,13 +70,8 @@ public final class TortureApp {
     private void run() throws IOException, InterruptedException, SystemException {
         parent.start();
         while (!parent.stopping()) {
-            try (Nemcon nemcon = connect();
-                    NemconDataSource first = open(nemcon, config.first());
-                    NemconDataSource second = open(nemcon, config.second());
-                    HistoryFile history = HistoryFile.create(config.history())) {
-                ParentPipe.say(CountedProcess.READY);
-                Guard guard = new Guard(nemcon.locks(), claims, new FencedStore(first), history);
-                work(new RecordedTransactions(nemcon, new TortureWork(first, second, config), guard, history));
+            try (Nemcon nemcon = connect()) {
+                openAndWork(nemcon, List.of());
                 return;
             } catch (SQLException | GroupException | PoolInitializationException e) {
                 LOG.info("not everything is there yet, trying again: {}", e.getMessage());
@@ -91,8 +91,39 @@ public final class TortureApp {
         return HostedClient.open(host, client, new HeardGroup(group, claims));
     }
 
-    private NemconDataSource open(Nemcon nemcon, BankLogin login) throws SQLException {
-        return login.dataSource(nemcon)
+    /** Opens the next database, or works if all are open. Closes them in reverse order. */
+    private void openAndWork(Nemcon nemcon, List<DataSource> open)
+            throws SQLException, IOException, InterruptedException {
+        if (open.size() < config.logins().size()) {
+            BankLogin login = config.logins().get(open.size());
+            try (HikariDataSource own = login.database().equals(config.ownDataSource()) ? ownPool(login) : null;
+                    NemconDataSource next = open(nemcon, login, own)) {
+                openAndWork(
+                        nemcon, Stream.concat(open.stream(), Stream.of(next)).toList());
+            }
+            return;
+        }
+        try (HistoryFile history = HistoryFile.create(config.history())) {
+            ParentPipe.say(CountedProcess.READY);
+            Guard guard = new Guard(nemcon.locks(), claims, new FencedStore(open.get(config.fencedIn())), history);
+            work(new RecordedTransactions(nemcon, new TortureWork(open, config), guard, history));
+        }
+    }
+
+    /** Creates a pool as an application has it, of HikariCP's default size. */
+    private static HikariDataSource ownPool(BankLogin login) {
+        HikariConfig pool = new HikariConfig();
+        pool.setJdbcUrl(login.url());
+        pool.setUsername(login.user());
+        pool.setPassword(login.password());
+        pool.setConnectionTimeout(CONNECTION_TIMEOUT.toMillis());
+        return new HikariDataSource(pool);
+    }
+
+    private NemconDataSource open(Nemcon nemcon, BankLogin login, @Nullable DataSource own) throws SQLException {
+        return (own == null
+                        ? login.dataSource(nemcon)
+                        : NemconDataSource.builder(nemcon, login.database()).dataSource(own))
                 .maximumPoolSize(config.threads() + SPARE_CONNECTIONS)
                 .connectionTimeout(CONNECTION_TIMEOUT)
                 .examine(false)

@@ -2,6 +2,7 @@ package io.nemcon.torture.app;
 
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.samples.harness.database.BankDatabase;
+import io.nemcon.samples.harness.database.BankLogin;
 import io.nemcon.torture.history.ListOp;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -18,7 +19,7 @@ import javax.sql.DataSource;
  * The work of transactions before their end. Thread-safe.
  *
  * <p>Every row is locked before it is read or written, and always in the same order, the first database's before the
- * second's. So there is no deadlock that spans both, and all transactions can be put into one order unless a lock is
+ * second's. So there is no deadlock that spans several, and all transactions can be put into one order unless a lock is
  * released too early.
  */
 final class TortureWork {
@@ -32,19 +33,23 @@ final class TortureWork {
     private final LifeConfig config;
     private final AtomicLong nextElement;
 
-    TortureWork(DataSource first, DataSource second, LifeConfig config) {
-        this.databases = List.of(first, second);
-        this.names = List.of(config.first().database(), config.second().database());
+    TortureWork(List<DataSource> databases, LifeConfig config) {
+        this.databases = List.copyOf(databases);
+        this.names = config.logins().stream().map(BankLogin::database).toList();
         this.config = config;
         this.nextElement = new AtomicLong(config.firstElement());
     }
 
-    /** Moves money between an account of the first database and one of the second. */
+    /** Moves money between one account of each database. */
     void transfer(Gtrid gtrid) throws SQLException {
         ThreadLocalRandom random = ThreadLocalRandom.current();
-        int amount = random.nextInt(1, AMOUNT_MAX + 1) * (random.nextBoolean() ? 1 : -1);
-        move(databases.get(0), gtrid, -amount);
-        move(databases.get(1), gtrid, amount);
+        int sum = 0;
+        for (DataSource database : databases.subList(0, databases.size() - 1)) {
+            int amount = random.nextInt(1, AMOUNT_MAX + 1) * (random.nextBoolean() ? 1 : -1);
+            move(database, gtrid, amount);
+            sum += amount;
+        }
+        move(databases.get(databases.size() - 1), gtrid, -sum);
     }
 
     private void move(DataSource database, Gtrid gtrid, int amount) throws SQLException {
@@ -86,7 +91,7 @@ final class TortureWork {
         return Lists.read(connection, place.list());
     }
 
-    /** Appends to a list in each database. The caller has to hold the lock that protects both. */
+    /** Appends to a list in each database. The caller has to hold the lock that protects them. */
     void guarded(int number, List<ListOp> done) throws SQLException {
         int list = config.lists().ofGuarded(number);
         for (int i = 0; i < databases.size(); i++) {

@@ -1,5 +1,5 @@
 /**
- * The app of a torture run, a process of its own: transfers and appends over two databases, and the history that it
+ * The app of a torture run, a process of its own: transfers and appends over two or three databases, and the history that it
  * writes.
  *
  * <p>May import Nemcon as any application does, and {@code torture.history}. Start reading at

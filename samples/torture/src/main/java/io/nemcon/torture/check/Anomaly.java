@@ -52,7 +52,11 @@ public record Anomaly(Kind kind, String what, List<Gtrid> transactions) {
         /** A transaction was committed although it relied on a lock that somebody else had got meanwhile. */
         LOST_LOCK_COMMITTED,
         /** The next holder of a lock did not see what the previous one had stored. */
-        FENCE
+        FENCE,
+        /** A database lost commits, and no incident said so. */
+        LOSS_NOT_REPORTED,
+        /** A database that had lost commits took new work before an operator closed the incident. */
+        WORK_AFTER_LOSS
     }
 
     @Override

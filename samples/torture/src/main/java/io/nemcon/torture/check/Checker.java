@@ -14,7 +14,7 @@ import java.util.Set;
 /**
  * Checks a run by its history and by the final content of the databases: the sum of the money, the effects of
  * transactions against what apps were told, and whether the transactions on lists can be put into one order
- * (serializability, over both databases together). Immutable.
+ * (serializability, over all databases together). Immutable.
  *
  * <p>There has to be such an order because every row is locked before it is read, until its transaction has ended.
  * Nemcon itself promises atomicity, and that no branch releases its locks before the decision; no snapshot spans two
@@ -84,7 +84,7 @@ public final class Checker {
         }
     }
 
-    private static boolean isBeginning(List<Long> seen, List<Long> order) {
+    static boolean isBeginning(List<Long> seen, List<Long> order) {
         return seen.size() <= order.size() && order.subList(0, seen.size()).equals(seen);
     }
 

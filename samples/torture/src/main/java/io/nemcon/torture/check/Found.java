@@ -20,4 +20,15 @@ public record Found(long moneyBefore, long moneyAfter, List<Set<Gtrid>> transfer
         lists.forEach((name, elements) -> copy.put(name, List.copyOf(elements)));
         lists = Map.copyOf(copy);
     }
+
+    /** Combines the data of all databases. */
+    public static Found of(long moneyBefore, List<Contents> databases) {
+        Map<String, List<Long>> lists = new LinkedHashMap<>();
+        databases.forEach(one -> lists.putAll(one.lists()));
+        return new Found(
+                moneyBefore,
+                databases.stream().mapToLong(Contents::money).sum(),
+                databases.stream().map(one -> one.transfers().keySet()).toList(),
+                lists);
+    }
 }

@@ -15,5 +15,7 @@ public enum FaultAction {
     /** A link becomes faulty until the end. */
     WEATHER,
     /** An operator takes a lock away from its holder; nothing is undone. */
-    TAKE
+    TAKE,
+    /** A standby is cut off, or a backup is taken; at the end it may replace the server. */
+    FAIL_OVER
 }

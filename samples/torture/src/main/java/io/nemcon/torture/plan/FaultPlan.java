@@ -7,13 +7,14 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Supplier;
 
 /**
  * The faults of a run, in order. Immutable. The same seed, length and cast always give the same plan.
  *
  * <p>Eight lanes run in parallel, with at most one fault at a time in each: nodes, apps, the agent, databases, clocks,
  * locks, and two for links. Most faults have one victim. Now and then a majority of the nodes, the whole group, all
- * apps, or both databases are struck at once.
+ * apps, or all databases are struck at once. The faults of a {@link Setup} take the place of some faults of databases.
  */
 public record FaultPlan(long seed, List<PlannedFault> faults) {
 
@@ -28,12 +29,18 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
     private static final long WIDE_LEAST_MS = 1_000;
     private static final long WIDE_MOST_MS = 7_000;
 
+    /** Of the faults of a set-up. Some last longer than an app's session, and than its wait for an answer. */
+    private static final Rhythm SETUP = new Rhythm(500, 8_000, 10_000, 20_000);
+
     public FaultPlan {
         faults = List.copyOf(faults);
     }
 
-    /** @param lengthMs time within which all faults begin and end */
-    public static FaultPlan draw(long seed, long lengthMs, ProcessNames cast) {
+    /**
+     * @param lengthMs time within which all faults begin and end
+     * @param subject the database that the set-up concerns
+     */
+    static FaultPlan draw(long seed, long lengthMs, ProcessNames cast, Setup setup, String subject) {
         Drawing drawing = new Drawing(new Random(seed), lengthMs, cast);
         drawing.lane(PlannedFaultKind.NODE, PlannedFaultKind.NODES, new Rhythm(500, 4_000, 2_000, 8_000));
         drawing.lane(PlannedFaultKind.APP, PlannedFaultKind.APPS, new Rhythm(500, 5_000, 2_000, 7_000));
@@ -43,6 +50,7 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
         drawing.lane(PlannedFaultKind.AGENT, List.of(), new Rhythm(500, 5_000, 8_000, 25_000));
         drawing.lane(PlannedFaultKind.CLOCK, List.of(), new Rhythm(500, 6_000, 1_000, 8_000));
         drawing.lane(PlannedFaultKind.LOCK, List.of(), new Rhythm(1, 1, 300, 2_500));
+        drawing.faultsOf(setup, subject);
         drawing.faults.sort(Comparator.comparingLong(PlannedFault::atMs));
         return new FaultPlan(seed, drawing.faults);
     }
@@ -86,6 +94,42 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
             }
         }
 
+        void faultsOf(Setup setup, String subject) {
+            switch (setup) {
+                case SYNC_STANDBY -> repeat(() -> one(PlannedFaultKind.SYNC_STANDBY), subject);
+                case ASYNC_STANDBY -> insert(PlannedFaultKind.LAGGING_STANDBY_PROMOTED, subject, earlyMs());
+                case RESTORE -> insert(PlannedFaultKind.BACKUP_RESTORED, subject, earlyMs());
+                case PGBOUNCER_SESSION, PGBOUNCER_TRANSACTION ->
+                    repeat(() -> PlannedFaultKind.POOLER_KILL, ProcessNames.POOLER);
+                case PLAIN, THREE_DATABASES, OWN_DATA_SOURCE -> {}
+            }
+        }
+
+        private long earlyMs() {
+            return between(lengthMs / 6, lengthMs / 2);
+        }
+
+        private void repeat(Supplier<PlannedFaultKind> kinds, String victim) {
+            long atMs = Math.min(earlyMs(), SETUP.gapLeastMs());
+            do {
+                insert(kinds.get(), victim, atMs);
+                atMs += SETUP.mostMs() + between(SETUP.gapLeastMs(), SETUP.gapMostMs());
+            } while (atMs + SETUP.mostMs() <= lengthMs);
+        }
+
+        /** Adds a fault in place of those that it would overlap. With half of the replaced servers the apps die too. */
+        private void insert(PlannedFaultKind kind, String victim, long atMs) {
+            List<String> victims = new ArrayList<>(List.of(victim));
+            if (kind.deed() == FaultAction.FAIL_OVER && kind != PlannedFaultKind.STANDBY_AWAY && random.nextBoolean()) {
+                victims.addAll(cast.apps());
+            }
+            long lastsMs = Math.min(between(SETUP.leastMs(), SETUP.mostMs()), lengthMs - atMs);
+            PlannedFault fault = new PlannedFault(atMs, kind, PlannedFault.several(victims), lastsMs);
+            faults.removeIf(other ->
+                    other.kind().lane() == kind.lane() && other.atMs() <= fault.endMs() && other.endMs() >= atMs);
+            faults.add(fault);
+        }
+
         void linkLane() {
             long atMs = between(FIRST_MIN_MS, FIRST_MAX_MS);
             while (true) {
@@ -116,6 +160,13 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
                 case CLOCK_AHEAD, CLOCK_BACK ->
                     random.nextInt(CLOCK_OF_APP_ONE_IN) == 0 ? one(clients()) : leaderOrAnyNode();
                 case LOCK_TAKEN -> PlannedFault.LOCK;
+                case STANDBY_AWAY,
+                        STANDBY_AWAY_PROMOTED,
+                        STANDBY_AWAY_CRASH_PROMOTED,
+                        LAGGING_STANDBY_PROMOTED,
+                        BACKUP_RESTORED,
+                        POOLER_KILL ->
+                    throw new IllegalArgumentException(kind + " has the subject of a set-up for a victim");
                 case LINK_DROP, LINK_DELAY, LINK_DUPLICATE, LINK_HALF_OPEN, LINK_NO_ANSWER, LINK_CUT ->
                     throw new IllegalArgumentException(kind + " has a link for a victim");
             };

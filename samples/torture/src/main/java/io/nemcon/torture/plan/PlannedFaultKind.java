@@ -42,7 +42,7 @@ public enum PlannedFaultKind {
     DATABASE_RESTART(Lane.DATABASES, FaultAction.STOP),
     DATABASE_CRASH(Lane.DATABASES, FaultAction.KILL),
     DATABASE_PAUSE(Lane.DATABASES, FaultAction.PAUSE),
-    /** Both databases at once. */
+    /** All databases at once. */
     DATABASES_CRASH(Lane.DATABASES, FaultAction.KILL),
 
     /** A process's wall clock is ahead by {@link #JUMP}. */
@@ -64,7 +64,19 @@ public enum PlannedFaultKind {
     /** Requests pass, answers do not, and neither side gets an error; the connection is reset at the end. */
     LINK_NO_ANSWER(Lane.LINKS, FaultAction.WEATHER),
     /** Connections are reset, and new ones refused. */
-    LINK_CUT(Lane.LINKS, FaultAction.WEATHER);
+    LINK_CUT(Lane.LINKS, FaultAction.WEATHER),
+
+    /** The synchronous standby is cut off, so that commits wait, and comes back at the end. */
+    STANDBY_AWAY(Lane.DATABASES, FaultAction.FAIL_OVER),
+    /** The synchronous standby is cut off, and takes over at the end. */
+    STANDBY_AWAY_PROMOTED(Lane.DATABASES, FaultAction.FAIL_OVER),
+    /** The same, and the primary crashes and restarts while the standby is away. */
+    STANDBY_AWAY_CRASH_PROMOTED(Lane.DATABASES, FaultAction.FAIL_OVER),
+    /** The asynchronous standby is cut off, and takes over at the end. An operator accepts the loss. */
+    LAGGING_STANDBY_PROMOTED(Lane.DATABASES, FaultAction.FAIL_OVER),
+    /** A backup is taken, and restored at the end. An operator brings the newest state back. */
+    BACKUP_RESTORED(Lane.DATABASES, FaultAction.FAIL_OVER),
+    POOLER_KILL(Lane.DATABASES, FaultAction.KILL);
 
     /**
      * Much longer than any lease, and than outcomes are kept: a clock that is wrong for a while must do no harm at all.
@@ -82,6 +94,8 @@ public enum PlannedFaultKind {
     static final List<PlannedFaultKind> AGENT = List.of(AGENT_KILL, AGENT_PAUSE);
     static final List<PlannedFaultKind> DATABASE = List.of(DATABASE_RESTART, DATABASE_CRASH, DATABASE_PAUSE);
     static final List<PlannedFaultKind> DATABASES = List.of(DATABASES_CRASH);
+    static final List<PlannedFaultKind> SYNC_STANDBY =
+            List.of(STANDBY_AWAY, STANDBY_AWAY_PROMOTED, STANDBY_AWAY_CRASH_PROMOTED);
     static final List<PlannedFaultKind> CLOCK = List.of(CLOCK_AHEAD, CLOCK_BACK);
     static final List<PlannedFaultKind> LOCK = List.of(LOCK_TAKEN);
     /** Faults of links between Nemcon's own processes, whose frames the proxy knows. */

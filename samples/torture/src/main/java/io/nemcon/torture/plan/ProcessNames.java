@@ -10,10 +10,18 @@ import java.util.List;
  */
 public record ProcessNames(List<String> nodes, List<String> apps, String agent, List<String> databases) {
 
+    /** The name of PgBouncer, in a set-up that has it. */
+    public static final String POOLER = "pgbouncer";
+
     public ProcessNames {
         nodes = List.copyOf(nodes);
         apps = List.copyOf(apps);
         databases = List.copyOf(databases);
+    }
+
+    static ProcessNames withThreeDatabases() {
+        ProcessNames usual = usual();
+        return new ProcessNames(usual.nodes, usual.apps, usual.agent, List.of("bank-a", "bank-b", "bank-c"));
     }
 
     /** Three nodes, two apps and an agent, two databases. */

@@ -1,6 +1,7 @@
 package io.nemcon.torture.world;
 
 import java.io.IOException;
+import java.sql.SQLException;
 
 /**
  * A fault that is about to begin, with its victims determined. Used by one thread.
@@ -12,6 +13,6 @@ record Blow(String victim, Act striking, Act undoing) {
 
     /** One half of a fault. */
     interface Act {
-        void run() throws IOException, InterruptedException;
+        void run() throws IOException, SQLException, InterruptedException;
     }
 }

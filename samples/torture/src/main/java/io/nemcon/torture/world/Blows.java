@@ -2,6 +2,7 @@ package io.nemcon.torture.world;
 
 import io.nemcon.samples.harness.process.ChildProcess;
 import io.nemcon.torture.clock.JumpingHost;
+import io.nemcon.torture.plan.FaultAction;
 import io.nemcon.torture.plan.PlannedFault;
 import io.nemcon.torture.plan.PlannedFaultKind;
 import io.nemcon.torture.proxy.LinkState;
@@ -41,6 +42,12 @@ final class Blows {
 
     /** Determines the victims of a fault at this moment. */
     Blow of(PlannedFault fault) {
+        if (fault.kind().deed() == FaultAction.FAIL_OVER) {
+            return world.failovers()
+                    .blow(
+                            fault,
+                            fault.victims().stream().skip(1).map(world::app).toList());
+        }
         return switch (fault.kind().lane()) {
             case NODES -> blowOnNodes(fault);
             case APPS -> blowOnApps(fault);

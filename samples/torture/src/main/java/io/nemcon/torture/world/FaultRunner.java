@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class FaultRunner implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(FaultRunner.class);
-    private static final int THREADS = 8;
+    private static final int LINK_THREADS = 4;
     private static final int WATCHERS = 4;
     private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration END_TIMEOUT = Duration.ofSeconds(20);
@@ -42,9 +42,8 @@ public final class FaultRunner implements AutoCloseable {
     private final Blows blows;
     private final PrintWriter log;
     private final long beganMs = System.currentTimeMillis();
-    private final ScheduledExecutorService lanes = Executors.newScheduledThreadPool(THREADS);
+    private final Map<Lane, ScheduledExecutorService> lanes = new EnumMap<>(Lane.class);
     private final ScheduledExecutorService watchers = Executors.newScheduledThreadPool(WATCHERS);
-    private final Map<Lane, Object> rooms = new EnumMap<>(Lane.class);
     private final Map<PlannedFaultKind, Integer> begun = new EnumMap<>(PlannedFaultKind.class);
     private final List<Strike> strikes = new CopyOnWriteArrayList<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
@@ -57,7 +56,7 @@ public final class FaultRunner implements AutoCloseable {
         this.blows = new Blows(world);
         this.log = new PrintWriter(Files.newBufferedWriter(folder.resolve("faults.log")), true);
         for (Lane lane : Lane.values()) {
-            rooms.put(lane, new Object());
+            lanes.put(lane, Executors.newScheduledThreadPool(lane == Lane.LINKS ? LINK_THREADS : 1));
         }
     }
 
@@ -65,7 +64,8 @@ public final class FaultRunner implements AutoCloseable {
     public void start(FaultPlan plan, Duration length) {
         long overMs = System.currentTimeMillis() + length.toMillis();
         for (PlannedFault fault : plan.faults()) {
-            lanes.schedule(() -> carryOut(fault, overMs), fault.atMs(), TimeUnit.MILLISECONDS);
+            Objects.requireNonNull(lanes.get(fault.kind().lane()))
+                    .schedule(() -> carryOut(fault, overMs), fault.atMs(), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -96,29 +96,25 @@ public final class FaultRunner implements AutoCloseable {
         return List.copyOf(leaderKills);
     }
 
-    /** Returns, for each SIGKILL of an app, the time until nothing of that life was left in either database. */
+    /** Returns, for each SIGKILL of an app, the time until nothing of that life was left in any database. */
     public List<Long> resolveMs() {
         return List.copyOf(resolveMs);
     }
 
     private void carryOut(PlannedFault fault, long overMs) {
-        Lane lane = fault.kind().lane();
-        Object room = lane == Lane.LINKS ? new Object() : Objects.requireNonNull(rooms.get(lane));
         try {
-            synchronized (room) {
-                if (System.currentTimeMillis() < overMs) {
-                    strike(fault);
-                }
+            if (System.currentTimeMillis() < overMs) {
+                strike(fault);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | SQLException | RuntimeException e) {
             LOG.error("a fault could not be carried out as planned: {}", fault, e);
             failures.add(fault + ": " + e);
         }
     }
 
-    private void strike(PlannedFault fault) throws IOException, InterruptedException {
+    private void strike(PlannedFault fault) throws IOException, SQLException, InterruptedException {
         Blow blow = blows.of(fault);
         String victim = blow.victim();
         tell(fault, victim);
@@ -133,6 +129,9 @@ public final class FaultRunner implements AutoCloseable {
             watches.forEach(watchers::execute);
             Thread.sleep(fault.lastsMs());
             blow.undoing().run();
+            if (fault.kind().deed() == FaultAction.FAIL_OVER) {
+                write(fault.kind().word() + " is over");
+            }
         } finally {
             strikes.add(new Strike(fault.kind(), victim, nowMs, System.currentTimeMillis()));
         }
@@ -178,7 +177,7 @@ public final class FaultRunner implements AutoCloseable {
 
     private boolean isNothingLeft(String life, Set<String> prefixes) {
         try {
-            return world.nothingLeftOf(life, prefixes);
+            return world.banks().nothingLeftOf(life, prefixes);
         } catch (SQLException e) {
             return false; // a database is away just now
         }
@@ -186,18 +185,23 @@ public final class FaultRunner implements AutoCloseable {
 
     /** Waits until all faults are over. Returns false if that takes longer than the timeout. */
     public boolean awaitOver(Duration timeout) throws InterruptedException {
-        lanes.shutdown();
-        return lanes.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        lanes.values().forEach(ScheduledExecutorService::shutdown);
+        long deadline = System.nanoTime() + timeout.toNanos();
+        boolean over = true;
+        for (ScheduledExecutorService lane : lanes.values()) {
+            over &= lane.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        }
+        return over;
     }
 
     /** Begins no further fault. Current ones stay as they are until the world is healed. */
     @Override
     public void close() {
-        lanes.shutdownNow();
+        lanes.values().forEach(ScheduledExecutorService::shutdownNow);
         watchers.shutdownNow();
         try {
             // Whatever is just being started has to exist before it can be ended.
-            lanes.awaitTermination(END_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            awaitOver(END_TIMEOUT);
             watchers.awaitTermination(END_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

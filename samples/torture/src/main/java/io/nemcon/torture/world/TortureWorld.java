@@ -3,21 +3,19 @@ package io.nemcon.torture.world;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.samples.harness.Counts;
 import io.nemcon.samples.harness.Teardown;
-import io.nemcon.samples.harness.database.BankDatabase;
 import io.nemcon.samples.harness.database.BankLogin;
 import io.nemcon.samples.harness.database.BankServer;
-import io.nemcon.samples.harness.database.ServerDatabases;
 import io.nemcon.samples.harness.group.Leaders;
 import io.nemcon.samples.harness.group.WireEndpoints;
-import io.nemcon.torture.app.FencedStore;
 import io.nemcon.torture.app.LifeConfig;
 import io.nemcon.torture.app.Lists;
+import io.nemcon.torture.check.Loss;
 import io.nemcon.torture.history.History;
 import io.nemcon.torture.plan.ProcessNames;
+import io.nemcon.torture.plan.Setup;
 import io.nemcon.torture.proxy.FaultProxy;
 import io.nemcon.torture.proxy.ProxyLink;
 import io.nemcon.wire.WireEndpoint;
-import io.nemcon.xa.spi.Mode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -34,16 +32,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All processes of a run: two databases, three TM nodes, apps and an agent, with a proxy between any two of them.
+ * All processes of a round: the databases, three TM nodes, apps and an agent, with a proxy between any two of them.
  * Faults may strike different processes from several threads, but each process from one thread at a time.
  */
 public final class TortureWorld {
 
-    private static final int ACCOUNTS = 500;
-    private static final long BALANCE_EACH = 1_000;
     private static final int THREADS = 4;
-    /** Connections of all apps together, including those of dead lives that are not closed yet. */
-    private static final int CLIENTS = 60;
+    /** Apps also work during the start and the healing, and need fresh lists for that long. */
+    private static final Duration BEYOND_THE_FAULTS = Duration.ofMinutes(5);
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
@@ -55,47 +51,34 @@ public final class TortureWorld {
     private final ProcessNames cast;
     private final Path folder;
     private final Leaders leaders;
-    private final ServerDatabases databases;
     private final Lists lists;
-    private final Map<String, DatabaseSeat> banks = new LinkedHashMap<>();
+    private final Banks banks;
     private final Map<String, NodeSeat> nodes = new LinkedHashMap<>();
     private final Map<String, AppSeat> apps = new LinkedHashMap<>();
-    private @Nullable LockTaker operator;
+    private @Nullable Operator operator;
+    private @Nullable Failovers failovers;
     /** Proxies of nodes by the node's name, of databases by {@code caller>database}. */
     private final Map<String, FaultProxy> proxies = new HashMap<>();
 
-    private TortureWorld(Teardown teardown, RunSetting setting, Path folder) throws IOException {
+    private TortureWorld(Teardown teardown, RunSetting setting, Path folder) throws IOException, SQLException {
         this.teardown = teardown;
         this.setting = setting;
-        this.cast = setting.cast();
+        this.cast = setting.round().cast();
         this.folder = folder;
         this.leaders = teardown.add(new Leaders());
-        this.databases =
-                teardown.add(ServerDatabases.start(folder, CLIENTS, setting.firstDatabase(), setting.secondDatabase()));
-        this.lists = Lists.lasting(setting.length());
+        this.lists = Lists.lasting(setting.length().plus(BEYOND_THE_FAULTS));
+        this.banks = Banks.start(teardown, setting, lists, folder);
     }
 
     /** Starts everything, and waits until the apps work. */
     public static TortureWorld start(Teardown teardown, RunSetting setting, Path folder)
             throws IOException, SQLException, InterruptedException {
         TortureWorld world = new TortureWorld(teardown, setting, folder);
-        world.createBanks();
         world.startNodes();
+        world.failovers = teardown.add(new Failovers(world.banks.subject(), world.operator()));
+        world.failovers().prepare(setting.round().setup());
         world.startApps();
         return world;
-    }
-
-    private void createBanks() throws SQLException {
-        for (BankServer server : databases.servers()) {
-            BankDatabase bank = server.bank();
-            bank.create(ACCOUNTS, BALANCE_EACH);
-            lists.create(bank.plain());
-            FencedStore.create(bank.plain(), lists.guarded());
-            if (setting.mode() == Mode.UNDO) {
-                server.useUndoLog("account", "transfer", "list");
-            }
-            banks.put(bank.name(), teardown.add(new DatabaseSeat(server)));
-        }
     }
 
     private void startNodes() throws IOException, InterruptedException {
@@ -115,7 +98,7 @@ public final class TortureWorld {
                             name, own.get(i), proxyOfNode(name), group, http, folder, setting.jvmOptions())));
         }
         await("a TM node leads", () -> leader().isPresent());
-        operator = teardown.add(new LockTaker(endpoints(), this::runs));
+        operator = teardown.add(new Operator(endpoints(), this::runs));
     }
 
     /** Whether this is the current life of an app, and alive. */
@@ -136,8 +119,8 @@ public final class TortureWorld {
         List<String> names = new ArrayList<>(cast.apps());
         names.add(cast.agent());
         for (String name : names) {
-            for (BankServer server : databases.servers()) {
-                proxies.put(way(name, server), teardown.add(FaultProxy.ofStream(server.port(), name)));
+            for (BankServer server : banks.servers()) {
+                proxies.put(way(name, server), teardown.add(FaultProxy.ofStream(banks.port(server), name)));
             }
             int number = names.indexOf(name) + 1;
             apps.put(
@@ -150,14 +133,24 @@ public final class TortureWorld {
 
     private LifeConfig config(String name, int number, int life) {
         String lifeName = name + "." + life;
+        List<BankLogin> logins = banks.servers().stream()
+                .map(server ->
+                        banks.login(server, lifeName, proxy(way(name, server)).port()))
+                .toList();
+        // Fencing relies on a store that loses nothing.
+        boolean firstLoses = setting.round().setup() == Setup.ASYNC_STANDBY
+                && setting.subject().equals(logins.get(0).database());
         return new LifeConfig(
                 lifeName,
                 endpoints(),
-                login(databases.servers().get(0), name, lifeName),
-                login(databases.servers().get(1), name, lifeName),
+                logins.get(0),
+                logins.get(1),
+                logins.size() > 2 ? logins.get(2) : null,
+                setting.hasOwnDataSource() ? setting.subject() : "",
+                firstLoses ? 1 : 0,
                 setting.decidedBy(),
                 name.equals(cast.agent()) ? 0 : THREADS,
-                ACCOUNTS,
+                Banks.ACCOUNTS,
                 lists,
                 ((long) number * LIVES_MAX + life) * ELEMENTS_A_LIFE,
                 folder.resolve(lifeName + History.FILE_END));
@@ -165,10 +158,6 @@ public final class TortureWorld {
 
     private static String way(String caller, BankServer server) {
         return caller + ">" + server.bank().name();
-    }
-
-    private BankLogin login(BankServer server, String name, String lifeName) {
-        return server.login(lifeName, proxy(way(name, server)).port());
     }
 
     private FaultProxy proxy(String name) {
@@ -224,19 +213,14 @@ public final class TortureWorld {
 
     /** Returns any process that can be struck. */
     Seat seat(String name) {
-        DatabaseSeat bank = banks.get(name);
+        Seat bank = banks.seats().get(name);
         return bank == null ? process(name) : bank;
     }
 
     ProxyLink link(String from, String to) {
-        return banks.containsKey(to)
+        return cast.databases().contains(to)
                 ? proxy(from + ">" + to).link(from)
                 : proxy(to).link(from);
-    }
-
-    /** Whether a life of an app has left nothing behind. Asks the databases directly, without proxies. */
-    boolean nothingLeftOf(String life, Set<String> sessionPrefixes) throws SQLException {
-        return databases.nothingLeftOf(life, sessionPrefixes);
     }
 
     /** Describes the ends of processes that nobody had ended. */
@@ -245,7 +229,7 @@ public final class TortureWorld {
     }
 
     private Stream<Seat> seats() {
-        return Stream.of(banks.values(), nodes.values(), apps.values()).flatMap(some -> some.stream());
+        return Stream.of(banks.seats().values(), nodes.values(), apps.values()).flatMap(some -> some.stream());
     }
 
     /** Returns the sum of the outcomes that apps were told so far. */
@@ -273,38 +257,12 @@ public final class TortureWorld {
                 .noneMatch(name -> app(name).process().isAlive()));
     }
 
-    /** Returns the names of all branches that are prepared now, by database. */
-    public Map<String, List<String>> prepared() throws SQLException {
-        Map<String, List<String>> prepared = new LinkedHashMap<>();
-        for (BankServer server : databases.servers()) {
-            prepared.put(server.bank().name(), server.prepared());
-        }
-        return prepared;
-    }
-
-    /**
-     * Crashes and restarts each database that may hide prepared branches, so that it lists them.
-     *
-     * @return whether there is such a database
-     */
-    public boolean reveal() throws IOException {
-        boolean any = false;
-        for (DatabaseSeat bank : banks.values()) {
-            if (bank.server().mayHidePrepared()) {
-                bank.kill();
-                bank.startAgain();
-                any = true;
-            }
-        }
-        return any;
-    }
-
     /** Returns the leader's status of the ledger; empty if no leader answers. */
     public Optional<NodeStatus> ledger() {
         return leaders.leader(nodes.values().stream().map(NodeSeat::endpoint).toList());
     }
 
-    LockTaker operator() {
+    Operator operator() {
         return Objects.requireNonNull(operator);
     }
 
@@ -333,13 +291,25 @@ public final class TortureWorld {
         return apps.values().stream().flatMap(app -> app.histories().stream()).toList();
     }
 
-    /** Returns both databases, the first one first. */
-    public List<BankDatabase> banks() {
-        return databases.both();
+    public Banks banks() {
+        return banks;
     }
 
-    /** Returns the sum of all money at the beginning. */
-    public long moneyBefore() {
-        return 2L * ACCOUNTS * BALANCE_EACH;
+    Failovers failovers() {
+        return Objects.requireNonNull(failovers);
+    }
+
+    /** Returns the loss of commits that a database has suffered, if any. */
+    public Optional<Loss> loss() {
+        return failovers().loss();
+    }
+
+    /**
+     * Closes the incidents that report that loss. Does nothing if there was none.
+     *
+     * @throws IOException if no leader answers
+     */
+    public void closeIncidentsOfLoss() throws IOException, InterruptedException {
+        failovers().closeIncidents();
     }
 }

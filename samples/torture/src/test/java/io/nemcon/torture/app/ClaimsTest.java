@@ -61,6 +61,15 @@ class ClaimsTest {
     }
 
     @Test
+    void aTransactionFindsItsGrantAlsoIfATimeoutHasReleasedIt() {
+        claims.sent(request(1, 2));
+        claims.answered(request(1, 2), new Result.LockGranted(40));
+        claims.sent(new Command.FromSession(new RequestHeader(SESSION, 0, 1, 1), new LockCommand.Release(List.of(1L))));
+
+        assertThat(claims.of(new Gtrid(new GroupId(1), 1, SESSION, 2))).isNotNull();
+    }
+
+    @Test
     void whatWasGivenUpIsForgotten() {
         claims.sent(request(1, 0));
         claims.sent(new Command.FromSession(new RequestHeader(SESSION, 0, 1, 1), new LockCommand.Release(List.of(1L))));

@@ -15,7 +15,7 @@ class FaultPlanTest {
     private static final long MINUTES_MS = 600_000;
 
     private static FaultPlan plan(long seed) {
-        return FaultPlan.draw(seed, MINUTES_MS, ProcessNames.usual());
+        return FaultPlan.draw(seed, MINUTES_MS, ProcessNames.usual(), Setup.PLAIN, "bank-a");
     }
 
     @Test
@@ -27,7 +27,8 @@ class FaultPlanTest {
     void allKindsComeInTurnAndEndInTime() {
         FaultPlan plan = plan(3);
 
-        assertThat(plan.counts().keySet()).isEqualTo(EnumSet.allOf(PlannedFaultKind.class));
+        assertThat(plan.counts().keySet())
+                .isEqualTo(EnumSet.range(PlannedFaultKind.NODE_KILL, PlannedFaultKind.LINK_CUT));
         assertThat(plan.faults()).allSatisfy(fault -> assertThat(fault.endMs()).isLessThanOrEqualTo(MINUTES_MS));
     }
 

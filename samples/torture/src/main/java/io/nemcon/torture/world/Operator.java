@@ -3,12 +3,15 @@ package io.nemcon.torture.world;
 import io.nemcon.client.HostedClient;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.group.WireLines;
+import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.LockAnswer;
 import io.nemcon.core.protocol.LockAnswer.ClaimState;
 import io.nemcon.core.protocol.LockAnswer.LockInfo;
 import io.nemcon.core.protocol.LockQuery;
 import io.nemcon.core.protocol.OperatorCommand;
+import io.nemcon.core.protocol.Query;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.host.Host;
 import io.nemcon.wire.WireLimits;
@@ -22,14 +25,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 
-/** An operator of the group, who looks at locks and takes them away from working processes. Thread-safe. */
-final class LockTaker implements AutoCloseable {
+/** An operator of the group, who takes locks away from working processes, and closes incidents. Thread-safe. */
+final class Operator implements AutoCloseable {
 
     private static final String NAME = "operator";
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final Duration LOOK_FOR = Duration.ofSeconds(1);
     private static final Duration LOOK_EVERY = Duration.ofMillis(10);
     private static final int LOCKS_MAX = 100;
+
+    /** A branch that a database has lost looks as if it had been rolled back, or had never existed. */
+    private static final Set<IncidentKind> OF_LOSS =
+            Set.of(IncidentKind.RESOURCE_SET_BACK, IncidentKind.LOST_BRANCH, IncidentKind.HEURISTIC_ROLLBACK);
 
     private final GroupChannel group;
     private final Predicate<String> runs;
@@ -41,7 +48,7 @@ final class LockTaker implements AutoCloseable {
      * @param endpoints of the nodes, comma-separated
      * @param runs whether a process of this name is alive now
      */
-    LockTaker(String endpoints, Predicate<String> runs) {
+    Operator(String endpoints, Predicate<String> runs) {
         this.runs = runs;
         group = HostedClient.connect(
                 Host.real(),
@@ -87,6 +94,19 @@ final class LockTaker implements AutoCloseable {
     /** Returns the tokens of all locks that were taken away, or may have been. */
     Set<Long> taken() {
         return Set.copyOf(taken);
+    }
+
+    /** Returns the first page of open incidents that say that this database has lost work. */
+    List<Long> incidentsOfLoss(String database) throws IOException, InterruptedException {
+        return ((Answer.Incidents) answer(group.query(Query.Incidents.open())))
+                .incidents().stream()
+                        .filter(one -> one.resource().value().equals(database) && OF_LOSS.contains(one.kind()))
+                        .map(Answer.IncidentInfo::incident)
+                        .toList();
+    }
+
+    void closeIncident(long incident) throws IOException, InterruptedException {
+        answer(group.propose(new Command.FromOperator(NAME, "torture", new OperatorCommand.CloseIncident(incident))));
     }
 
     private static <T> T answer(CompletableFuture<T> asked) throws IOException, InterruptedException {

@@ -1,0 +1,35 @@
+package io.nemcon.torture.plan;
+
+import java.util.Locale;
+
+/** How the databases of a round are run. What is special about a set-up concerns one database, the round's subject. */
+public enum Setup {
+    /** Two single servers that apps reach directly. */
+    PLAIN,
+    THREE_DATABASES,
+    /** Apps give Nemcon a HikariCP pool of their own for the subject. */
+    OWN_DATA_SOURCE,
+    /** The subject has a synchronous standby, which is away at times and is promoted. */
+    SYNC_STANDBY,
+    /** The subject has an asynchronous standby, which is promoted while it lags. Commits are lost for good. */
+    ASYNC_STANDBY,
+    /** The subject is restored from a backup, until an operator brings the newest state back. */
+    RESTORE,
+    PGBOUNCER_SESSION,
+    PGBOUNCER_TRANSACTION;
+
+    public boolean hasPooler() {
+        return this == PGBOUNCER_SESSION || this == PGBOUNCER_TRANSACTION;
+    }
+
+    /** Whether the subject has to be a PostgreSQL server. */
+    public boolean needsPostgres() {
+        return hasPooler() || this == SYNC_STANDBY || this == ASYNC_STANDBY || this == RESTORE;
+    }
+
+    /** Returns the name as it is typed on the command line, such as {@code sync-standby}. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
