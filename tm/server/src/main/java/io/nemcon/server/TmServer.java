@@ -117,6 +117,7 @@ public final class TmServer implements AutoCloseable {
         this.toPeers = new WireClient(new WireClientConfig("node " + config.name(), "", config.security(), oneLoop));
         RaftTransport transport = new RaftTransport(host, measured.of(new WirePeerLinks(toPeers)), versions.newest());
         RaftLog log = measured.log(raftConfig(config), transport);
+        log.failure().thenAccept(stopped::completeExceptionally);
         this.node = new LedgerNode(
                 host, nodeConfig(config).withVersions(versions), measured.of(log), stopped::completeExceptionally);
         this.own = node.channel(config.name());
@@ -194,7 +195,7 @@ public final class TmServer implements AutoCloseable {
 
     /**
      * Returns a future that completes when the node is closed, or with the cause when its log or its state failed for
-     * good.
+     * good, or one of its threads is stuck. A node that failed has left its group, and still has to be closed.
      */
     public CompletableFuture<Void> stopped() {
         return stopped.copy();

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 /**
  * Says whether a node has to be restarted, and whether it can be sent work. Thread-safe.
  *
- * <p>A restart helps if the ledger's thread hangs. It does not help if a majority is missing, and all nodes would be
+ * <p>A restart helps if the ledger's thread hangs, or the node has stopped itself. It does not help if a majority is missing, and all nodes would be
  * restarted together; so that counts for work only.
  */
 final class NodeHealth {
@@ -28,16 +28,21 @@ final class NodeHealth {
 
     private final TmServer node;
     private final LongSupplier nanoTime;
+    private final CompletableFuture<Void> stopped;
     private CompletableFuture<?> asked = CompletableFuture.completedFuture("");
     private long askedNs;
 
     NodeHealth(TmServer node, LongSupplier nanoTime) {
         this.node = node;
         this.nanoTime = nanoTime;
+        this.stopped = node.stopped();
     }
 
     HealthRoute alive() {
-        return new HealthRoute(Map.of("ledger", this::hanging));
+        Map<String, Check> checks = new LinkedHashMap<>();
+        checks.put("ledger", this::hanging);
+        checks.put("log", this::failed);
+        return new HealthRoute(checks);
     }
 
     HealthRoute ready() {
@@ -46,6 +51,10 @@ final class NodeHealth {
         checks.put("leader", this::leaderless);
         checks.put("caught up", this::behind);
         return new HealthRoute(checks);
+    }
+
+    private String failed() {
+        return stopped.isCompletedExceptionally() ? "it has failed; the log of this process says why" : "";
     }
 
     /** Asks the ledger's thread for an answer, and looks for it next time. */

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:stopped by SIGTERM",
-            "1:the node could not start, or its log failed",
+            "1:the node could not start, its log failed, or it was stuck",
             "2:wrong usage or configuration"
         })
 public class ServerCommand implements Callable<Integer> {
@@ -121,12 +121,8 @@ public class ServerCommand implements Callable<Integer> {
 
     private int run(NodeConfig node, PrintWriter err) throws InterruptedException {
         String version = Objects.requireNonNull(spec).root().version()[0];
-        try (LogLevelService logLevels = new LogLevelService();
-                ServedNode server = ServedNode.open(Host.real(), node, version, List.of(logLevels))) {
-            HangUp.outlive();
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> stopOnSignal(server.node()), "nemcon-stop"));
-            server.start();
-            server.node().stopped().get();
+        try (LogLevelService logLevels = new LogLevelService()) {
+            serve(ServedNode.open(Host.real(), node, version, List.of(logLevels)));
             return 0;
         } catch (LogException | WireException | IOException | IllegalArgumentException cantStart) {
             err.println("nemcon server: " + cantStart.getMessage());
@@ -137,13 +133,29 @@ public class ServerCommand implements Callable<Integer> {
         }
     }
 
-    /** Exits with 0, and not with the signal's code as the JVM would: the node stopped as it was told to. */
+    private static void serve(ServedNode server) throws LogException, ExecutionException, InterruptedException {
+        try {
+            HangUp.outlive();
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stopOnSignal(server.node()), "nemcon-stop"));
+            server.start();
+            server.node().stopped().get();
+        } finally {
+            BoundedStop.run(server::close, BoundedStop.TIMEOUT);
+        }
+    }
+
+    /**
+     * Exits with 0, and not with the signal's code as the JVM would: the node stopped as it was told to. Exits with 1 if
+     * it does not stop in time.
+     */
     private static void stopOnSignal(TmServer server) {
         if (!server.stopped().isDone()) {
-            server.close();
-            System.out.flush();
-            System.err.flush();
-            Runtime.getRuntime().halt(0);
+            Runnable closing = () -> {
+                server.close();
+                System.out.flush();
+                System.err.flush();
+            };
+            Runtime.getRuntime().halt(BoundedStop.run(closing, BoundedStop.TIMEOUT) ? 0 : FAILED);
         }
     }
 }

@@ -12,7 +12,9 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -84,6 +86,28 @@ class NodeHealthTest {
 
             assertThat(ask(port, "/livez").statusCode()).isEqualTo(200);
             assertThat(ask(port, "/readyz").body()).contains("[+] log\n[-] leader: none is known\n[-] caught up: ");
+        }
+    }
+
+    @Test
+    void aNodeThatHasStoppedItselfIsNotAlive() throws Exception {
+        try (TmServer node = node("");
+                HttpPort port = HttpPort.onLoopback(NodeRoutes.of(node))) {
+            node.start();
+            long beganNs = System.nanoTime();
+            while (ask(port, "/readyz").statusCode() != 200) {
+                assertThat(System.nanoTime() - beganNs).isLessThan(PATIENCE_NS);
+            }
+            Files.delete(folder.resolve("snapshots"));
+            Files.writeString(folder.resolve("snapshots"), "a file in place of the folder");
+
+            node.snapshot();
+
+            assertThat(node.stopped()).failsWithin(Duration.ofNanos(PATIENCE_NS));
+            assertThat(node.stopped()).isCompletedExceptionally();
+            HttpResponse<String> answer = ask(port, "/livez");
+            assertThat(answer.statusCode()).isEqualTo(503);
+            assertThat(answer.body()).contains("[-] log: it has failed");
         }
     }
 }

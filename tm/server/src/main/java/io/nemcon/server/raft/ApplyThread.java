@@ -1,5 +1,6 @@
 package io.nemcon.server.raft;
 
+import io.nemcon.server.raft.disk.Activity;
 import java.util.ArrayDeque;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -26,6 +27,7 @@ final class ApplyThread {
     private final int actionsWaitingMax;
     private final Consumer<Throwable> onFailure;
     private final Thread thread;
+    private final Activity steps = new Activity();
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition();
@@ -94,6 +96,11 @@ final class ApplyThread {
 
     void start() {
         thread.start();
+    }
+
+    /** Returns a number that identifies the step in progress; 0 if there is none. */
+    long currentStep() {
+        return steps.current();
     }
 
     boolean isCurrent() {
@@ -274,6 +281,7 @@ final class ApplyThread {
 
     @SuppressWarnings("CatchAndPrintStackTrace")
     private void take(Step step) {
+        steps.begin();
         try {
             if (failed) {
                 step.abandon();
@@ -285,6 +293,8 @@ final class ApplyThread {
                 LOG.error("another failure after the log had failed", e);
             }
             fail(e);
+        } finally {
+            steps.end();
         }
     }
 

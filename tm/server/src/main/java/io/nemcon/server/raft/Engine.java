@@ -14,6 +14,7 @@ import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
 import com.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
 import io.nemcon.node.log.LogException;
+import io.nemcon.server.raft.rpc.DaemonThreads;
 import io.nemcon.server.raft.rpc.PeerAddresses;
 import io.nemcon.server.raft.rpc.RaftTransport;
 import io.nemcon.server.raft.rpc.TransportOptions;
@@ -24,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Configures, starts and stops one JRaft node. */
-final class Engine implements AutoCloseable {
+final class Engine {
 
     private static final int APPLY_BATCH = 256;
 
@@ -53,6 +54,7 @@ final class Engine implements AutoCloseable {
     private final PeerId self;
     private final FixedThreadsExecutorGroup senders;
     private final Node node;
+    private final Thread stopping = new DaemonThreads("nemcon-raft-stop").newThread(this::stopAndWait);
 
     Engine(RaftLogConfig config, DataFolder folder) {
         this.config = config;
@@ -166,11 +168,22 @@ final class Engine implements AutoCloseable {
     }
 
     /**
-     * Stops the node. If it leads, it first hands over to the follower that is furthest ahead. Finishes what is under
-     * way and closes the files.
+     * Stops the node, and waits for that no longer than the timeout: JRaft needs its locks to stop, and may never get
+     * them. A leader first hands over to the follower that is furthest ahead. What is under way is finished, and the
+     * files are closed. May be called again, to wait longer.
+     *
+     * @return whether the node has stopped; if not, its log stays locked until it has
      */
-    @Override
-    public void close() {
+    boolean stop(Duration timeout) {
+        synchronized (this) {
+            if (stopping.getState() == Thread.State.NEW) {
+                stopping.start();
+            }
+        }
+        return Uninterrupted.join(stopping, timeout);
+    }
+
+    private void stopAndWait() {
         node.shutdown();
         Uninterrupted.await((Uninterrupted.Wait) node::join);
         letGo();

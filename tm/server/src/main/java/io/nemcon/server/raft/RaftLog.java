@@ -1,8 +1,6 @@
 package io.nemcon.server.raft;
 
 import com.alipay.sofa.jraft.JRaftServiceFactory;
-import com.alipay.sofa.jraft.conf.Configuration;
-import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import io.nemcon.core.check.CorruptStateError;
 import io.nemcon.node.host.Host;
@@ -12,22 +10,16 @@ import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.ReplicatedLog;
 import io.nemcon.node.log.Role;
 import io.nemcon.server.raft.disk.LogInspection;
-import io.nemcon.server.raft.disk.NodeFiles;
 import io.nemcon.server.raft.disk.NodeStorages;
-import io.nemcon.server.raft.disk.Reached;
 import io.nemcon.server.raft.disk.TimedStorages;
 import io.nemcon.server.raft.rpc.DaemonThreads;
-import io.nemcon.server.raft.rpc.PeerAddresses;
 import io.nemcon.server.raft.rpc.RaftTransport;
-import io.nemcon.wire.WireEndpoint;
 import java.nio.ByteBuffer;
-import java.util.List;
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * log does not run, is answered on the caller's thread.
  *
  * <p>If forcing the disk fails, the node stops: JRaft never tries it again, no waiting proposal is acknowledged, and
- * the listener is told.
+ * the listener is told. The same happens if an entry cannot be read, or if the {@link Watchdog} finds a thread stuck.
  *
  * <p>A voter that lost its disk must not come back under its address as if nothing had happened. Nodes that knew it
  * detect that and do not count it ({@link io.nemcon.server.raft.rpc.LifeBook}), until it was removed from the group and
@@ -62,31 +54,35 @@ public final class RaftLog implements ReplicatedLog {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftLog.class);
-    private static final long ROUND_MILLIS = 1000;
-    /** Timeout of a read, in rpcTimeouts: one for the way to the leader, one to catch up with the log. */
-    private static final int READ_PATIENCE = 2;
 
     private final Host host;
     private final RaftLogConfig config;
     private final RaftTransport transport;
     private final JRaftServiceFactory storages;
+    private final Duration checkInterval;
+    private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final Object lifecycle = new Object();
-    private volatile @Nullable Running running;
+    private volatile @Nullable RunningLog running;
     private volatile boolean closed;
 
     /** Takes over the transport: it is started and closed with this log. */
     public RaftLog(Host host, RaftLogConfig config, RaftTransport transport) {
-        this(host, config, transport, null, null);
+        this(host, config, transport, null, null, Watchdog.INTERVAL);
     }
 
     /** Like the other one, and tells how many nanoseconds each write to the log took that was forced to disk. */
     public RaftLog(Host host, RaftLogConfig config, RaftTransport transport, LongConsumer forced) {
-        this(host, config, transport, null, forced);
+        this(host, config, transport, null, forced, Watchdog.INTERVAL);
     }
 
-    /** Uses these storages, or the usual ones if there are none. */
-    RaftLog(Host host, RaftLogConfig config, RaftTransport transport, @Nullable JRaftServiceFactory storages) {
-        this(host, config, transport, storages, null);
+    /** Uses these storages, or the usual ones if there are none, and this interval for the watchdog. */
+    RaftLog(
+            Host host,
+            RaftLogConfig config,
+            RaftTransport transport,
+            @Nullable JRaftServiceFactory storages,
+            Duration checkInterval) {
+        this(host, config, transport, storages, null, checkInterval);
     }
 
     private RaftLog(
@@ -94,7 +90,9 @@ public final class RaftLog implements ReplicatedLog {
             RaftLogConfig config,
             RaftTransport transport,
             @Nullable JRaftServiceFactory storages,
-            @Nullable LongConsumer forced) {
+            @Nullable LongConsumer forced,
+            Duration checkInterval) {
+        this.checkInterval = checkInterval;
         this.host = host;
         this.config = config;
         this.transport = transport;
@@ -111,13 +109,12 @@ public final class RaftLog implements ReplicatedLog {
             GroupRestore.requireRestored(config);
             DataFolder folder = DataFolder.open(config.folder(), config.group(), config.self());
             LogInspection inspected = inspect(folder);
-            Running starting = new Running(config, listener, folder, folder.openReached());
+            RunningLog starting = new RunningLog(config, listener, folder, transport, checkInterval);
             try {
-                starting.start(host, transport, storages, inspected);
+                starting.start(host, storages, inspected);
             } catch (LogException | RuntimeException e) {
                 closed = true;
-                starting.engine.abandon();
-                starting.close(transport);
+                starting.abandon();
                 Throwable reason = starting.failure;
                 if (reason instanceof LogException known) {
                     throw known;
@@ -129,6 +126,7 @@ public final class RaftLog implements ReplicatedLog {
             }
             starting.opened();
             running = starting;
+            starting.failed.thenAccept(failure::complete);
         }
     }
 
@@ -150,7 +148,7 @@ public final class RaftLog implements ReplicatedLog {
             throw new IllegalArgumentException("an entry of " + entry.length + " bytes is over entryBytesMax, "
                     + config.limits().entryBytesMax());
         }
-        Running present = running;
+        RunningLog present = running;
         if (present == null) {
             callback.failed(ProposeFailure.NOT_LEADER, "this node's log was not started");
             return;
@@ -171,7 +169,7 @@ public final class RaftLog implements ReplicatedLog {
 
     @Override
     public void readIndex(ReadCallback callback) {
-        Running present = running;
+        RunningLog present = running;
         if (present == null) {
             callback.failed("this node's log was not started");
             return;
@@ -190,26 +188,26 @@ public final class RaftLog implements ReplicatedLog {
     /** Returns false also if {@code actionsWaitingMax} are waiting. */
     @Override
     public boolean execute(Runnable action) {
-        Running present = running;
+        RunningLog present = running;
         return present != null && present.apply.execute(action);
     }
 
     @Override
     public LogState state() {
-        Running present = running;
+        RunningLog present = running;
         return present == null ? new LogState(closed ? Role.STOPPED : Role.CANDIDATE, 0, "") : present.standing.state();
     }
 
     /** Returns the versions of a second ago, so that the caller never waits for a lock of JRaft's. */
     @Override
     public @Nullable Map<String, Integer> versionsOfOthers() {
-        Running present = running;
+        RunningLog present = running;
         return present == null ? null : present.versionsOfOthers;
     }
 
     @Override
     public void snapshot() {
-        Running present = running;
+        RunningLog present = running;
         if (present == null) {
             return;
         }
@@ -222,23 +220,31 @@ public final class RaftLog implements ReplicatedLog {
 
     /** Returns the newest entry that this node knows to be committed; 0 if the log was not started. */
     public long committedIndex() {
-        Running present = running;
+        RunningLog present = running;
         return present == null ? 0 : present.engine.node().getLastCommittedIndex();
     }
 
     /** Returns the members of the group. The log must have been started. */
     public RaftMembers members() {
-        Running present = running;
+        RunningLog present = running;
         if (present == null) {
             throw new IllegalStateException("the log of " + config.self() + " was not started");
         }
         return new RaftMembers(present.engine.node(), transport);
     }
 
-    /** Closes the log. Called on the apply thread, it only begins to, and returns at once. */
+    /**
+     * Returns a future that completes with the cause when the started log has failed for good. Unlike the listener, it
+     * does not depend on the apply thread.
+     */
+    public CompletableFuture<Throwable> failure() {
+        return failure.copy();
+    }
+
+    /** Closes the log, within a bounded time. Called on the apply thread, it only begins to, and returns at once. */
     @Override
     public void close() {
-        Running present = running;
+        RunningLog present = running;
         if (present != null && present.apply.isCurrent()) {
             new DaemonThreads("nemcon-raft-close").newThread(this::close).start();
             return;
@@ -249,169 +255,10 @@ public final class RaftLog implements ReplicatedLog {
             }
             closed = true;
             if (running != null) {
-                running.engine.close();
-                running.close(transport);
+                running.close();
             } else {
                 transport.close();
             }
-        }
-    }
-
-    /** The parts of a started log. */
-    private static final class Running {
-
-        private final RaftLogConfig config;
-        private final LogListener listener;
-        private final DataFolder folder;
-        private final Reached reached;
-        private final ApplyThread apply;
-        private final OpenProposals proposals;
-        private final Reads reads;
-        private final Standing standing;
-        private final Engine engine;
-        private final ScheduledThreadPoolExecutor background;
-        /**
-         * Whether the start has succeeded. Before, a failure is reported to the caller of {@code start}, afterwards to
-         * the listener. Apply thread only.
-         */
-        private boolean open;
-        /** Latest versions of the ledger that the other members know; null while this node does not lead. */
-        private volatile @Nullable Map<String, Integer> versionsOfOthers;
-        /** Written on the apply thread; read on others only after it has ended. */
-        private @Nullable Throwable failure;
-
-        private Running(RaftLogConfig config, LogListener listener, DataFolder folder, Reached reached) {
-            this.config = config;
-            this.listener = listener;
-            this.folder = folder;
-            this.reached = reached;
-            this.apply = new ApplyThread("nemcon-apply", config.limits(), this::onFailure);
-            this.proposals = new OpenProposals(apply, config.limits().proposalsWaitingMax());
-            this.reads = new Reads(
-                    apply,
-                    config.limits().readsWaitingMax(),
-                    config.timings().rpcTimeout().multipliedBy(READ_PATIENCE));
-            this.standing = new Standing(config, listener);
-            this.engine = new Engine(config, folder);
-            this.background = new ScheduledThreadPoolExecutor(1, new DaemonThreads("nemcon-raft-files"));
-        }
-
-        private void start(Host host, RaftTransport transport, JRaftServiceFactory storages, LogInspection inspected)
-                throws LogException {
-            Roster roster = new Roster(config.self(), transport, KnownLives.read(folder.peers(), config.voters()));
-            apply.start();
-            transport.start(
-                    config.group(),
-                    folder.life(),
-                    roster.lives(),
-                    new EarlyElection(engine, transport, config.self(), background));
-            roster.connect(config.voters(), config.observers());
-            background.scheduleWithFixedDelay(
-                    () -> {
-                        reads.expire();
-                        folder.note(reached);
-                        askVersions(new RaftMembers(engine.node(), transport));
-                        look(roster);
-                    },
-                    ROUND_MILLIS,
-                    ROUND_MILLIS,
-                    TimeUnit.MILLISECONDS);
-            engine.start(
-                    transport,
-                    new GroupStateMachine(
-                            apply,
-                            listener,
-                            proposals,
-                            standing,
-                            roster,
-                            config,
-                            background,
-                            this::snapshot,
-                            new CommitNews(engine.node(), background, host::nanoTime),
-                            reached),
-                    NodeFiles.storages(storages, reached, inspected));
-        }
-
-        private void look(Roster roster) {
-            Configuration members = engine.members();
-            if (!members.isEmpty()) {
-                roster.keep(endpoints(members.listPeers()), endpoints(members.listLearners()));
-            }
-        }
-
-        private static List<WireEndpoint> endpoints(List<PeerId> peers) {
-            return peers.stream()
-                    .map(peer -> PeerAddresses.wire(peer.getEndpoint()))
-                    .toList();
-        }
-
-        private void askVersions(RaftMembers members) {
-            List<RaftMembers.Member> all = members.list();
-            versionsOfOthers = all.isEmpty()
-                    ? null
-                    : all.stream()
-                            .map(RaftMembers.Member::node)
-                            .filter(node -> !node.equals(config.self()))
-                            .collect(Collectors.toMap(WireEndpoint::toString, members::ledgerVersion));
-        }
-
-        private void snapshot() {
-            engine.node().snapshot(status -> {
-                if (!status.isOk()) {
-                    LOG.debug("no snapshot was taken: {}", status);
-                }
-            });
-        }
-
-        private void opened() {
-            apply.submit(() -> {
-                open = true;
-                if (failure != null) {
-                    tell(failure);
-                }
-            });
-        }
-
-        /** Called on the apply thread. */
-        private void onFailure(Throwable cause) {
-            failure = cause;
-            if (open) {
-                tell(cause);
-            }
-        }
-
-        private void tell(Throwable cause) {
-            LOG.error(
-                    "node {} no longer takes part in group {}, because its log failed",
-                    config.self(),
-                    config.group(),
-                    cause);
-            endCalls("the log failed: " + cause.getMessage());
-            try {
-                background.execute(engine.node()::shutdown);
-            } catch (RejectedExecutionException e) {
-                LOG.trace("closing already", e);
-            }
-            listener.onFailure(cause);
-            standing.onStopped();
-        }
-
-        private void endCalls(String why) {
-            proposals.close(why);
-            reads.close(why);
-        }
-
-        /** Closes everything but the engine, which has to be closed before. */
-        private void close(RaftTransport transport) {
-            transport.close();
-            background.shutdownNow();
-            apply.submit(() -> {
-                endCalls("the log was closed");
-                standing.onStopped();
-            });
-            apply.close();
-            folder.note(reached);
-            folder.close(reached);
         }
     }
 }

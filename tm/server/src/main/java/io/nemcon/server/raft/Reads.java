@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,12 @@ final class Reads {
     private final Set<Read> waiting = ConcurrentHashMap.newKeySet();
     private final AtomicInteger count = new AtomicInteger();
     private volatile boolean closed;
+
+    /** The calls that were made so far. */
+    private final AtomicLong opened = new AtomicLong();
+
+    /** The number of the first call since JRaft last answered any; 0 if there was none. */
+    private final AtomicLong firstUnanswered = new AtomicLong();
 
     /** @param patience timeout of a call: a node that is cut off may learn an index and never reach it */
     Reads(ApplyThread apply, int waitingMax, Duration patience) {
@@ -44,7 +51,26 @@ final class Reads {
             callback.failed("this node's log has stopped");
             return null;
         }
+        firstUnanswered.compareAndSet(0, opened.incrementAndGet());
         return read;
+    }
+
+    /** Returns the number of the first call since JRaft last answered any; 0 if there was none. */
+    long firstUnanswered() {
+        return firstUnanswered.get();
+    }
+
+    /** Returns a call that nobody waits for, to find out whether JRaft still answers. */
+    Read probe() {
+        return new Read(
+                new ReadCallback() {
+                    @Override
+                    public void ready() {}
+
+                    @Override
+                    public void failed(String why) {}
+                },
+                System.nanoTime());
     }
 
     /** Fails calls that have waited too long. */
@@ -99,6 +125,7 @@ final class Reads {
 
         @Override
         public void run(Status status, long index, byte[] context) {
+            firstUnanswered.set(0);
             apply.submit(() -> {
                 if (!status.isOk()) {
                     fail(this, String.valueOf(status.getErrorMsg()));

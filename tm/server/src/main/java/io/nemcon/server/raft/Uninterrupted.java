@@ -1,6 +1,8 @@
 package io.nemcon.server.raft;
 
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Waits that an interrupt does not end. The thread's interrupt flag is set again afterwards. For closing, and for
@@ -21,6 +23,13 @@ final class Uninterrupted {
 
     static void await(CountDownLatch latch) {
         await((Wait) latch::await);
+    }
+
+    /** Waits for the thread to end, but no longer than the timeout. Returns whether it has ended. */
+    static boolean join(Thread thread, Duration timeout) {
+        long deadlineNs = System.nanoTime() + timeout.toNanos();
+        await(() -> TimeUnit.NANOSECONDS.timedJoin(thread, deadlineNs - System.nanoTime()));
+        return !thread.isAlive();
     }
 
     /** Repeats the wait until it ends without an interrupt. */

@@ -149,7 +149,7 @@ final class RaftLogOneNodeTest {
 
             node.log().execute(() -> {
                 closing.start();
-                while (!waitsForTheApplyThread(closing)) {
+                while (!closingWaitsForTheApplyThread()) {
                     Thread.onSpinWait();
                 }
                 try {
@@ -166,8 +166,9 @@ final class RaftLogOneNodeTest {
         }
     }
 
-    private static boolean waitsForTheApplyThread(Thread closing) {
-        return Stream.of(closing.getStackTrace())
+    private static boolean closingWaitsForTheApplyThread() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Stream::of)
                 .anyMatch(call -> call.getClassName().equals(ApplyThread.class.getName())
                         && call.getMethodName().equals("close"));
     }

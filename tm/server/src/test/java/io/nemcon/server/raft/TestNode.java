@@ -13,6 +13,7 @@ import io.nemcon.node.log.Role;
 import io.nemcon.server.raft.rpc.RaftTransport;
 import io.nemcon.wire.WireEndpoint;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -22,6 +23,7 @@ final class TestNode {
     private final RaftLogConfig config;
     private final Network network;
     private JRaftServiceFactory storages;
+    private Duration checkInterval = Watchdog.INTERVAL;
     private RaftLog log;
     private EntryRecorder recorder;
 
@@ -34,11 +36,15 @@ final class TestNode {
         storages = factory;
     }
 
+    void useCheckInterval(Duration interval) {
+        checkInterval = interval;
+    }
+
     void start() throws LogException {
         RaftTransport transport = new RaftTransport(Host.real(), network.linksOf(config.self()), LedgerVersions.FIRST);
         network.listen(config.self(), transport.service());
         recorder = new EntryRecorder();
-        RaftLog starting = new RaftLog(Host.real(), config, transport, storages);
+        RaftLog starting = new RaftLog(Host.real(), config, transport, storages, checkInterval);
         try {
             starting.start(recorder);
         } catch (LogException | RuntimeException refused) {

@@ -12,6 +12,7 @@ import io.nemcon.node.log.local.StoredEntries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /**
  * The files of a node. A voter may go on only with everything that it ever acknowledged and voted: with less, it would
@@ -70,18 +71,38 @@ public record NodeFiles(Path log, Path vote, Path snapshots, Path reached) {
         }
     }
 
-    /** Returns the storages with which JRaft is to write the files. */
-    public static JRaftServiceFactory storages(JRaftServiceFactory plain, Reached reached, LogInspection inspected) {
-        return new Storages(plain, reached, inspected);
+    /**
+     * Returns the storages with which JRaft is to write the files.
+     *
+     * @param writes shows the write to the log that is in progress
+     * @param onFailure called with each exception of the log, on a thread that may hold JRaft's locks
+     */
+    public static JRaftServiceFactory storages(
+            JRaftServiceFactory plain,
+            Reached reached,
+            LogInspection inspected,
+            Activity writes,
+            Consumer<Throwable> onFailure) {
+        return new Storages(plain, reached, inspected, writes, onFailure);
     }
 
-    private record Storages(JRaftServiceFactory plain, Reached reached, LogInspection inspected)
+    private record Storages(
+            JRaftServiceFactory plain,
+            Reached reached,
+            LogInspection inspected,
+            Activity writes,
+            Consumer<Throwable> onFailure)
             implements JRaftServiceFactory {
 
         @Override
         public LogStorage createLogStorage(String folder, RaftOptions options) {
             return new WatchedLog(
-                    plain.createLogStorage(folder, options), reached, new Replacement(Path.of(folder)), inspected);
+                    plain.createLogStorage(folder, options),
+                    reached,
+                    new Replacement(Path.of(folder)),
+                    inspected,
+                    writes,
+                    onFailure);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.nemcon.server.raft.disk;
 
 import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.error.LogEntryCorruptedException;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import io.nemcon.node.log.LogException;
@@ -48,7 +49,7 @@ public final class NodeLog implements LogStorage {
             members.addTo(options.getConfigurationManager());
             recent.restart(getEntry(getLastLogIndex()));
             return true;
-        } catch (LogException | IOException e) {
+        } catch (LogException | IOException | LogEntryCorruptedException e) {
             LOG.error("the log can't be opened", e);
             shutdown();
             return false;
@@ -84,6 +85,12 @@ public final class NodeLog implements LogStorage {
         return last < open.first() ? 0 : last;
     }
 
+    /**
+     * Returns null only for an entry that the log does not have. JRaft takes null for an entry of term 0, and would
+     * vote and resolve conflicts by that.
+     *
+     * @throws LogEntryCorruptedException if the log has the entry and cannot read it
+     */
     @Override
     public @Nullable LogEntry getEntry(long index) {
         LogEntry appended = recent.find(index);
@@ -92,10 +99,16 @@ public final class NodeLog implements LogStorage {
         }
         try {
             byte[] bytes = open().read(index);
-            return bytes == null ? null : StoredEntry.decode(bytes);
+            if (bytes == null) {
+                return null;
+            }
+            LogEntry entry = StoredEntry.decode(bytes);
+            if (entry == null) {
+                throw new IOException("its bytes are not those of an entry");
+            }
+            return entry;
         } catch (IOException e) {
-            LOG.error("entry {} can't be read", index, e);
-            return null;
+            throw new LogEntryCorruptedException("entry " + index + " in " + folder + " cannot be read (" + e + ")", e);
         }
     }
 

@@ -5,10 +5,15 @@ import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A log storage that records where the log ends on disk. */
+/**
+ * A log storage that records where the log ends on disk, shows which write is in progress, and reports each exception
+ * before JRaft sees it: JRaft does not stop after a failed read, and may never release the lock that it holds.
+ */
 final class WatchedLog implements LogStorage {
 
     private static final Logger LOG = LoggerFactory.getLogger(WatchedLog.class);
@@ -19,7 +24,18 @@ final class WatchedLog implements LogStorage {
 
     private final LogInspection inspected;
 
-    WatchedLog(LogStorage log, Reached reached, Replacement replacement, LogInspection inspected) {
+    private final Activity writes;
+    private final Consumer<Throwable> onFailure;
+
+    WatchedLog(
+            LogStorage log,
+            Reached reached,
+            Replacement replacement,
+            LogInspection inspected,
+            Activity writes,
+            Consumer<Throwable> onFailure) {
+        this.writes = writes;
+        this.onFailure = onFailure;
         this.log = log;
         this.reached = reached;
         this.replacement = replacement;
@@ -67,18 +83,18 @@ final class WatchedLog implements LogStorage {
 
     @Override
     public LogEntry getEntry(long index) {
-        return log.getEntry(index);
+        return reported(() -> log.getEntry(index));
     }
 
     @Override
     @Deprecated
     public long getTerm(long index) {
-        return log.getTerm(index);
+        return reported(() -> log.getTerm(index));
     }
 
     @Override
     public boolean appendEntry(LogEntry entry) {
-        boolean done = log.appendEntry(entry);
+        boolean done = write(() -> log.appendEntry(entry));
         if (done) {
             forced(entry);
         }
@@ -87,7 +103,7 @@ final class WatchedLog implements LogStorage {
 
     @Override
     public int appendEntries(List<LogEntry> entries) {
-        int done = log.appendEntries(entries);
+        int done = write(() -> log.appendEntries(entries));
         if (done > 0) {
             forced(entries.get(done - 1));
         }
@@ -96,18 +112,36 @@ final class WatchedLog implements LogStorage {
 
     @Override
     public boolean truncatePrefix(long firstIndexKept) {
-        return log.truncatePrefix(firstIndexKept);
+        return write(() -> log.truncatePrefix(firstIndexKept));
     }
 
     @Override
     public boolean truncateSuffix(long lastIndexKept) {
         reached.forced(lastIndexKept, 0);
-        return log.truncateSuffix(lastIndexKept);
+        return write(() -> log.truncateSuffix(lastIndexKept));
     }
 
     @Override
     public boolean reset(long nextLogIndex) {
         reached.forced(nextLogIndex - 1, 0);
-        return log.reset(nextLogIndex);
+        return write(() -> log.reset(nextLogIndex));
+    }
+
+    private <T> T write(Supplier<T> call) {
+        writes.begin();
+        try {
+            return reported(call);
+        } finally {
+            writes.end();
+        }
+    }
+
+    private <T> T reported(Supplier<T> call) {
+        try {
+            return call.get();
+        } catch (RuntimeException | Error e) {
+            onFailure.accept(e);
+            throw e;
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.nemcon.server.raft.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alipay.sofa.jraft.conf.ConfigurationManager;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
@@ -109,7 +110,7 @@ class NodeLogTest {
             file.write('E');
         }
 
-        assertThat(log.getEntry(7)).isNull();
+        assertThatThrownBy(() -> log.getEntry(7)).hasMessageContainingAll("entry 7", "cannot be read");
     }
 
     /** Those that were appended last are not read from the disk, and are the same. */
