@@ -6,6 +6,10 @@
  * and be made anew; the leader notices the death at any later time. Clocks run at the same speed here: that they do not is what
  * the client's drift bound is for.
  *
+ * With -DNOTES there is a third term. The second leader may note in the log for how long it has not heard of the session, and
+ * withdraws the note before it acknowledges a heartbeat. The third leader shortens the lease by a note that stands. The code grants
+ * at least as much as this model, also after a pause of the leader, and a later deadline cannot violate what is asserted.
+ *
  * ASSERTED, whenever a session is ended for its lease:
  *   the client's lease is over by the client's own clock, or its connection has died since its last acknowledgement.
  * ASSERTED, whenever the client hears an acknowledgement: a session that has ended is not taken for valid again.
@@ -45,6 +49,11 @@ byte attached;
 bit inLog;                          /* its proposal to end the session is in its log */
 bit staleInLog;                     /* a deposed leader's proposal got into the log of another term */
 
+/* ---- SilentSessions, with -DNOTES */
+byte ledAt;                         /* when the second leader began */
+bit heard;                          /* it has received a heartbeat, and writes no more notes */
+byte noted;                         /* the silence in the log; 0: no note, or it is withdrawn */
+
 /* ---- for the covers */
 bit renewed2, byGrace;
 
@@ -56,6 +65,9 @@ inline expire() {
   assert(now>=valid || broken || !has);
 #ifdef COVER1                  /* after the new leader had renewed it */
   assert(!renewed2);
+#endif
+#ifdef COVER4                  /* by a lease that a note had shortened */
+  assert(!(term==3 && noted>0 && now<ledAt+TTL));
 #endif
 #ifdef COVER2                  /* by the grace alone */
   assert(!(byGrace && now<valid));
@@ -114,13 +126,18 @@ inline renew(i) {
 #else
 #define COUNTED(i) (sent[i]+TTL)
 #endif
+#if defined(NOTES) && !defined(BUG_NOTESTANDS)   /* that bug: acknowledged although the note is not withdrawn */
+#define WITHDRAWN (term!=2 || heard && noted==0)
+#else
+#define WITHDRAWN 1
+#endif
 #define LEADS (term==1 || led2)
 
 #define HEARTBEAT(i) \
   :: atomic { has && !ended && line!=0 && stage[i]==FREE && now<T -> stage[i]=SENT; sent[i]=now; over[i]=line } \
   :: atomic { stage[i]==SENT && LEADS -> stage[i]=RECEIVED; received[i]=now; inTerm[i]=term } \
   STALERECEIPT(i) \
-  :: atomic { stage[i]==RECEIVED && CONFIRMED(i) && LEADS && MAYACK && !ended -> \
+  :: atomic { stage[i]==RECEIVED && CONFIRMED(i) && LEADS && MAYACK && WITHDRAWN && !ended -> \
        if :: inTerm[i]==term -> renew(i); if :: term==2 -> renewed2=1 :: else fi :: else fi; stage[i]=ACKED } \
   :: atomic { stage[i]==RECEIVED && !(CONFIRMED(i) && MAYACK && !ended) -> free(i) } \
   :: atomic { stage[i]==ACKED && over[i]==line -> broken=0; \
@@ -174,7 +191,20 @@ end: do
        if :: inLog && !ended -> expire() :: inLog=0 fi;
        if :: expiring && !ended -> staleInLog=1 :: else fi;
        expiring=0; disconnected=0; disAt=0; attached=0; noticed=0; died=0 }
-  :: atomic { term==2 && !led2 && !ended -> led2=1; deadline=GRANTED }
+  :: atomic { term==2 && !led2 && !ended -> led2=1; deadline=GRANTED;
+#ifdef NOTES
+       ledAt=now
+#endif
+     }
+#ifdef NOTES
+  :: atomic { term==2 && led2 && !heard && !ended && now-ledAt>noted -> noted=now-ledAt }
+  :: atomic { term==2 && led2 && !heard && (stage[0]==RECEIVED || stage[1]==RECEIVED) -> heard=1 }
+  :: atomic { term==2 && heard && noted>0 -> noted=0 }            /* the withdrawal is committed */
+  :: atomic { term==2 && led2 && !ended -> term=3; ledAt=now; heard=0;
+       if :: inLog -> expire() :: inLog=0 fi;
+       expiring=0; disconnected=0; disAt=0; attached=0; noticed=0; died=0;
+       if :: noted<TTL -> deadline=now+TTL-noted :: else -> deadline=now fi }
+#endif
 #ifdef BUG_STALETERM           /* an expiry counts in another term than its proposer's */
   :: atomic { term==2 && staleInLog && !ended -> expire() }
 #endif

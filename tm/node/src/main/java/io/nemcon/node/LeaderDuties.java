@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -61,6 +62,7 @@ final class LeaderDuties {
     private final BiFunction<Command, Long, CompletableFuture<Result>> propose;
     private final Runnable onLeading;
     private final LeaseKeeper leases;
+    private final SilentSessions silent;
     private final CompletableFuture<Void> firstLed = new CompletableFuture<>();
 
     /** Written by the apply thread, and read by any thread so that requests are refused early. */
@@ -115,6 +117,12 @@ final class LeaderDuties {
         this.propose = propose;
         this.onLeading = onLeading;
         this.leases = new LeaseKeeper(config.disconnectGrace().toNanos());
+        this.silent =
+                new SilentSessions(this::proposeOwn, session -> ledger.get().isAlive(session));
+    }
+
+    SilentSessions silent() {
+        return silent;
     }
 
     LeaseKeeper leases() {
@@ -182,9 +190,15 @@ final class LeaderDuties {
         countedNs = nowNs - IDLE_NS;
         others = null;
         cameBackNs = nowNs - SHOWN_NS;
-        for (SessionInfo session : ledger.get().aliveSessions()) {
+        List<SessionInfo> alive = ledger.get().aliveSessions();
+        silent.lead(alive.stream().map(SessionInfo::session).toList());
+        for (SessionInfo session : alive) {
             // even if its end is already proposed: if that entry is lost, the lease ends the session
-            leases.grant(session.session(), TimeUnit.MILLISECONDS.toNanos(session.ttlMs()), nowNs);
+            leases.inherit(
+                    session.session(),
+                    TimeUnit.MILLISECONDS.toNanos(session.ttlMs()),
+                    silent.inheritedNs(session.session()),
+                    nowNs);
         }
         LOG.info("leads in term {}, {} sessions alive", term, leases.size());
         getReady();
@@ -221,7 +235,28 @@ final class LeaderDuties {
     void opened(SessionId session, long receivedNs, boolean connected) {
         if (leading()) {
             leases.renew(session, receivedNs, connected);
+            silent.heard(session); // nobody waits for it, because the client counts its lease from its first attempt
         }
+    }
+
+    /**
+     * Acknowledges a heartbeat whose lease was renewed. If the log says that its session is silent, withdraws that
+     * first, and then has the heartbeat handled again.
+     */
+    void acknowledge(SessionId session, CompletableFuture<Boolean> alive, Runnable again) {
+        boolean noted = silent.isNoted(session);
+        CompletableFuture<Void> withdrawn = silent.heard(session);
+        if (!noted) {
+            alive.complete(true);
+            return;
+        }
+        withdrawn.thenRun(again).exceptionally(failure -> {
+            alive.completeExceptionally(
+                    failure instanceof CompletionException && failure.getCause() != null
+                            ? failure.getCause()
+                            : failure);
+            return null;
+        });
     }
 
     void follow() {
@@ -248,12 +283,16 @@ final class LeaderDuties {
             return;
         }
         getReady();
-        if (nowNs - lastTickNs > PAUSE_NS) {
-            LOG.warn("this node paused for {} ms, so all leases start again", (nowNs - lastTickNs) / 1_000_000);
-            leases.resumedAfterPause(nowNs);
+        long passedNs = nowNs - lastTickNs;
+        if (passedNs > PAUSE_NS) {
+            LOG.warn("this node paused for {} ms, so all leases last that much longer", passedNs / 1_000_000);
+            leases.resumedAfterPause(passedNs, nowNs);
             if (ledger.get().instancesDueMs() < Long.MAX_VALUE) {
                 proposeOwn(new Command.LeaderStarted()); // renewals of instances may be waiting unread too
+                silent.writeNotes(); // that entry voids the earlier ones
             }
+        } else {
+            silent.served(passedNs);
         }
         lastTickNs = nowNs;
         leases.due(nowNs).forEach(this::expire);

@@ -261,7 +261,7 @@ public final class LedgerNode implements AutoCloseable {
             alive.completeExceptionally(new NotLeaderException(log.state().leader()));
         } else if (duties.leases().renew(session, receivedNs, !channel.isClosed())) {
             attach(session, channel);
-            alive.complete(true);
+            duties.acknowledge(session, alive, () -> renew(session, channel, receivedNs, alive));
         } else {
             alive.completeExceptionally(new GroupException(
                     GroupException.Knowledge.NOT_DONE, "the end of session " + session + " is already proposed"));
@@ -423,6 +423,7 @@ public final class LedgerNode implements AutoCloseable {
             versions.reached(ledger.version());
             // first: answers from effects have to name this entry, or their callers may read an older state next
             reads.applied();
+            duties.silent().applied(decoded);
             consequences.carryOut(applied.effects());
             recent.applied(index, ledger.timeMs(), decoded, entry, applied);
             tellChanges(index, applied.effects());
@@ -476,6 +477,7 @@ public final class LedgerNode implements AutoCloseable {
                 throw new CorruptStateError("the snapshot at index " + index + ": " + damaged.getMessage(), damaged);
             }
             versions.reached(ledger.version());
+            duties.silent().restored();
             patience.restored(ledger.wantedLocks());
             history = WatchPoint.historyOf(ledger.group(), ledger.incarnation());
             watches.restored(ledger.index());

@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Life of a lease at the leader:
  *
  * <pre>
- * (none)    -lead, opened->          HELD, a full ttl from then
+ * (none)    -opened->                HELD, a full ttl from then
+ * (none)    -lead->                  HELD, a ttl from then, less the silence that earlier leaders have noted
+ * HELD      -the leader paused->     HELD, longer by the pause
  * HELD      -renew->                 HELD, a ttl from the receipt of the heartbeat, the grace over if there was one
  * HELD      -disconnected->          HELD, at most the grace from then
  * HELD      -due->                   EXPIRING: its end is proposed, no renewal is acknowledged any more
@@ -30,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * price: a process that is cut off from all nodes for longer than the grace loses its session.
  */
 public final class LeaseKeeper {
+
+    /** How often a client sends heartbeats. */
+    private static final int HEARTBEATS_PER_TTL = 5;
 
     private static final class Lease {
         final long ttlNs;
@@ -59,19 +64,34 @@ public final class LeaseKeeper {
         this.graceNs = graceNs;
     }
 
-    /** Grants a full ttl from now to a session that was opened, or that a new leader found in the ledger. */
+    /** Grants a full ttl from now to a session that was opened. */
     public void grant(SessionId session, long ttlNs, long nowNs) {
         leases.putIfAbsent(session, new Lease(ttlNs, nowNs + ttlNs));
     }
 
     /**
-     * Grants a full ttl again to every session that is not expiring. Called after the leader itself was paused for
-     * long: heartbeats may be waiting unread.
+     * Grants a lease to a session that a new leader found in the ledger, shortened by the silence that earlier leaders
+     * have noted. The client needs time to find the new leader, so it gets at least two heartbeat intervals, until the
+     * silence adds up to twice the ttl.
+     *
+     * @param silentNs a time before now within which no leader received a heartbeat that it acknowledged
      */
-    public void resumedAfterPause(long nowNs) {
-        leases.values().stream()
-                .filter(lease -> !lease.expiring)
-                .forEach(lease -> lease.deadlineNs = nowNs + lease.ttlNs);
+    public void inherit(SessionId session, long ttlNs, long silentNs, long nowNs) {
+        long toFindLeaderNs = Math.min(2 * (ttlNs / HEARTBEATS_PER_TTL), 2 * ttlNs - silentNs);
+        long leftNs = Math.max(ttlNs - silentNs, toFindLeaderNs);
+        grant(session, ttlNs, nowNs + leftNs - ttlNs);
+    }
+
+    /**
+     * Prolongs every lease by a pause of the leader, in which heartbeats could not be read. The time before the pause
+     * still counts, so repeated pauses keep no session alive.
+     */
+    public void resumedAfterPause(long pausedNs, long nowNs) {
+        for (Lease lease : leases.values()) {
+            if (!lease.expiring) {
+                lease.extend(nowNs + Math.min(lease.deadlineNs - nowNs + pausedNs, lease.ttlNs));
+            }
+        }
     }
 
     /** Forgets all leases: this node does not lead any more. */

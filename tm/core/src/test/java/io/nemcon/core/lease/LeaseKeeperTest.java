@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Leases on a clock of the test's own. */
 class LeaseKeeperTest {
@@ -96,12 +98,12 @@ class LeaseKeeperTest {
 
     /** Heartbeats may be waiting unread: who was not yet given up has a full ttl again. */
     @Test
-    void aLeaderThatWasPausedGivesAFullTtlToWhoeverItHasNotGivenUp() {
+    void aPauseOfTheLeaderDoesNotCountForSessionsThatItHasNotGivenUp() {
         leases.grant(OTHER, 1_000, START);
         leases.grant(APP, TTL, START);
         assertThat(leases.due(START + 1_000)).containsExactly(OTHER);
-        leases.resumedAfterPause(START + TTL + 5_000);
-        assertThat(leases.leftNs(APP, START + TTL + 5_000)).isEqualTo(TTL);
+        leases.resumedAfterPause(TTL + 4_000, START + TTL + 5_000);
+        assertThat(leases.leftNs(APP, START + TTL + 5_000)).isEqualTo(TTL - 1_000);
         assertThat(leases.due(START + TTL + 5_000)).isEmpty();
         assertThat(leases.leftNs(OTHER, START + 1_000)).isZero();
         assertThat(leases.due(START + 2 * TTL + 5_000)).containsExactly(APP);
@@ -221,5 +223,30 @@ class LeaseKeeperTest {
         assertThat(leases.due(START + 2 * TTL))
                 .extracting(SessionId::index)
                 .containsExactly(9L, 8L, 7L, 6L, 5L, 4L, 3L, 2L, 1L);
+    }
+
+    @Test
+    void aPauseLeavesADisconnectedSessionTheRestOfItsGrace() {
+        leases.grant(APP, TTL, START);
+        leases.disconnected(APP, START);
+        leases.resumedAfterPause(5_000, START + 5_400);
+        assertThat(leases.leftNs(APP, START + 5_400)).isEqualTo(GRACE - 400);
+    }
+
+    @Test
+    void aPauseAddsNothingToALeaseThatWasRenewedAtItsEnd() {
+        leases.grant(APP, TTL, START);
+        leases.renew(APP, START + 5_000, true);
+        leases.resumedAfterPause(5_000, START + 5_000);
+        assertThat(leases.leftNs(APP, START + 5_000)).isEqualTo(TTL);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 10000", "3000, 7000", "9000, 4000", "16000, 4000", "19000, 1000", "20000, 0"})
+    void aNewLeaderGrantsWhatTheSilenceHasLeftButTimeToFindIt(long silent, long left) {
+        leases.inherit(APP, TTL, silent, START);
+        assertThat(leases.leftNs(APP, START)).isEqualTo(left);
+        leases.renew(APP, START, true);
+        assertThat(leases.leftNs(APP, START)).isEqualTo(TTL);
     }
 }

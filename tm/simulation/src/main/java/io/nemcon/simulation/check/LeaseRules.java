@@ -73,11 +73,10 @@ final class LeaseRules {
     /** Describes what is wrong with an expiry; empty if nothing is. */
     String wrongExpiry(LoggedDecisions.Session session, long term, long nowNs) {
         String leader = leaderOfTerm.getOrDefault(term, "");
-        long sinceNs = Math.max(session.openedNs, ledSinceNs.getOrDefault(term, 0L));
+        long sinceNs = silentSinceNs(session, term);
         Renewal renewal = renewals.getOrDefault(leader, Map.of()).get(session.id);
         boolean graceOver = false;
         if (renewal != null) {
-            sinceNs = Math.max(sinceNs, renewal.receivedNs());
             Long closed = closedNs.get(renewal.connection());
             graceOver = closed != null && nowNs - closed >= graceNs * CLOCK_PERCENT / 100;
         }
@@ -87,6 +86,23 @@ final class LeaseRules {
         }
         String who = session.id + " of " + session.opened.name();
         String when = (nowNs - sinceNs) / MILLI + " of its " + ttlMs + " ms";
-        return who + " expires " + when + " after " + leader + " last heard of it or began to lead";
+        return who + " expires " + when + " at " + leader + ", counted from its last heartbeat or the next election";
+    }
+
+    /**
+     * Returns when the session's time to live began for the leader of this term: at the last heartbeat that any leader
+     * acknowledged, or at the first election after it if there was one.
+     */
+    private long silentSinceNs(LoggedDecisions.Session session, long term) {
+        long heardNs = session.openedNs;
+        for (Map<SessionId, Renewal> ofLeader : renewals.values()) {
+            Renewal renewal = ofLeader.get(session.id);
+            heardNs = renewal == null ? heardNs : Math.max(heardNs, renewal.receivedNs());
+        }
+        long sinceNs = Math.max(heardNs, ledSinceNs.getOrDefault(term, 0L));
+        for (long ledNs : ledSinceNs.values()) {
+            sinceNs = ledNs >= heardNs ? Math.min(sinceNs, ledNs) : sinceNs;
+        }
+        return sinceNs;
     }
 }
