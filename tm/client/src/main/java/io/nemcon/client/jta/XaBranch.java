@@ -10,8 +10,10 @@ import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.host.Host;
+import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,12 @@ final class XaBranch implements Branch {
 
     /** Time after prepare within which no agent commits a branch whose owner is alive. */
     private static final long AGENTS_TURN_NANOS = 1_000_000_000L;
+
+    /**
+     * Packages of drivers whose servers, if they have a binary log, may come back from a crash with an acknowledged
+     * one-phase commit as a prepared branch. An agent could not tell that from an undecided one, and would roll it back.
+     */
+    private static final List<String> PREPARED_FIRST = List.of("org.mariadb.", "com.mysql.");
 
     private final Host host;
     private final XAResource resource;
@@ -193,6 +201,10 @@ final class XaBranch implements Branch {
 
     @Override
     public OnePhaseEnd commitOnePhase() {
+        Class<?> driver = resource instanceof NamedXa named ? named.driver() : resource.getClass();
+        if (twoPhase && PREPARED_FIRST.stream().anyMatch(driver.getName()::startsWith)) {
+            return prepareAndCommit();
+        }
         XAException endFailed = endWork();
         if (endFailed != null) {
             return neverSent(XaCodes.inWords("end", endFailed), endFailed);
@@ -203,6 +215,19 @@ final class XaBranch implements Branch {
         } catch (XAException failed) {
             return onePhaseFailed(failed);
         }
+    }
+
+    /** Commits without a decision. If an agent rolls the branch back in between, nobody was told of a commit. */
+    private OnePhaseEnd prepareAndCommit() {
+        PrepareAnswer answer = prepare();
+        if (answer.vote() == Vote.READ_ONLY) {
+            return OnePhaseEnd.COMMITTED;
+        }
+        if (answer.vote() != Vote.YES) {
+            return OnePhaseEnd.rolledBack(answer.why(), answer.cause()); // if it is prepared, its agent rolls it back
+        }
+        BranchEnd end = commit();
+        return end.ended() == Ended.COMMITTED ? OnePhaseEnd.COMMITTED : OnePhaseEnd.unknown(end.why());
     }
 
     /** Rolls back, for no commit was sent. The resource may have ended the branch by itself, though. */
