@@ -23,7 +23,9 @@ final class ConnectionOwners {
     private static final String MYSQL_STARTED = "(SELECT UNIX_TIMESTAMP() - CAST(VARIABLE_VALUE AS SIGNED)"
             + " FROM performance_schema.global_status WHERE VARIABLE_NAME = 'Uptime')";
 
-    private final Map<Connection, Owner> known = new WeakHashMap<>();
+    private record Known(Owner owner, boolean binaryLog) {}
+
+    private final Map<Connection, Known> known = new WeakHashMap<>();
 
     /** {@link #SERVER_STARTED} in the words of the connected server. */
     static String serverStarted(java.sql.Connection connection) throws SQLException {
@@ -31,24 +33,34 @@ final class ConnectionOwners {
     }
 
     Owner of(Connection connection) throws SQLException {
-        Owner before = remembered(connection);
-        if (before != null && before.connectionId() == connection.getThreadId()) {
+        return ask(connection).owner();
+    }
+
+    /** Whether the server of this connection has a binary log. That changes only when the server is started. */
+    boolean hasBinaryLog(Connection connection) throws SQLException {
+        return ask(connection).binaryLog();
+    }
+
+    private Known ask(Connection connection) throws SQLException {
+        Known before = remembered(connection);
+        if (before != null && before.owner().connectionId() == connection.getThreadId()) {
             return before;
         }
         try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT CONNECTION_ID(), " + serverStarted(connection))) {
+                ResultSet row = statement.executeQuery(
+                        "SELECT CONNECTION_ID(), " + serverStarted(connection) + ", @@log_bin + 0")) {
             row.next();
-            Owner owner = new Owner(row.getLong(1), row.getLong(2));
-            remember(connection, owner);
-            return owner;
+            Known now = new Known(new Owner(row.getLong(1), row.getLong(2)), row.getInt(3) != 0);
+            remember(connection, now);
+            return now;
         }
     }
 
-    private synchronized @Nullable Owner remembered(Connection connection) {
+    private synchronized @Nullable Known remembered(Connection connection) {
         return known.get(connection);
     }
 
-    private synchronized void remember(Connection connection, Owner owner) {
-        known.put(connection, owner);
+    private synchronized void remember(Connection connection, Known now) {
+        known.put(connection, now);
     }
 }

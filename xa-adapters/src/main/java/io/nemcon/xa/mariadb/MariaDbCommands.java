@@ -20,6 +20,9 @@ final class MariaDbCommands implements BranchCommands {
     private final MariaDbWork work;
     private final MariaDbVerifier verifier;
     private final WitnessTableMaker tableMaker;
+    private final boolean binaryLog;
+
+    private CommitKind kind = CommitKind.ONE_PHASE;
 
     /** Whether the one-phase commit leaves a row, by which its outcome can be found out if it is not answered. */
     private boolean witnessed;
@@ -36,8 +39,10 @@ final class MariaDbCommands implements BranchCommands {
             MariaDbWork work,
             MariaDbVerifier verifier,
             WitnessTableMaker tableMaker,
+            boolean binaryLog,
             @Nullable LeftReports reports) {
         this.reports = reports;
+        this.binaryLog = binaryLog;
         this.id = id;
         this.settings = settings;
         this.session = session;
@@ -94,10 +99,16 @@ final class MariaDbCommands implements BranchCommands {
         return witness;
     }
 
-    /** Sends nothing: the row goes with the commit. */
+    /**
+     * Sends nothing: the row goes with the commit. With a binary log, a branch that writes is prepared first, for the
+     * reasons in {@link RecoveredCommits}, and needs its row like any branch that is prepared.
+     */
     @Override
     public void askForWitness() {
-        witnessed = settings.onePhaseWitness() && work.mayHaveWritten();
+        if (binaryLog && work.didMoreThanRead() && !Trials.isTrial(id)) {
+            kind = CommitKind.PREPARE_AND_COMMIT;
+        }
+        witnessed = kind == CommitKind.PREPARE_AND_COMMIT || (settings.onePhaseWitness() && work.mayHaveWritten());
     }
 
     @Override
@@ -107,12 +118,12 @@ final class MariaDbCommands implements BranchCommands {
             session.commitOnePhase();
             return;
         }
-        if (session.commitOnePhaseWitnessed()) {
+        if (session.commitWitnessed(kind)) {
             return;
         }
         tableMaker.make();
         sentNanos = System.nanoTime();
-        if (!session.commitOnePhaseWitnessed()) {
+        if (!session.commitWitnessed(kind)) {
             throw tableMaker.missingAgain();
         }
     }
@@ -190,7 +201,7 @@ final class MariaDbCommands implements BranchCommands {
 
     @Override
     public OnePhaseEnd onePhaseVerified() {
-        return verifier.onePhase(id, session.owner(), witnessed, sentNanos);
+        return verifier.onePhase(id, session.owner(), kind, witnessed, sentNanos);
     }
 
     @Override

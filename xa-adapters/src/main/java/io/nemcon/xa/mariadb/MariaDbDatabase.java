@@ -96,7 +96,14 @@ final class MariaDbDatabase implements AdaptedDatabase {
             MariaDbWork work = new MariaDbWork(readsMayWrite);
             WorkGate gate = new WorkGate(id, borrowed.connection(), context, work);
             MariaDbCommands commands = new MariaDbCommands(
-                    id, settings, session, work, verifier, tableMaker, kept == null ? null : keeping.reports());
+                    id,
+                    settings,
+                    session,
+                    work,
+                    verifier,
+                    tableMaker,
+                    owners.hasBinaryLog(connection),
+                    kept == null ? null : keeping.reports());
             return new TwoPhaseBranch(id, settings, borrowed, gate, commands);
         } catch (SQLException e) {
             borrowed.discard();

@@ -24,10 +24,12 @@ final class MariaDbErrors {
     static final int NO_SUCH_TABLE = 1146;
     static final int WAITED_TOO_LONG = 1205;
     static final int DEADLOCK = 1213;
+    static final int PRIVILEGE_MISSING = 1227;
     static final int READ_ONLY = 1290;
     static final int NO_SUCH_ROUTINE = 1305;
     static final int ROUTINE_REFUSED = 1370;
     static final int UNKNOWN_XID = 1397;
+    static final int READ_ONLY_TRANSACTION = 1792;
 
     /**
      * Server errors after which the command may have been done all the same: shutdown, network, errors while committing

@@ -255,35 +255,36 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
         }
     }
 
-    /** The connection that a prepared branch belongs to, or did; null if the branch has no row. */
+    /**
+     * The witness of a branch that is prepared.
+     *
+     * @param owner the connection that the branch belongs to, or did
+     * @param ageMs by the server's clock
+     */
+    record PreparedRow(Owner owner, CommitKind kind, long ageMs) {}
+
+    /** The row of a prepared branch; null if it has none. */
     @Nullable
-    Owner ownerOf(WitnessTable table, BranchId branch) throws SQLException {
-        if (!isThere(table)) {
-            return null;
-        }
-        execute(DIRTY_READ);
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(table.owner(branch))) {
-            return row.next() ? new Owner(row.getLong(1), row.getLong(2)) : null;
-        }
+    PreparedRow rowOf(WitnessTable table, BranchId branch) throws SQLException {
+        return isThere(table) ? uncommittedRows(table, List.of(branch)).get(branch) : null;
     }
 
-    /**
-     * For how long each of these branches has been prepared, by the server's clock. Leaves out those that have no row.
-     */
-    Map<BranchId, Long> preparedAgoMs(WitnessTable table, List<BranchId> branches) throws SQLException {
+    /** The rows of these branches, whether they are committed or not. The table has to exist. */
+    Map<BranchId, PreparedRow> uncommittedRows(WitnessTable table, List<BranchId> branches) throws SQLException {
         execute(DIRTY_READ);
-        Map<BranchId, Long> ages = new HashMap<>();
+        Map<BranchId, PreparedRow> found = new HashMap<>();
         try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(table.ages(branches))) {
+                ResultSet rows = statement.executeQuery(table.rows(branches))) {
             while (rows.next()) {
                 BranchId branch = MariaDbXid.fromKey(rows.getBytes(1));
                 if (branch != null) {
-                    ages.put(branch, TimeUnit.MICROSECONDS.toMillis(rows.getLong(2)));
+                    Owner owner = new Owner(rows.getLong(2), rows.getLong(3));
+                    long ageMs = TimeUnit.MICROSECONDS.toMillis(rows.getLong(5));
+                    found.put(branch, new PreparedRow(owner, CommitKind.of(rows.getInt(4)), ageMs));
                 }
             }
         }
-        return ages;
+        return found;
     }
 
     @Override
@@ -309,6 +310,18 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
                 ResultSet rows = statement.executeQuery(query)) {
             return rows.next() ? rows.getString(1) : null;
         }
+    }
+
+    /** The first column of all rows. */
+    List<String> texts(String query) throws SQLException {
+        List<String> found = new ArrayList<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(query)) {
+            while (rows.next()) {
+                found.add(rows.getString(1));
+            }
+        }
+        return found;
     }
 
     void execute(String command) throws SQLException {

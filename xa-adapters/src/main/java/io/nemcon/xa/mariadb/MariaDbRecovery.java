@@ -14,6 +14,7 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
+import io.nemcon.xa.mariadb.MariaDbInspection.PreparedRow;
 import io.nemcon.xa.redo.RedoShipping;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Deadline;
@@ -48,6 +49,7 @@ final class MariaDbRecovery implements RecoverableResource {
     private final OldWitnesses sweep;
     private final MariaDbKeeping keeping;
     private final AgentsDecisions decisions;
+    private final RecoveredCommits recovered = new RecoveredCommits();
     private final Departures departures = new Departures();
     private final LivingOwners livingOwners = new LivingOwners(System::nanoTime);
 
@@ -77,7 +79,7 @@ final class MariaDbRecovery implements RecoverableResource {
 
     /** A command that ends a prepared branch. */
     private interface Finish {
-        void on(MariaDbInspection inspection, BranchId branch) throws SQLException;
+        void run() throws SQLException;
     }
 
     @Override
@@ -92,33 +94,35 @@ final class MariaDbRecovery implements RecoverableResource {
             List<BranchId> ours =
                     listed.stream().map(Listed::branch).filter(Objects::nonNull).toList();
             livingOwners.retain(ours);
+            recovered.listed(inspection, ours);
             if (ours.isEmpty() || !inspection.isThere(table)) {
-                return aged(listed, Map.of());
+                return described(inspection, listed, Map.of());
             }
             tableSeen = true;
             inspection.noteDepartures(table, ours, departures);
-            return aged(listed, inspection.preparedAgoMs(table, ours));
+            return described(inspection, listed, inspection.uncommittedRows(table, ours));
         });
     }
 
     /**
-     * Adds the branches' ages. Those without a row here, because they are another database's or transaction manager's,
-     * age from when they were first seen.
+     * Adds what the rows tell of the branches. Those without a row here, such as another database's or transaction
+     * manager's, age from when they were first seen.
      */
-    private List<Listed> aged(List<Listed> listed, Map<BranchId, Long> ages) {
+    private List<Listed> described(MariaDbInspection inspection, List<Listed> listed, Map<BranchId, PreparedRow> rows)
+            throws SQLException {
         long nowNanos = System.nanoTime();
         Set<String> there = new HashSet<>();
-        List<Listed> aged = new ArrayList<>();
+        List<Listed> described = new ArrayList<>();
         for (Listed one : listed) {
             there.add(one.text());
             long since = seenSinceNanos.computeIfAbsent(one.text(), text -> nowNanos);
             long seenMs = TimeUnit.NANOSECONDS.toMillis(nowNanos - since);
             BranchId branch = one.branch();
-            Long rowMs = branch == null ? null : ages.get(branch);
-            aged.add(new Listed(branch, one.text(), rowMs == null ? seenMs : Math.max(seenMs, rowMs)));
+            PreparedRow row = branch == null ? null : rows.get(branch);
+            described.add(new Listed(branch, one.text(), row == null ? seenMs : Math.max(seenMs, row.ageMs())));
         }
         seenSinceNanos.keySet().retainAll(there);
-        return aged;
+        return described;
     }
 
     @Override
@@ -134,39 +138,57 @@ final class MariaDbRecovery implements RecoverableResource {
     /** Leaves a branch to its owner for a while, if that is alive and connected. */
     @Override
     public String commit(Listed branch, boolean ownerAlive) throws ResourceUnreachableException {
-        return finish(branch, ownerAlive, MariaDbInspection::commitPrepared);
+        return finish(branch, ownerAlive, true);
     }
 
-    /** Leaves a branch to its owner for a while, as {@link #commit(Listed, boolean)} does. */
+    /** Leaves a branch to its owner for a while, as {@link #commit(Listed, boolean)} does. Refuses a one-phase commit. */
     @Override
     public String rollback(Listed branch, boolean ownerAlive) throws ResourceUnreachableException {
-        return finish(branch, ownerAlive, MariaDbInspection::rollbackPrepared);
+        return finish(branch, ownerAlive, false);
     }
 
-    private String finish(Listed listed, boolean ownerAlive, Finish command) throws ResourceUnreachableException {
+    private String finish(Listed listed, boolean ownerAlive, boolean commit) throws ResourceUnreachableException {
         BranchId branch = listed.branch();
         if (branch == null) {
             return listed.text() + " is not a branch of Nemcon, and is left alone";
         }
-        return ask(inspection -> {
-            String busy = endOwner(inspection, branch, ownerAlive);
-            return busy.isEmpty() ? told(inspection, branch, command) : busy;
-        });
+        return ask(inspection -> finish(inspection, branch, ownerAlive, commit));
+    }
+
+    /**
+     * Reads the prepared list anew: since it was read last the owner may have ended the branch, and its connection may
+     * serve another transaction.
+     */
+    private String finish(MariaDbInspection inspection, BranchId branch, boolean ownerAlive, boolean commit)
+            throws SQLException {
+        PreparedRow row = inspection.rowOf(table, branch);
+        if (!inspection.isPrepared(branch)) {
+            return branch + " is no longer prepared";
+        }
+        String doubt = row == null ? recovered.doubtAbout(inspection, branch) : "";
+        if (!doubt.isEmpty()) {
+            return branch + " has no row in " + table.name() + " that tells whose it is: " + doubt;
+        }
+        CommitKind kind = row == null ? CommitKind.ONE_PHASE : row.kind();
+        if (!commit && kind != CommitKind.TWO_PHASES) {
+            return branch + " was sent as a one-phase commit, and is never rolled back";
+        }
+        String busy = row == null ? "" : endOwner(inspection, branch, row.owner(), ownerAlive);
+        if (!busy.isEmpty()) {
+            return busy;
+        }
+        if (kind == CommitKind.ONE_PHASE) {
+            return told(() -> RecoveredCommits.commit(inspection, name(), branch));
+        }
+        return told(commit ? () -> inspection.commitPrepared(branch) : () -> inspection.rollbackPrepared(branch));
     }
 
     /**
      * Ends the branch's own connection, which has to be gone before others can end the branch. Returns an empty text
-     * once it is; else why it is not. Reads the prepared list anew: since it was read last the owner may have ended the
-     * branch, and its connection may serve another transaction.
+     * once it is; else why it is not.
      */
-    private String endOwner(MariaDbInspection inspection, BranchId branch, boolean ownerAlive) throws SQLException {
-        Owner owner = inspection.ownerOf(table, branch);
-        if (!inspection.isPrepared(branch)) {
-            return branch + " is no longer prepared";
-        }
-        if (owner == null) {
-            return branch + " has no row in " + table.name() + " that tells whose it is";
-        }
+    private String endOwner(MariaDbInspection inspection, BranchId branch, Owner owner, boolean ownerAlive)
+            throws SQLException {
         if (ownerAlive && inspection.sees(owner) && livingOwners.keeps(branch)) {
             return "its owner is alive, and still connected as " + owner.connectionId() + ": left to the owner for now";
         }
@@ -191,9 +213,9 @@ final class MariaDbRecovery implements RecoverableResource {
     }
 
     /** Runs a command that ends the branch. A refusal is returned as text, and not thrown. */
-    private static String told(MariaDbInspection inspection, BranchId branch, Finish command) throws SQLException {
+    private static String told(Finish command) throws SQLException {
         try {
-            command.on(inspection, branch);
+            command.run();
             return ACKNOWLEDGED;
         } catch (SQLException e) {
             if (MariaDbErrors.isRefusal(e)) {
@@ -221,10 +243,10 @@ final class MariaDbRecovery implements RecoverableResource {
         return RedoShipping.of(settings);
     }
 
-    /** Removes changes that were kept for a redo log, if there are any. */
+    /** Removes changes that were kept for a redo log, if there are any. Old witnesses may be waiting too. */
     @Override
     public boolean tidy() throws ResourceUnreachableException {
-        return ask(inspection -> keeping.tidy(inspection.connection()));
+        return ask(inspection -> keeping.tidy(inspection.connection())) || sweep.hasBacklog();
     }
 
     @Override

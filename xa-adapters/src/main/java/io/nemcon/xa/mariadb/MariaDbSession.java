@@ -92,8 +92,9 @@ final class MariaDbSession {
     @Nullable
     Witness prepare() throws SQLException {
         answers.set();
-        String statements = table.insert(branch, owner, false) + noted() + "; XA END " + xid + "; XA PREPARE " + xid;
-        return leaveWitness(statements, "XA PREPARE").map(Witness::new).orElse(null);
+        String statements = table.insert(branch, owner, CommitKind.TWO_PHASES) + noted() + "; XA END " + xid
+                + "; XA PREPARE " + xid;
+        return leaveWitness("", statements, "XA PREPARE").map(Witness::new).orElse(null);
     }
 
     /** Ends and prepares a branch that nobody will look for once its connection has ended. */
@@ -106,8 +107,8 @@ final class MariaDbSession {
      * Runs statements that begin with the insert of the witness. Returns the time of that insert, or nothing if the
      * table is missing.
      */
-    private Optional<String> leaveWitness(String statements, String last) throws SQLException {
-        String compound = compound(LEAVE_WITHOUT_TABLE + REQUIRE_TRANSACTION + statements + ";");
+    private Optional<String> leaveWitness(String handlers, String statements, String last) throws SQLException {
+        String compound = compound(LEAVE_WITHOUT_TABLE + handlers + REQUIRE_TRANSACTION + statements + ";");
         return DriverCalls.answer(() -> {
             try (Statement statement = connection.createStatement()) {
                 if (!statement.execute(compound)) {
@@ -139,13 +140,18 @@ final class MariaDbSession {
     }
 
     /**
-     * Commits in one phase, with a row by which the outcome can be found out if the commit is not answered. Returns
-     * false if the table is missing: the branch is as it was, and can go on.
+     * Commits without waiting for a decision, with a row by which the outcome can be found out if the commit is not
+     * answered. A READ ONLY transaction can have no row, and needs none. Returns false if the table is missing: the branch
+     * is as it was, and can go on.
      */
-    boolean commitOnePhaseWitnessed() throws SQLException {
+    boolean commitWitnessed(CommitKind kind) throws SQLException {
         answers.set();
-        String command = "XA COMMIT " + xid + " ONE PHASE";
-        return leaveWitness(table.insert(branch, owner, true) + noted() + "; XA END " + xid + "; " + command, command)
+        String end = noted() + "; XA END " + xid;
+        String onePhase = end + "; XA COMMIT " + xid + " ONE PHASE";
+        String commit = kind == CommitKind.ONE_PHASE ? onePhase : end + "; XA PREPARE " + xid + "; XA COMMIT " + xid;
+        String ifReadOnly = "DECLARE EXIT HANDLER FOR " + MariaDbErrors.READ_ONLY_TRANSACTION + " BEGIN SELECT 0"
+                + onePhase + "; END; ";
+        return leaveWitness(ifReadOnly, table.insert(branch, owner, kind) + commit, "XA COMMIT")
                 .isPresent();
     }
 

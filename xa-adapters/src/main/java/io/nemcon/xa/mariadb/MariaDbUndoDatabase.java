@@ -39,6 +39,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     private final LogPlace place;
     private final ConnectionOwners owners = new ConnectionOwners();
     private final VoteNumbers numbers;
+    private final RowLogging rowLogging = new RowLogging();
 
     /**
      * Whether views of decided rows are read here. Their snapshots may be older than the statement, so commits wait for
@@ -51,6 +52,9 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
      * can't wait for a branch.
      */
     private volatile boolean isolatesSnapshots;
+
+    /** Whether a writer that waits for a branch may keep it from being committed: see {@link RowLogging}. */
+    private volatile boolean triggersLock;
 
     private MariaDbUndoDatabase(AdapterSettings settings, boolean readsMayWrite) {
         this.settings = settings;
@@ -84,6 +88,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
         }
         try {
             org.mariadb.jdbc.Connection connection = borrowed.connection().unwrap(org.mariadb.jdbc.Connection.class);
+            rowLogging.prefer(connection);
             MariaDbWork work = new MariaDbWork(readsMayWrite, this::beforeDecidedRows);
             MariaDbUndoSession session = new MariaDbUndoSession(
                     id,
@@ -94,7 +99,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
                     place,
                     numbers,
                     log.triggersCount(),
-                    () -> !showsDecidedRows && !isolatesSnapshots);
+                    () -> !showsDecidedRows && !isolatesSnapshots && !triggersLock);
             session.begin();
             WorkGate gate = new WorkGate(id, borrowed.connection(), context, work);
             return new TwoPhaseBranch(
@@ -113,7 +118,9 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     @Override
     public void useAlone(Connection connection) throws SQLException {
         settler.settle();
-        MariaDbUndoSession.leave(connection.unwrap(org.mariadb.jdbc.Connection.class), place);
+        org.mariadb.jdbc.Connection own = connection.unwrap(org.mariadb.jdbc.Connection.class);
+        rowLogging.prefer(own);
+        MariaDbUndoSession.leave(own, place);
         connection.setAutoCommit(true);
     }
 
@@ -133,6 +140,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     @Override
     public String damageOf(Connection connection) throws SQLException {
         isolatesSnapshots = isOn(connection, "innodb_snapshot_isolation");
+        triggersLock = RowLogging.isMixed(connection);
         place.told(!ServerKind.isMySql(connection) && isOn(connection, "session_track_schema"));
         return log.damage(connection, true);
     }

@@ -122,17 +122,21 @@ final class MariaDbVerifier {
     }
 
     /**
-     * Finds out how a one-phase commit ended that was not answered: ends the connection, then looks for the row.
+     * Finds out how a one-phase commit ended that was not answered: ends the connection, commits the branch if it is
+     * prepared, then looks for the row.
      *
      * @param witnessed whether the commit was to leave a row
      * @param sentNanos when the commit was sent: rows are removed in the end
      */
-    OnePhaseEnd onePhase(BranchId branch, Owner owner, boolean witnessed, long sentNanos) {
-        String unanswered = "XA COMMIT ONE PHASE on connection " + owner.connectionId() + " was not answered";
+    OnePhaseEnd onePhase(BranchId branch, Owner owner, CommitKind kind, boolean witnessed, long sentNanos) {
+        String unanswered = "the commit on connection " + owner.connectionId() + " was not answered";
         return look(
                 inspection -> {
                     if (!inspection.end(owner, departures)) {
                         return null;
+                    }
+                    if (inspection.isPrepared(branch)) {
+                        return commitPrepared(inspection, branch, kind, witnessed);
                     }
                     if (!witnessed) {
                         return OnePhaseEnd.unknown(
@@ -146,6 +150,19 @@ final class MariaDbVerifier {
                     };
                 },
                 trouble -> OnePhaseEnd.unknown(unanswered + ": " + trouble));
+    }
+
+    /** Returns null unless the answer to the command is the only proof that there will be. */
+    private @Nullable OnePhaseEnd commitPrepared(
+            MariaDbInspection inspection, BranchId branch, CommitKind kind, boolean witnessed) throws SQLException {
+        boolean acknowledged = finish(() -> {
+            if (kind == CommitKind.ONE_PHASE) {
+                RecoveredCommits.commit(inspection, settings.name(), branch);
+            } else {
+                inspection.commitPrepared(branch);
+            }
+        });
+        return acknowledged && !witnessed && !inspection.isPrepared(branch) ? OnePhaseEnd.COMMITTED : null;
     }
 
     private OnePhaseEnd withoutRow(MariaDbInspection inspection, String unanswered, long sentNanos)
@@ -188,15 +205,17 @@ final class MariaDbVerifier {
 
     /**
      * Runs a command that ends a prepared branch. The next look shows whether it worked, also if the branch was gone
-     * already.
+     * already. Returns whether the server acknowledged it.
      */
-    private static void finish(Finish command) throws SQLException {
+    private static boolean finish(Finish command) throws SQLException {
         try {
             command.run();
+            return true;
         } catch (SQLException e) {
             if (!MariaDbErrors.is(e, MariaDbErrors.UNKNOWN_XID)) {
                 throw e;
             }
+            return false;
         }
     }
 }

@@ -35,9 +35,11 @@ final class MariaDbWork implements WorkListener {
     /** Null where all committed work is seen at once. */
     private final @Nullable Runnable beforeDecidedRows;
 
+    private final boolean readsMayWrite;
+
     private volatile boolean plain = true;
     private volatile boolean any;
-    private volatile boolean mayHaveWritten;
+    private volatile boolean moreThanReads;
     private volatile @Nullable SQLException firstFailure;
     private volatile @Nullable SQLException rolledBackBy;
 
@@ -48,7 +50,7 @@ final class MariaDbWork implements WorkListener {
 
     /** @param beforeDecidedRows called before a statement that reads a view of decided rows */
     MariaDbWork(boolean readsMayWrite, @Nullable Runnable beforeDecidedRows) {
-        this.mayHaveWritten = readsMayWrite;
+        this.readsMayWrite = readsMayWrite;
         this.beforeDecidedRows = beforeDecidedRows;
     }
 
@@ -83,7 +85,7 @@ final class MariaDbWork implements WorkListener {
             plain = false;
         }
         if (!sql.isEmpty() && !MariaDbReads.onlyReads(sql)) {
-            mayHaveWritten = true;
+            moreThanReads = true;
         }
     }
 
@@ -114,7 +116,7 @@ final class MariaDbWork implements WorkListener {
     public void worked(boolean onlyRead) {
         any = true;
         if (!onlyRead) {
-            mayHaveWritten = true;
+            moreThanReads = true;
         }
     }
 
@@ -154,7 +156,12 @@ final class MariaDbWork implements WorkListener {
     }
 
     boolean mayHaveWritten() {
-        return mayHaveWritten;
+        return readsMayWrite || moreThanReads;
+    }
+
+    /** Whether any statement was more than a plain read. */
+    boolean didMoreThanRead() {
+        return moreThanReads;
     }
 
     /** The error at which the server rolled back all the work; null if there was none. */

@@ -27,6 +27,7 @@ final class OldWitnesses {
     private final ResourceName resource;
     private long behindPreparedAt = Long.MIN_VALUE;
     private byte[] behindKey = NO_KEY;
+    private boolean backlog;
     private long highestTold = Long.MIN_VALUE;
 
     OldWitnesses(WitnessTable table, ResourceName resource) {
@@ -41,6 +42,7 @@ final class OldWitnesses {
      * removed on the way.
      */
     List<WitnessedBranch> next(MariaDbInspection inspection, GroupId group, int max) throws SQLException {
+        backlog = false;
         if (!inspection.isThere(table)) {
             return List.of();
         }
@@ -63,7 +65,13 @@ final class OldWitnesses {
             }
         }
         remove(inspection, group, onePhase);
+        backlog = rows.size() == max && !onePhase.isEmpty();
         return twoPhase;
+    }
+
+    /** Whether more rows are due, although {@link #next} returned fewer than it was asked for. */
+    boolean hasBacklog() {
+        return backlog;
     }
 
     private List<Row> rows(Connection connection, GroupId group, int max) throws SQLException {

@@ -50,6 +50,14 @@ final class ServerChecks {
                     "binlog_format is STATEMENT, so a replica would write an undo log of its own, and a wrong one",
                     "SET GLOBAL binlog_format = 'ROW'");
         }
+        if ("1".equals(server.text(RowLogging.IS_MIXED))) {
+            findings.add(Finding.note(
+                    "replication",
+                    "binlog_format is MIXED, so a writer that waits for an undecided transaction keeps that from ending"
+                            + " until innodb_lock_wait_timeout is over; only this data source's own connections avoid"
+                            + " that, if its user has BINLOG ADMIN",
+                    "SET GLOBAL binlog_format = 'ROW', and put it into the server's configuration"));
+        }
         durability();
         return findings;
     }
@@ -151,8 +159,7 @@ final class ServerChecks {
 
     /** Since 12.3 the binary log may be kept by InnoDB, and then XA PREPARE does not reach a replica. */
     private void replication() throws SQLException {
-        if (server.text("SHOW GLOBAL VARIABLES WHERE Variable_name = 'binlog_storage_engine' AND Value <> ''")
-                != null) {
+        if (isBinaryLogInInnoDb()) {
             findings.add(Finding.note(
                     "replication",
                     "binlog_storage_engine is set, and such a binary log does not replicate XA PREPARE: a replica that"
@@ -161,12 +168,27 @@ final class ServerChecks {
         }
     }
 
+    /** Notes the settings with which the server acknowledges a commit or a vote before it is on disk. */
     private void durability() throws SQLException {
-        if (!"1".equals(server.text("SELECT @@innodb_flush_log_at_trx_commit"))) {
+        String flush = server.text("SELECT @@innodb_flush_log_at_trx_commit");
+        if (!"1".equals(flush) && !"3".equals(flush)) {
             findings.add(Finding.note(
                     "durability",
-                    "innodb_flush_log_at_trx_commit is not 1; a crash of the server may lose what it voted YES on",
+                    "innodb_flush_log_at_trx_commit is not 1; a crash may lose what the server has committed or voted YES"
+                            + " on, and leave a transaction half done",
                     "SET GLOBAL innodb_flush_log_at_trx_commit = 1"));
         }
+        if ("1".equals(server.text("SELECT @@log_bin AND @@sync_binlog <> 1")) && !isBinaryLogInInnoDb()) {
+            findings.add(Finding.note(
+                    "durability",
+                    "sync_binlog is not 1; a power failure may lose commits and votes from the binary log, so that the"
+                            + " server rolls acknowledged commits back, or replicas lack them",
+                    "SET GLOBAL sync_binlog = 1"));
+        }
+    }
+
+    private boolean isBinaryLogInInnoDb() throws SQLException {
+        return server.text("SHOW GLOBAL VARIABLES WHERE Variable_name = 'binlog_storage_engine' AND Value <> ''")
+                != null;
     }
 }

@@ -36,6 +36,10 @@ final class WitnessTable {
     /** SQL expression for the present time in microseconds since 1970, whatever time zone the session has. */
     static final String NOW = "TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6))";
 
+    /** Reads the schemas in which this user sees such a table. */
+    static final String SCHEMAS =
+            "SELECT TABLE_SCHEMA FROM information_schema.TABLES WHERE TABLE_NAME = '" + NAME + "'";
+
     private static final String SINCE = "Nemcon, since ";
     private static final long SECOND_MICROS = 1_000_000;
 
@@ -112,11 +116,11 @@ final class WitnessTable {
     }
 
     /** Inserts the row of a branch, and returns its {@code prepared_at}. */
-    String insert(BranchId branch, Owner owner, boolean onePhase) {
+    String insert(BranchId branch, Owner owner, CommitKind kind) {
         return "INSERT INTO " + table + " (branch, connection_id, server_started, prepared_at, one_phase) VALUES ("
                 + MariaDbXid.key(branch) + ", " + owner.connectionId() + ", " + owner.serverStarted() + ", " + NOW
                 + ", "
-                + onePhase + ") RETURNING prepared_at";
+                + kind.stored() + ") RETURNING prepared_at";
     }
 
     /** Reads how many rows the branch has, and the horizon of its group and resource; both of one moment. */
@@ -144,20 +148,17 @@ final class WitnessTable {
                         + SECOND_MICROS + ")");
     }
 
-    /** Reads the owner of a branch. Only a dirty read finds it while the branch is prepared. */
-    String owner(BranchId branch) {
-        return "SELECT connection_id, server_started FROM " + table + " WHERE branch = " + MariaDbXid.key(branch);
-    }
-
-    /** Reads how old the rows of these branches are. Needs a dirty read, as {@link #owner} does. */
-    String ages(List<BranchId> branches) {
-        return "SELECT branch, " + NOW + " - prepared_at FROM " + table + " WHERE branch IN ("
-                + branches.stream().map(MariaDbXid::key).collect(Collectors.joining(", ")) + ")";
+    /**
+     * Reads key, owner, kind of commit and age of these branches. Only a dirty read finds a branch while it is prepared.
+     */
+    String rows(List<BranchId> branches) {
+        return "SELECT branch, connection_id, server_started, one_phase + 0, " + NOW + " - prepared_at FROM " + table
+                + " WHERE branch IN (" + branches.stream().map(MariaDbXid::key).collect(Collectors.joining(", ")) + ")";
     }
 
     /**
      * Reads the owners of these branches whose connection is gone, as far as this user may see. Needs a dirty read, as
-     * {@link #owner} does.
+     * {@link #rows} does.
      */
     String departed(List<BranchId> branches) {
         return "SELECT connection_id, server_started FROM " + table + " WHERE branch IN ("

@@ -364,6 +364,7 @@ public abstract class AmbiguityConformance extends Conformance {
     @Test
     void aOnePhaseCommitWithoutAWitnessAndWithoutItsServersSideIsUnknownAndNeverGuessed() throws Exception {
         assumeTrue(database.mode() == Mode.TWO_PHASE, "in undo mode each commit has its row as a witness");
+        assumeTrue(!database.alwaysLeavesWitness(), "each commit has its row as a witness");
         FaultyProxy proxy = proxy();
         NemconDataSource orders = open(throughProxy(proxy));
         withdrawTen(orders);

@@ -152,6 +152,11 @@ public interface ConformanceDatabase {
         return "INSERT INTO " + decisions() + " (gtrid, outcome, decided_at) VALUES ('" + gtrid + "', 'C', 0)";
     }
 
+    /** Whether a branch that commits alone leaves a witness even if its data source does not ask for one. */
+    default boolean alwaysLeavesWitness() {
+        return false;
+    }
+
     // ---- trouble
 
     /** The server's side of a connection, for {@link #kill}. */

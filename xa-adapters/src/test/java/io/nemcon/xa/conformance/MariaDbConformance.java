@@ -46,6 +46,12 @@ class MariaDbConformance implements ConformanceDatabase {
         return false;
     }
 
+    /** Its server has a binary log. */
+    @Override
+    public boolean alwaysLeavesWitness() {
+        return true;
+    }
+
     @Override
     public void empty() throws SQLException {
         TestMariaDb.empty(NAME);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
+import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.BranchId;
@@ -153,11 +154,26 @@ class MariaDbBranchTest extends MariaDbTest {
     }
 
     @Test
+    void aLoneReadOnlyTransactionThatMayHaveWrittenIsCommittedWithoutARow() throws SQLException {
+        TestMariaDb.makeWitnessTable(DATABASE);
+        NemconDataSource orders = open(builder("orders")
+                .examine(false)
+                .pool(pool -> pool.setConnectionInitSql("set session transaction read only")));
+        transactions.begin();
+        execute(orders, "do 0");
+
+        assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
+
+        assertThat(witnesses()).isEqualTo("0");
+        assertThat(prepared()).isEmpty();
+    }
+
+    @Test
     void aSelectThatMayWriteStaysInTheTransaction() throws SQLException {
         NemconDataSource orders = open("orders");
         TestMariaDb.execute(
                 url,
-                "create function take() returns int modifies sql data begin"
+                "create function take() returns int deterministic modifies sql data begin"
                         + " update account set balance = balance - 10 where id = 1; return 1; end");
         var transaction = transactions.begin();
         query(orders, "select take()");

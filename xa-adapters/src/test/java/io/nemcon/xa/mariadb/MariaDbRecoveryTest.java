@@ -17,6 +17,7 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.TestMariaDb;
 import java.sql.Connection;
@@ -285,6 +286,22 @@ class MariaDbRecoveryTest extends MariaDbTest {
                 .isEmpty();
 
         assertThat(ask("select count(*) from nemcon_witness where one_phase")).isEqualTo("0");
+    }
+
+    @Test
+    void theAgentIsToldToGoOnWhileWitnessesOfOnePhaseAreDue() throws Exception {
+        NemconDataSource orders = open("orders");
+        for (int i = 0; i < 3; i++) {
+            withdrawTen(orders);
+            transactions.commitOnePhase();
+        }
+        age(11);
+        var resource = registrar.resource("orders");
+
+        assertThat(resource.oldWitnesses(FakeTransactions.GROUP, 2)).isEmpty();
+        assertThat(resource.tidy()).isTrue();
+        assertThat(resource.oldWitnesses(FakeTransactions.GROUP, 2)).isEmpty();
+        assertThat(resource.tidy()).isFalse();
     }
 
     @Test

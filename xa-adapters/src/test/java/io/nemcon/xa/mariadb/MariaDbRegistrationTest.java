@@ -137,7 +137,7 @@ class MariaDbRegistrationTest extends MariaDbTest {
     void whereViewsCallFunctionsNoSelectIsTakenForARead() throws SQLException {
         TestMariaDb.execute(
                 url,
-                "create function take() returns int modifies sql data begin"
+                "create function take() returns int deterministic modifies sql data begin"
                         + " update account set balance = 0 where id = 1; return 1; end",
                 "create view taking as select take()");
         NemconDataSource orders = open("orders");

@@ -47,8 +47,7 @@ class MariaDbWitnessTableTest extends MariaDbTest {
                         .resource("orders")
                         .oldWitnesses(transactions.begin().gtrid.group(), 10))
                 .isEmpty();
-        transactions.suspend();
-        withdrawTen(orders);
+        query(orders, "select balance from account");
         transactions.commitOnePhase();
 
         assertThat(tables(DATABASE)).isEqualTo("account");

@@ -27,6 +27,7 @@ class ServerChecksTest {
                 "@@version_comment", "MariaDB Server",
                 "CONNECTION_ID()", "17",
                 "@@sql_mode", "STRICT_TRANS_TABLES",
+                "@@sync_binlog <> 1", "0",
                 "@@innodb_flush_log_at_trx_commit", "1"));
 
         void says(String question, String answer) {
@@ -138,6 +139,19 @@ class ServerChecksTest {
                 .singleElement()
                 .asString()
                 .contains("SET GLOBAL innodb_flush_log_at_trx_commit = 1");
+    }
+
+    @Test
+    void aServerThatFlushesAtBothPrepareAndCommitIsDurable() throws SQLException {
+        server.says("@@innodb_flush_log_at_trx_commit", "3");
+        assertThat(with(Verdict.NOTE)).isEmpty();
+    }
+
+    @Test
+    void aServerThatDoesNotForceItsBinaryLogIsTakenWithANote() throws SQLException {
+        server.says("@@sync_binlog <> 1", "1");
+        assertThat(with(Verdict.PROBLEM)).isEmpty();
+        assertThat(with(Verdict.NOTE)).singleElement().asString().contains("SET GLOBAL sync_binlog = 1");
     }
 
     @Test

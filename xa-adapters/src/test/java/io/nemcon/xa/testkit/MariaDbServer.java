@@ -15,7 +15,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** A MariaDB server, whose binaries come with the tests. */
+/** A MariaDB server, whose binaries come with the tests. As in production it has a binary log, unless its options have {@code --skip-log-bin}. */
 public final class MariaDbServer extends ServerProcess {
 
     private static final String VERSION = "mariadb-11.4.5";
@@ -30,7 +30,16 @@ public final class MariaDbServer extends ServerProcess {
                         "--lc-messages-dir=" + binaries.resolve("share"),
                         "--character-sets-dir=" + binaries.resolve("share/charsets"),
                         "--innodb-log-file-size=16M"),
-                Stream.concat(Stream.of("--skip-name-resolve", "--skip-ssl", "--socket="), options.stream())
+                Stream.concat(
+                                Stream.of(
+                                        "--skip-name-resolve",
+                                        "--skip-ssl",
+                                        "--socket=",
+                                        "--log-bin=binlog",
+                                        "--binlog-format=ROW",
+                                        "--server-id=1",
+                                        "--sync-binlog=1"),
+                                options.stream())
                         .toList());
         this.binaries = binaries;
     }

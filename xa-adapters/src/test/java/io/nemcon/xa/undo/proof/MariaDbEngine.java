@@ -15,7 +15,10 @@ import java.util.Properties;
 final class MariaDbEngine implements TestServer {
 
     private static final MariaDbServer SERVER = MariaDbServer.start(
-            "--innodb-flush-log-at-trx-commit=0", "--innodb-flush-method=nosync", "--innodb-doublewrite=0");
+            "--innodb-flush-log-at-trx-commit=0",
+            "--sync-binlog=0",
+            "--innodb-flush-method=nosync",
+            "--innodb-doublewrite=0");
 
     @Override
     public ProofDialect dialect() {
