@@ -19,6 +19,7 @@
       io/nemcon/core/commit/package-info.java,
       io/nemcon/core/commit/Told.java,
       io/nemcon/core/id/package-info.java,
+      io/nemcon/core/id/DeciderTag.java,
       io/nemcon/core/id/GroupId.java,
       io/nemcon/core/id/Gtrid.java,
       io/nemcon/core/id/ResourceName.java,

@@ -7,8 +7,10 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.DeciderQuery;
+import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
@@ -47,12 +49,17 @@ final class AskedDecisions {
     /** Pause before the next attempt of another agent. */
     private static final long OTHERS_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** Pause before the incident about a transaction is reported again, in case it was closed without a decision. */
+    private static final long ESCALATE_AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);
+
     /** Questions that may fail in one round; the others wait for the next round. */
     private static final int FAILURES_MAX = 3;
 
     private final Host host;
     private final AskedGroup asked;
     private final RecoverableResource resource;
+    private final DecisionRecords records;
+    private final EndedSessions endedSessions;
     private final GroupId group;
     private final ToldAnswers told;
     private long unknownUntilNanos;
@@ -62,6 +69,9 @@ final class AskedDecisions {
      * the oldest would keep newer ones from being answered.
      */
     private final Set<Gtrid> unanswered = new LinkedHashSet<>();
+
+    /** When an incident was last reported about each open question that the database can't answer. */
+    private final Map<Gtrid, Long> escalatedNanos = new HashMap<>();
 
     /** Committed transactions of which no branch was prepared here when this was looked at last. */
     private final Set<Gtrid> missedBefore = new HashSet<>();
@@ -76,16 +86,30 @@ final class AskedDecisions {
         this.host = port.host();
         this.asked = new AskedGroup(port);
         this.resource = resource;
+        this.records = resource.decisions();
+        this.endedSessions = new EndedSessions(asked, resource.name(), records, group);
         this.group = group;
         this.told = told;
         this.unknownUntilNanos = host.nanoTime();
     }
 
-    /** Answers the group's open questions. Returns 1 if more of them can be answered at once, else 0. */
-    int answer() throws GroupUnreachableException, InterruptedException {
+    /** Compares the database with what the group knows of it. */
+    interface SetBackCheck {
+        /** Whether the database is in an older state, or another one. Then a newer state may have commits that it lacks. */
+        boolean isSetBack() throws ResourceUnreachableException, GroupUnreachableException, InterruptedException;
+    }
+
+    /**
+     * Answers the group's open questions. Returns 1 if more of them can be answered at once, else 0.
+     *
+     * @param check runs before the first question, and again after each failure: a new connection, or a pooler, may lead
+     *     to a restored database
+     */
+    int answer(SetBackCheck check) throws GroupUnreachableException, InterruptedException {
         if (host.nanoTime() - unknownUntilNanos < 0) {
             return 0;
         }
+        reportEndedSessions();
         List<Answer.OutcomeOf> open = questions();
         lookForBranchesOf(open.stream()
                 .filter(one -> one.outcome() == Outcome.COMMITTED)
@@ -93,9 +117,11 @@ final class AskedDecisions {
                 .toList());
         List<Gtrid> questions = inTurn(
                 open.stream().filter(one -> one.outcome() != Outcome.COMMITTED).toList());
-        List<Gtrid> committed = new ArrayList<>();
+        Boolean setBack = null;
+        List<DecisionRecords.Committed> committed = new ArrayList<>();
         List<Gtrid> not = new ArrayList<>();
         int failures = 0;
+        int waiting = 0;
         String failedBefore = failure;
         failure = "";
         int tried = 0;
@@ -103,33 +129,77 @@ final class AskedDecisions {
             unanswered.remove(gtrid);
             tried++;
             try {
-                (resource.decidedToCommit(gtrid) ? committed : not).add(gtrid);
+                if (setBack == null) {
+                    setBack = check.isSetBack();
+                }
+                DecisionRecords.Answer answer = records.ask(gtrid, !setBack);
+                if (answer instanceof DecisionRecords.Committed commit) {
+                    committed.add(commit);
+                } else if (answer instanceof DecisionRecords.Unknown unknown) {
+                    waiting++;
+                    cannotTell(gtrid, unknown.why(), setBack);
+                } else {
+                    not.add(gtrid);
+                }
             } catch (ResourceUnreachableException | UnsupportedOperationException silent) {
-                String words = String.valueOf(silent.getMessage());
-                unanswered.add(gtrid);
-                failure = words;
-                if (failedBefore.isEmpty() && failures == 0) {
-                    othersTurnNanos = host.nanoTime() + ALONE_NANOS;
-                }
-                if (told.isNew("decision of " + gtrid, words)) {
-                    LOG.warn(
-                            "resource {}: can't tell yet whether it committed tx {}, and branches in other databases"
-                                    + " wait for that: {}",
-                            resource.name(),
-                            gtrid,
-                            words);
-                }
+                setBack = null;
+                failure = String.valueOf(silent.getMessage());
+                leaveOpen(gtrid, failure);
                 if (++failures >= FAILURES_MAX) {
                     break;
                 }
             }
         }
+        if (failedBefore.isEmpty() && !failure.isEmpty()) {
+            othersTurnNanos = host.nanoTime() + ALONE_NANOS;
+        }
         if (!committed.isEmpty() || !not.isEmpty()) {
             reportDecisions(committed, not);
         }
         boolean anyNew = tried < questions.size() && !unanswered.contains(questions.get(tried));
-        boolean more = questions.size() >= DeciderCommand.Settle.GTRIDS_MAX && failures == 0;
+        boolean more = questions.size() >= DeciderCommand.Settle.GTRIDS_MAX && failures + waiting == 0;
         return anyNew || more || !missedBefore.isEmpty() ? 1 : 0;
+    }
+
+    /** A failure here does not keep the agent from answering questions, which branches with locks wait for. */
+    private void reportEndedSessions() throws GroupUnreachableException, InterruptedException {
+        try {
+            endedSessions.run();
+        } catch (ResourceUnreachableException failed) {
+            String words = String.valueOf(failed.getMessage());
+            if (told.isNew("ended sessions", words)) {
+                LOG.warn("resource {}: the last commits of ended sessions were not read: {}", resource.name(), words);
+            }
+        }
+    }
+
+    /** Leaves the transaction to an operator, unless the incident about the whole database has called one already. */
+    private void cannotTell(Gtrid gtrid, String why, boolean setBack)
+            throws GroupUnreachableException, InterruptedException {
+        if (setBack) {
+            leaveOpen(gtrid, "it was set back to an older state, and an operator has to close that incident first");
+            return;
+        }
+        failure = why; // another agent may look into another schema
+        leaveOpen(gtrid, why);
+        Long before = escalatedNanos.get(gtrid);
+        if (before == null || host.nanoTime() - before >= ESCALATE_AGAIN_NANOS) {
+            asked.request(new SessionCommand.OpenIncident(
+                    IncidentKind.FORGOTTEN_BRANCH, resource.name(), gtrid.toString(), why));
+            escalatedNanos.put(gtrid, host.nanoTime());
+        }
+    }
+
+    private void leaveOpen(Gtrid gtrid, String why) {
+        unanswered.add(gtrid);
+        if (told.isNew("decision of " + gtrid, why)) {
+            LOG.warn(
+                    "resource {}: can't tell yet whether it committed tx {}, and branches in other databases wait for"
+                            + " that: {}",
+                    resource.name(),
+                    gtrid,
+                    why);
+        }
     }
 
     /**
@@ -167,6 +237,7 @@ final class AskedDecisions {
         Set<Gtrid> open = new LinkedHashSet<>();
         questions.forEach(question -> open.add(question.gtrid()));
         unanswered.retainAll(open);
+        escalatedNanos.keySet().retainAll(open);
         open.removeAll(unanswered);
         List<Gtrid> inTurn = new ArrayList<>(open);
         inTurn.addAll(unanswered);
@@ -200,8 +271,16 @@ final class AskedDecisions {
         }
     }
 
-    private void reportDecisions(List<Gtrid> committed, List<Gtrid> not)
+    /** The witnesses go first: the group ignores them once it knows that the transaction is committed. */
+    private void reportDecisions(List<DecisionRecords.Committed> commits, List<Gtrid> not)
             throws GroupUnreachableException, InterruptedException {
+        List<DecisionRecords.Committed> witnessed =
+                commits.stream().filter(commit -> !commit.branches().isEmpty()).toList();
+        if (!witnessed.isEmpty()) {
+            endedSessions.report(witnessed);
+        }
+        List<Gtrid> committed =
+                commits.stream().map(DecisionRecords.Committed::gtrid).toList();
         report(
                 new DeciderCommand.Settled(resource.name(), committed, not),
                 "of the transactions that were left open, it committed " + committed + " and did not commit " + not);
@@ -229,27 +308,28 @@ final class AskedDecisions {
     }
 
     private boolean sweepNow() throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
-        List<NotedDecision> notes = resource.oldDecisions(group, DeciderCommand.Settle.GTRIDS_MAX);
+        List<NotedDecision> notes = records.old(group, DeciderCommand.Settle.GTRIDS_MAX);
         if (notes.isEmpty()) {
             return false;
         }
         Map<Gtrid, Outcome> outcomes = outcomesOf(notes);
         List<Gtrid> over = new ArrayList<>();
-        List<Gtrid> untold = new ArrayList<>();
+        List<DecisionRecords.Committed> untold = new ArrayList<>();
         for (NotedDecision note : notes) {
             Outcome outcome = outcomes.getOrDefault(note.gtrid(), Outcome.PENDING);
             if (outcome == Outcome.COMMITTED
                     || outcome == Outcome.FORGOTTEN && note.notedAgoMs() >= WitnessSweep.FORGOTTEN_KEPT_MS) {
                 over.add(note.gtrid());
-            } else if (note.committed()) {
-                untold.add(note.gtrid());
+            } else if (note.committed()
+                    && records.ask(note.gtrid(), true) instanceof DecisionRecords.Committed commit) {
+                untold.add(commit); // asked again, because a listed row may not be replicated yet
             }
         }
         if (!untold.isEmpty()) {
             reportDecisions(untold, List.of());
         }
         if (!over.isEmpty()) {
-            resource.removeDecisions(over);
+            records.remove(over);
         }
         return notes.size() >= DeciderCommand.Settle.GTRIDS_MAX && !over.isEmpty();
     }

@@ -95,6 +95,11 @@ final class AskedGroup {
         return type.cast(await(port.query(query)));
     }
 
+    /** Has this process report the commits that databases have decided for it, and waits for the answer. */
+    void reportCommits() throws GroupUnreachableException, InterruptedException {
+        await(port.reportCommits());
+    }
+
     void inquire(List<Gtrid> gtrids) {
         port.inquire(gtrids);
     }

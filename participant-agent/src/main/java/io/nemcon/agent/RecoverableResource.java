@@ -100,12 +100,28 @@ public interface RecoverableResource extends AutoCloseable {
     Testimony ask(BranchId branch, Witness witness) throws ResourceUnreachableException;
 
     /**
+     * Returns the records of the transactions that this resource decided. A resource overrides either this method, or
+     * the three simpler ones that follow; the defaults of each side call the other.
+     */
+    default DecisionRecords decisions() {
+        return new PlainDecisionRecords(this);
+    }
+
+    /**
      * Whether this resource decided the transaction by committing it. The question is itself a write: after the answer
      * "no" the resource can't commit the transaction any more. Waits for a commit in progress, and at last breaks the
      * connection that it runs on.
      */
     default boolean decidedToCommit(Gtrid gtrid) throws ResourceUnreachableException {
-        throw new UnsupportedOperationException("resource " + name() + " decides no transactions");
+        DecisionRecords records = decisions();
+        if (records instanceof PlainDecisionRecords) {
+            throw new UnsupportedOperationException("resource " + name() + " decides no transactions");
+        }
+        DecisionRecords.Answer answer = records.ask(gtrid, true);
+        if (answer instanceof DecisionRecords.Unknown unknown) {
+            throw new ResourceUnreachableException(unknown.why(), new IllegalStateException(unknown.why()));
+        }
+        return answer instanceof DecisionRecords.Committed;
     }
 
     /**
@@ -114,11 +130,17 @@ public interface RecoverableResource extends AutoCloseable {
      * decides no transactions.
      */
     default List<NotedDecision> oldDecisions(GroupId group, int max) throws ResourceUnreachableException {
-        return List.of();
+        DecisionRecords records = decisions();
+        return records instanceof PlainDecisionRecords ? List.of() : records.old(group, max);
     }
 
     /** Deletes the records of these transactions, which {@link #oldDecisions} listed. */
-    default void removeDecisions(List<Gtrid> gtrids) throws ResourceUnreachableException {}
+    default void removeDecisions(List<Gtrid> gtrids) throws ResourceUnreachableException {
+        DecisionRecords records = decisions();
+        if (!(records instanceof PlainDecisionRecords)) {
+            records.remove(gtrids);
+        }
+    }
 
     /**
      * Whether the database may have been set back, or be another one, since the last {@link #position} or {@link

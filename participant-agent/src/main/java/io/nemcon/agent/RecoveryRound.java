@@ -81,7 +81,7 @@ final class RecoveryRound {
         } else if (step instanceof RecoveryStep.QueryOutcomes outcomes) {
             return protocol.outcomesAnswered(outcomesOf(outcomes));
         } else if (step instanceof RecoveryStep.Settle settle) {
-            return protocol.settled(settled(settle.gtrids()));
+            return protocol.settled(settled(settle));
         } else if (step instanceof RecoveryStep.Commit commit) {
             return commit(commit);
         } else if (step instanceof RecoveryStep.Rollback rollback) {
@@ -183,11 +183,16 @@ final class RecoveryRound {
     }
 
     /** Requests outcomes that other databases may have to decide first. In several parts, too. */
-    private List<Outcome> settled(List<Gtrid> gtrids) throws GroupUnreachableException, InterruptedException {
+    private List<Outcome> settled(RecoveryStep.Settle step) throws GroupUnreachableException, InterruptedException {
         List<Outcome> outcomes = new ArrayList<>();
-        for (int from = 0; from < gtrids.size(); from += DeciderCommand.Settle.GTRIDS_MAX) {
-            int to = Math.min(gtrids.size(), from + DeciderCommand.Settle.GTRIDS_MAX);
-            Result result = group.request(new DeciderCommand.Settle(resource.name(), gtrids.subList(from, to)));
+        for (int from = 0; from < step.gtrids().size(); from += DeciderCommand.Settle.GTRIDS_MAX) {
+            int to = Math.min(step.gtrids().size(), from + DeciderCommand.Settle.GTRIDS_MAX);
+            List<Gtrid> gtrids = step.gtrids().subList(from, to);
+            Result result = group.requestIfKnown(new DeciderCommand.Settle(
+                    resource.name(), gtrids, step.deciders().subList(from, to)));
+            if (result instanceof Result.Refused) { // a group before version 7 asks every database
+                result = group.request(new DeciderCommand.Settle(resource.name(), gtrids));
+            }
             if (!(result instanceof Result.Outcomes part) || part.outcomes().size() != to - from) {
                 throw new GroupUnreachableException("the group was to have databases asked, and answered " + result);
             }

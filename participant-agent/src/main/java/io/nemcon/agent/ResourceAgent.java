@@ -109,6 +109,9 @@ final class ResourceAgent implements AutoCloseable {
     /** Whether the group still has to be asked if the resource was set back. Agent thread only. */
     private boolean unchecked;
 
+    /** Whether the resource has anything that would show it. Agent thread only. */
+    private boolean checkable;
+
     /**
      * The reason for which this agent leaves the resource to others although it reaches both the resource and the
      * group; empty if it does not leave it. Agent thread only.
@@ -261,7 +264,7 @@ final class ResourceAgent implements AutoCloseable {
             return 0;
         }
         if (decisions != null) {
-            left += decisions.answer();
+            left += decisions.answer(this::isSetBack);
             String unable = decisions.forOthers();
             if (!unable.isEmpty()) {
                 stepAside(unable); // for seconds: staysAside() finds nothing that keeps it away
@@ -330,6 +333,7 @@ final class ResourceAgent implements AutoCloseable {
     private SetBack.Finding seeWhetherSetBack()
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         unchecked |= resource.mayBeSetBack();
+        checkable |= unchecked;
         if (!unchecked) {
             return SetBack.Finding.WELL;
         }
@@ -338,10 +342,20 @@ final class ResourceAgent implements AutoCloseable {
         SetBack.Finding found = new SetBack(group, port).look(resource.name(), position);
         otherDatabase = found.otherDatabase();
         unchecked = !otherDatabase.isEmpty();
-        if (!found.suspended().isEmpty()) {
+        if (!found.suspended().isEmpty() && answers.isNew("suspended", found.suspended())) {
             LOG.warn(found.suspended());
         }
         return found;
+    }
+
+    private boolean isSetBack() throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+        if (!checkable) {
+            return group.query(new Query.Standing(resource.name()), Answer.Standing.class)
+                            .incident()
+                    != 0;
+        }
+        unchecked = true;
+        return !seeWhetherSetBack().refusal().isEmpty();
     }
 
     /** See {@link ParticipantAgent#otherDatabase}. */

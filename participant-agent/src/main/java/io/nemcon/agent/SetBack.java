@@ -63,6 +63,7 @@ final class SetBack {
             // no other process uses an embedded ledger, so nobody is harmed by another database
             return embedded ? Finding.WELL : new Finding(stranger(resource, position, true), "");
         }
+        group.reportCommits(); // they raise the mark
         Answer.Standing standing = group.query(new Query.Standing(resource), Answer.Standing.class);
         long number = position.take();
         boolean goesOn = number > standing.mark();

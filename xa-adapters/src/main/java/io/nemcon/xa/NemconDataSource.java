@@ -222,6 +222,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         if (!pool.isClosed()) {
             registrar.unregister(name);
             pool.close();
+            enlister.closed(name);
             database.close();
         }
     }

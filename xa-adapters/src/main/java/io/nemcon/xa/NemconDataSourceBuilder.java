@@ -6,6 +6,7 @@ import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.doctor.Doctor;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -74,7 +75,8 @@ public final class NemconDataSourceBuilder {
      * database's own commit decides the transaction. So a transaction can have one such database at most, beside others
      * that are given by their URL and prepare.
      *
-     * @param given returns plain connections; it is not closed with the data source that is built
+     * @param given returns plain connections; it is not closed with the data source that is built. One of its connections
+     *     is kept for decisions and recovery, so a pool needs at least two
      */
     public NemconDataSourceBuilder dataSource(DataSource given) {
         this.source = given;
@@ -264,6 +266,7 @@ public final class NemconDataSourceBuilder {
             if (examined && adapter != null && Databases.isAdapted(adapter, settings)) {
                 Doctor.admit(settings, adapter, database, pool);
             }
+            logWhoDecides(database);
             registrar.register(database.recoverable());
         } catch (RuntimeException | SQLException e) {
             pool.close();
@@ -275,6 +278,14 @@ public final class NemconDataSourceBuilder {
         }
         return new NemconDataSource(
                 name, enlister, registrar, database, pool, admission, intactness, transactionRequired);
+    }
+
+    private void logWhoDecides(AdaptedDatabase database) throws SQLException {
+        if (!enlister.databasesDecide()) {
+            LOG.info("resource {}: transactions are decided by the group, because DecidedBy.GROUP is set", name);
+        } else if (!database.logWhoDecides()) {
+            LOG.info("resource {}: transactions are decided by {}", name, DecisionCheck.NEVER.words());
+        }
     }
 
     private @Nullable String urlOrNone() {

@@ -51,6 +51,14 @@ public interface AgentPort {
         return CompletableFuture.completedFuture(null);
     }
 
+    /**
+     * Sends the reports of commits that databases have decided for this process, which otherwise wait for up to a
+     * second. Completes when they are acknowledged, or when that has failed.
+     */
+    default CompletableFuture<Void> reportCommits() {
+        return CompletableFuture.completedFuture(null);
+    }
+
     /** Sets the listener for news. Called once, when the agent is created. */
     void onAgentNews(AgentNews news);
 

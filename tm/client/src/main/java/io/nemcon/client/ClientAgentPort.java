@@ -81,6 +81,11 @@ final class ClientAgentPort implements AgentPort {
     }
 
     @Override
+    public CompletableFuture<Void> reportCommits() {
+        return sessions.deciders().drain();
+    }
+
+    @Override
     public void onAgentNews(AgentNews news) {
         sessions.onAgentWanted(news::wanted);
         sessions.onReplaced(news::sessionReplaced);

@@ -1,46 +1,132 @@
 package io.nemcon.xa.decision;
 
+import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.NotedDecision;
+import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.protocol.Witness;
+import io.nemcon.xa.decision.DecisionRows.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
-/**
- * The decisions of a database, as its agent reads them over its own connection. Remembers up to where it has listed the
- * old ones. Not thread-safe.
- */
-public final class AgentsDecisions {
+/** The table of decisions as the agent of its database reads it, over the agent's own connection. Not thread-safe. */
+public final class AgentsDecisions implements DecisionRecords {
+
+    /** Minimum age of rows that the sweep deals with. Younger ones are left to the processes that wrote them. */
+    private static final long OLD_MS = TimeUnit.MINUTES.toMillis(1);
+
+    /** A task for a connection in auto-commit mode. */
+    public interface Task<T> {
+        T run(Connection connection) throws SQLException;
+    }
+
+    /** Runs tasks on the agent's connection. */
+    public interface Runner {
+        <T> T run(Task<T> task) throws ResourceUnreachableException;
+    }
 
     private final DecisionTable table;
-    private final Door door;
-    private final Duration patience;
-    private String told = "";
+    private final Runner runner;
+    private final Duration timeout;
 
-    public AgentsDecisions(DecisionTable table, Door door, Duration patience) {
+    /** The key up to which old rows were listed. */
+    private String listedUpTo = "";
+
+    /** @param timeout how long a question waits for a commit in progress */
+    public AgentsDecisions(DecisionTable table, Runner runner, Duration timeout) {
         this.table = table;
-        this.door = door;
-        this.patience = patience;
+        this.runner = runner;
+        this.timeout = timeout;
     }
 
-    /** See {@link io.nemcon.agent.RecoverableResource#decidedToCommit}. */
-    public boolean decidedToCommit(Connection connection, Gtrid gtrid) throws SQLException {
-        return table.decidedToCommit(connection, gtrid, door, patience);
+    @Override
+    public Answer ask(Gtrid gtrid, boolean mayRuleOut) throws ResourceUnreachableException {
+        return runner.run(connection -> DecisionLookup.ask(table, connection, gtrid, mayRuleOut, timeout));
     }
 
-    /** See {@link io.nemcon.agent.RecoverableResource#oldDecisions}. */
-    public List<NotedDecision> old(Connection connection, GroupId group, int max) throws SQLException {
-        List<NotedDecision> old = table.old(connection, group, told, max);
-        told = old.size() < max ? "" : old.get(old.size() - 1).gtrid().toString();
+    @Override
+    public List<NotedDecision> old(GroupId group, int max) throws ResourceUnreachableException {
+        long now = System.currentTimeMillis();
+        String prefix = group.toString();
+        List<Row> rows = runner.run(connection -> select(
+                connection,
+                "gtrid > ? AND gtrid < ? AND decided_at <= ?",
+                max,
+                listedUpTo.startsWith(prefix) ? listedUpTo : prefix,
+                prefix + DecisionRows.BEHIND_DIGITS,
+                now - OLD_MS));
+        listedUpTo = rows.size() < max ? "" : rows.get(rows.size() - 1).key();
+        List<NotedDecision> old = new ArrayList<>();
+        for (Row row : rows) {
+            Gtrid gtrid = Gtrid.parse(row.key());
+            if (gtrid != null) {
+                old.add(new NotedDecision(gtrid, DecisionTable.isCommitted(row.outcome()), now - row.writtenAtMs()));
+            }
+        }
         return old;
     }
 
-    /** See {@link io.nemcon.agent.RecoverableResource#removeDecisions}. */
-    public void remove(Connection connection, List<Gtrid> gtrids) throws SQLException {
-        if (!gtrids.isEmpty()) {
-            table.remove(connection, gtrids);
+    @Override
+    public void remove(List<Gtrid> keys) throws ResourceUnreachableException {
+        if (!keys.isEmpty()) {
+            runner.run(connection -> {
+                table.remove(connection, keys);
+                return keys;
+            });
         }
+    }
+
+    @Override
+    public List<ActiveSession> activeSessions(GroupId group, int max) throws ResourceUnreachableException {
+        return runner.run(connection -> {
+            List<Row> rows = select(
+                    connection,
+                    "gtrid > ? AND gtrid < ? AND outcome = '" + DecisionRows.ACTIVE + "'",
+                    max,
+                    group.toString(),
+                    group + DecisionRows.BEHIND_DIGITS);
+            if (rows.isEmpty()) {
+                return List.of();
+            }
+            ServerState now = table.state(connection);
+            List<ActiveSession> sessions = new ArrayList<>();
+            for (Row row : rows) {
+                Gtrid key = Gtrid.parse(row.key());
+                if (key != null) {
+                    sessions.add(new ActiveSession(
+                            key, SessionRecord.parse(row.details()).suspicion(now)));
+                }
+            }
+            return sessions;
+        });
+    }
+
+    @Override
+    public List<Committed> commitsFrom(Gtrid first, int max) throws ResourceUnreachableException {
+        return runner.run(connection -> {
+            List<Row> rows = new DecisionRows(table, connection).commitsFrom(first, max);
+            Witness position = rows.isEmpty() ? Witness.NONE : table.awaitDurability(connection);
+            List<Committed> commits = new ArrayList<>();
+            for (Row row : rows) {
+                Gtrid gtrid = Gtrid.parse(row.key());
+                if (gtrid != null) {
+                    commits.add(new Committed(gtrid, BranchesText.read(row.details()), position));
+                }
+            }
+            return commits;
+        });
+    }
+
+    /** Returns no rows if there is no table, or this user could not remove them. */
+    private List<Row> select(Connection connection, String condition, int max, Object... parameters)
+            throws SQLException {
+        return table.isThere(connection) && table.mayWrite(connection)
+                ? new DecisionRows(table, connection).select(condition, max, parameters)
+                : List.of();
     }
 }

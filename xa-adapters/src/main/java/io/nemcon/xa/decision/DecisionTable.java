@@ -1,61 +1,52 @@
 package io.nemcon.xa.decision;
 
-import io.nemcon.agent.NotedDecision;
-import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.xa.spi.Deadline;
+import io.nemcon.core.protocol.Witness;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /*
- * A transaction that is decided here inserts its row, COMMITTED, and commits that together with its work. To find out
- * the outcome, others insert ABORTED. The unique key lets only the first of the two stand: once ABORTED is there, a
- * commit can't come any more. Reading alone proves nothing if there is no row.
+ * The rows, by their column "outcome":
  *
- * Each session that decides here has a row too, inserted before its first decision. If that is missing, this is not the
- * table in which the session decided: it was dropped and created anew, a backup was restored, or another user has
- * another table. Then there is no answer at all, since "not committed" would be a guess.
- *
- * A COMMITTED row is removed when every other branch of its transaction is committed, or the group knows that it was;
- * never for its age alone, since a database may be away for long with a branch that is still prepared.
+ * C  A transaction that was decided here, inserted and committed together with its work. Its details are the other
+ *    branches. It is removed when the group has acknowledged the commit, never for its age alone.
+ * A  A transaction that somebody asked about before it was committed. The unique key keeps the commit out.
+ * S  A session that decides here, inserted before its first decision. Without it a missing row proves nothing.
+ * L  A session that has decided here within the last minute, and so may have commits that it has not reported.
  */
 /**
- * The table in which a database records the transactions that it decided, in SQL that every database understands.
- * Connections that are passed in are in auto-commit mode, and in no transaction. Immutable.
+ * The table in which a database records the transactions that it decided by last resource commit, in SQL that every
+ * database understands. Subclasses add what one kind of database can do better. Connections that are passed in are in
+ * auto-commit mode and in no transaction, unless a method says otherwise. Immutable.
  */
 public class DecisionTable {
 
     protected static final String NAME = "nemcon_decision";
 
+    /** The column that tables of earlier releases lack. */
+    protected static final String DETAILS = "details";
+
     /** Sequence in the key of a session's row, which no transaction reaches. */
     public static final long OF_SESSION = Long.MAX_VALUE;
 
-    /** Minimum age of rows that agents deal with. Younger ones are left to the processes that wrote them. */
-    private static final long OLD_MS = TimeUnit.MINUTES.toMillis(1);
-
-    /** Sorts after all hexadecimal digits. */
-    private static final String BEHIND_DIGITS = "g";
-
     /** SQLSTATE for what a user may not do. */
-    private static final String FORBIDDEN = "42501";
+    static final String FORBIDDEN = "42501";
 
-    private static final String COMMITTED = "C";
-    private static final String ABORTED = "A";
-    private static final String SESSION = "S";
+    /** Characters in the column for details where a database has no unlimited type that is the same everywhere. */
+    private static final int DETAILS_LENGTH_MAX = 2_000;
 
     /** Attempts to create the table. Of its statements, each can fail once because somebody else runs the same one. */
     private static final int ATTEMPTS = 5;
 
-    /** Timeout of an insert that waits for another one of the same key. */
-    private static final int PATIENCE_SECONDS = 1;
+    /** Timeout of a connection test, and of adding the column, which waits for every user of the table. */
+    private static final int TIMEOUT_SECONDS = 1;
 
     private final String name;
 
@@ -74,45 +65,115 @@ public class DecisionTable {
 
     // ---- by the branch that decides
 
-    /** SQL that records, in the branch's own transaction, that it is committed. Parameters: see {@link #bind}. */
-    public final String insertCommitted() {
-        return insert(COMMITTED);
-    }
-
-    /** Sets the parameters of {@link #insertCommitted}. */
-    public final void bind(PreparedStatement insert, Gtrid gtrid) throws SQLException {
-        insert.setString(1, gtrid.toString());
-        insert.setLong(2, System.currentTimeMillis());
+    /**
+     * SQL that records, in the branch's own transaction, that it is committed. Its parameters are the transaction, the
+     * time and, if it is detailed, the details; then those of {@link #bindTable}.
+     */
+    protected String insertCommitted(boolean detailed, ServerState state) {
+        return insert(DecisionRows.COMMITTED, detailed);
     }
 
     /**
-     * SQL that reads a transaction's row, for when its own connection no longer works on it. Returns {@code C} if the
-     * transaction was committed here.
+     * Sets further parameters of {@link #insertCommitted}, by which the insert fails if this is no longer the table of
+     * that state. Returns the index of the next parameter.
      */
+    protected int bindTable(PreparedStatement insert, int index, ServerState state) throws SQLException {
+        return index;
+    }
+
+    /**
+     * Whether the session's row is in the table, asked inside a branch's transaction and without harming that. A false
+     * answer only leads to a closer look. Where reading a table keeps it from being dropped, the decision then goes into
+     * the same table.
+     */
+    protected boolean isUnchanged(Connection inTransaction, Gtrid sessionKey, ServerState state) {
+        try {
+            return text(inTransaction, find(sessionKey)) != null;
+        } catch (SQLException gone) {
+            return false;
+        }
+    }
+
+    /** SQL that reads the outcome in a transaction's row. */
     public final String find(Gtrid gtrid) {
-        return find(gtrid.toString());
+        return "SELECT outcome FROM " + name + " WHERE gtrid = '" + gtrid + "'";
     }
 
     /** Whether the result of {@link #find} says that the transaction is committed. */
     public static boolean isCommitted(@Nullable String found) {
-        return COMMITTED.equals(found);
+        return DecisionRows.COMMITTED.equals(found);
     }
 
-    private String insert(String outcome) {
-        return "INSERT INTO " + name + " (gtrid, outcome, decided_at) VALUES (?, '" + outcome + "', ?)";
+    protected int detailsLengthMax() {
+        return DETAILS_LENGTH_MAX;
     }
 
-    private String find(String key) {
-        return "SELECT outcome FROM " + name + " WHERE gtrid = '" + key + "'";
+    final String insert(String outcome, boolean detailed) {
+        return "INSERT INTO " + name + " (gtrid, outcome, decided_at" + (detailed ? ", " + DETAILS : "")
+                + ") VALUES (?, '" + outcome + "', ?" + (detailed ? ", ?)" : ")");
     }
 
-    // ---- by its session
+    // ---- the server
+
+    /** Asks the server what matters for last resource commit. */
+    protected ServerState state(Connection connection) throws SQLException {
+        return ServerState.unknown(ServerState.RESTORE_UNNOTICED
+                + " The same holds after a crash if the database does not force each commit to disk.");
+    }
+
+    /** Keeps the connection from reading uncommitted rows, which an application's own pool may be set up for. */
+    protected void readCommittedOnly(Connection connection) throws SQLException {
+        if (connection.getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED) {
+            connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+        }
+    }
 
     /**
-     * Creates the table if there is none, and inserts the row of this transaction's session. Returns whether it created
-     * the table.
+     * Returns when everything that was visible before is as durable as the database makes its commits: it commits a
+     * write of its own, which follows all of that in the database's log. The write leaves no row.
+     *
+     * @return the number of that transaction; NONE if the database has no such numbers
+     * @throws SQLException if the write is not acknowledged, as while a synchronous standby is away
      */
-    final boolean enter(Connection connection, Gtrid gtrid) throws SQLException {
+    protected Witness awaitDurability(Connection connection) throws SQLException {
+        String key = scratchKey();
+        inTransaction(connection, () -> {
+            execute(connection, insertScratch(key));
+            execute(connection, deleteScratch(key));
+        });
+        return Witness.NONE;
+    }
+
+    /** Returns a key that no other row has, and that is not the id of a transaction. */
+    protected static String scratchKey() {
+        return "z" + UUID.randomUUID();
+    }
+
+    protected final String insertScratch(String key) {
+        return "INSERT INTO " + name + " (gtrid, outcome, decided_at) VALUES ('" + key + "', '" + DecisionRows.ABORTED
+                + "', 0)";
+    }
+
+    protected final String deleteScratch(String key) {
+        return "DELETE FROM " + name + " WHERE gtrid = '" + key + "'";
+    }
+
+    /**
+     * Ends the session that has inserted this transaction's row and neither commits nor rolls back, if the database can
+     * tell which one that is.
+     */
+    protected void endHolder(Connection connection, Gtrid gtrid) throws SQLException {
+        // that session's own timeouts will end it
+    }
+
+    // ---- creating the table
+
+    /**
+     * Creates the table if there is none. Returns whether it did.
+     *
+     * @throws SQLException with state {@link #FORBIDDEN} if this user can't write or create it
+     */
+    final boolean require(Connection connection) throws SQLException {
         boolean there = isThere(connection);
         String hindrance = there ? hindranceToWrite(connection) : hindranceToMake(connection);
         if (!hindrance.isEmpty()) {
@@ -121,17 +182,6 @@ public class DecisionTable {
         if (!there) {
             make(connection);
         }
-        String key = sessionOf(gtrid);
-        if (outcomeOf(connection, key) != null) {
-            return !there;
-        }
-        try {
-            insert(connection, key, SESSION);
-        } catch (SQLException e) {
-            if (outcomeOf(connection, key) == null) {
-                throw e;
-            }
-        }
         return !there;
     }
 
@@ -139,18 +189,48 @@ public class DecisionTable {
         return mayWrite(connection) ? "" : "this user has not all rights on it";
     }
 
-    static String sessionOf(Gtrid gtrid) {
-        return new Gtrid(gtrid.group(), gtrid.incarnation(), gtrid.session(), OF_SESSION).toString();
-    }
-
     /** Whether the table exists, as far as this user sees. */
     protected boolean isThere(Connection connection) throws SQLException {
         try {
-            outcomeOf(connection, "");
+            text(connection, "SELECT outcome FROM " + name + " WHERE gtrid = ''");
             return true;
         } catch (SQLException absent) {
+            if (!connection.isValid(TIMEOUT_SECONDS)) {
+                throw absent;
+            }
             return false;
         }
+    }
+
+    /** Whether the table, which exists, has the column for details. */
+    final boolean hasDetails(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet none = statement.executeQuery("SELECT * FROM " + name + " WHERE gtrid = ''")) {
+            ResultSetMetaData columns = none.getMetaData();
+            for (int i = 1; i <= columns.getColumnCount(); i++) {
+                if (DETAILS.equalsIgnoreCase(columns.getColumnName(i))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    /** Adds the column for details to a table of an earlier release. Earlier releases go on using such a table. */
+    final void addDetails(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout(TIMEOUT_SECONDS);
+            statement.execute(upgrade());
+        }
+    }
+
+    /** The statement that adds the column for details. */
+    protected String upgrade() {
+        return "ALTER TABLE " + name + " ADD " + detailsColumn();
+    }
+
+    protected String detailsColumn() {
+        return DETAILS + " VARCHAR(" + DETAILS_LENGTH_MAX + ")";
     }
 
     /** Whether this user has all rights on the table that are needed. Leaves nothing behind. */
@@ -160,13 +240,7 @@ public class DecisionTable {
 
     /** Returns why the table is not created without an administrator; empty if it can be. Creates nothing. */
     protected String hindranceToMake(Connection connection) throws SQLException {
-        return mayMake(connection) ? "" : "this user may not create it";
-    }
-
-    /** @deprecated override {@link #hindranceToMake}, which also says why */
-    @Deprecated
-    protected boolean mayMake(Connection connection) throws SQLException {
-        return true;
+        return "";
     }
 
     /**
@@ -198,7 +272,7 @@ public class DecisionTable {
     protected List<String> create() {
         return List.of("CREATE TABLE " + name
                 + " (gtrid VARCHAR(56) NOT NULL PRIMARY KEY, outcome CHAR(1) NOT NULL, decided_at NUMERIC(19)"
-                + " NOT NULL)");
+                + " NOT NULL, " + detailsColumn() + ")");
     }
 
     /**
@@ -220,119 +294,40 @@ public class DecisionTable {
 
     /** Removes rows that nobody will ask for. The removal need not be on disk when this returns. */
     protected void remove(Connection connection, List<Gtrid> gtrids) throws SQLException {
-        connection.setAutoCommit(false);
-        try (PreparedStatement delete = connection.prepareStatement("DELETE FROM " + name + " WHERE gtrid = ?")) {
-            for (Gtrid gtrid : gtrids) {
-                delete.setString(1, gtrid.toString());
-                delete.addBatch();
-            }
-            delete.executeBatch();
-            connection.commit();
-        } finally {
-            connection.setAutoCommit(true);
-        }
-    }
-
-    // ---- by others, to find out the outcome
-
-    /**
-     * Whether this transaction was committed by a decision here. If not, no such decision can come any more.
-     *
-     * @param others opens further connections, to end a session that holds the row for long
-     * @throws SQLException if that can't be said, or not now
-     */
-    public final boolean decidedToCommit(Connection connection, Gtrid gtrid, Door others, Duration patience)
-            throws SQLException {
-        if (!isThere(connection) || !mayWrite(connection)) {
-            throw new SQLException(
-                    "can't tell whether " + gtrid + " was committed: " + name
-                            + " does not exist here, or this user has not all rights on it: "
-                            + grant("the agent's user"),
-                    FORBIDDEN);
-        }
-        if (outcomeOf(connection, sessionOf(gtrid)) == null) {
-            throw new SQLException(
-                    "can't tell whether " + gtrid + " was committed: " + name
-                            + " has no row of its session, so the table was created again, restored to an older"
-                            + " state, or is not the one that it used",
-                    "55000");
-        }
-        String key = gtrid.toString();
-        Deadline deadline = new Deadline(patience);
-        while (true) {
-            String outcome = outcomeOf(connection, key);
-            if (outcome != null) {
-                return COMMITTED.equals(outcome);
-            }
-            try {
-                insert(connection, key, ABORTED);
-            } catch (SQLException held) {
-                if (outcomeOf(connection, key) == null) {
-                    if (!deadline.pause()) {
-                        throw held;
-                    }
-                    endHolder(connection, gtrid, others);
+        inTransaction(connection, () -> {
+            try (PreparedStatement delete = connection.prepareStatement("DELETE FROM " + name + " WHERE gtrid = ?")) {
+                for (Gtrid gtrid : gtrids) {
+                    delete.setString(1, gtrid.toString());
+                    delete.addBatch();
                 }
+                delete.executeBatch();
             }
-        }
-    }
-
-    /**
-     * Ends the session that has inserted this transaction's row and neither commits nor rolls back, if the database can
-     * tell which one that is.
-     */
-    protected void endHolder(Connection connection, Gtrid gtrid, Door others) throws SQLException {
-        // that session's own timeouts will end it
-    }
-
-    /** Rows that a dead process may have left, in order of their keys. None if this user could not remove them. */
-    final List<NotedDecision> old(Connection connection, GroupId group, String behind, int max) throws SQLException {
-        if (!isThere(connection) || !mayWrite(connection)) {
-            return List.of();
-        }
-        long now = System.currentTimeMillis();
-        String prefix = group.toString();
-        List<NotedDecision> found = new ArrayList<>();
-        try (PreparedStatement select = connection.prepareStatement("SELECT gtrid, outcome, decided_at FROM " + name
-                + " WHERE gtrid > ? AND gtrid < ? AND decided_at <= ? ORDER BY gtrid")) {
-            select.setMaxRows(max);
-            select.setString(1, behind.startsWith(prefix) ? behind : prefix);
-            select.setString(2, prefix + BEHIND_DIGITS);
-            select.setLong(3, now - OLD_MS);
-            try (ResultSet rows = select.executeQuery()) {
-                while (rows.next()) {
-                    Gtrid gtrid = Gtrid.parse(rows.getString(1));
-                    if (gtrid != null) {
-                        found.add(new NotedDecision(gtrid, COMMITTED.equals(rows.getString(2)), now - rows.getLong(3)));
-                    }
-                }
-            }
-        }
-        return found;
+        });
     }
 
     // ---- SQL
 
-    /**
-     * Records that the transaction is aborted.
-     *
-     * @throws SQLException also if another transaction holds the key for long
-     */
-    protected final void insertAborted(Connection connection, Gtrid gtrid) throws SQLException {
-        insert(connection, gtrid.toString(), ABORTED);
+    /** Statements that belong together. */
+    protected interface Statements {
+        void run() throws SQLException;
     }
 
-    private void insert(Connection connection, String key, String outcome) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(insert(outcome))) {
-            insert.setQueryTimeout(PATIENCE_SECONDS);
-            insert.setString(1, key);
-            insert.setLong(2, System.currentTimeMillis());
-            insert.executeUpdate();
+    /** Commits the statements together, and leaves the connection in auto-commit mode. */
+    protected static void inTransaction(Connection connection, Statements statements) throws SQLException {
+        connection.setAutoCommit(false);
+        try {
+            statements.run();
+            connection.commit();
+        } catch (SQLException e) {
+            try {
+                connection.rollback();
+                connection.setAutoCommit(true);
+            } catch (SQLException broken) {
+                e.addSuppressed(broken);
+            }
+            throw e;
         }
-    }
-
-    private @Nullable String outcomeOf(Connection connection, String key) throws SQLException {
-        return text(connection, find(key));
+        connection.setAutoCommit(true);
     }
 
     protected static @Nullable String text(Connection connection, String question) throws SQLException {

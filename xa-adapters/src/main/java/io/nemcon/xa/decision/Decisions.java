@@ -1,355 +1,427 @@
 package io.nemcon.xa.decision;
 
 import io.nemcon.agent.JdbcPasswords;
-import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.xa.decision.DecisionRows.Row;
+import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The decisions of one data source: whether its database may decide transactions, and which of its rows can be removed.
- * Rows are removed in batches by a thread of its own, which ends when there are none. Thread-safe.
+ * Last resource commit in one data source: whether its database may decide transactions, and the rows of this process
+ * in its table of decisions. Thread-safe.
+ *
+ * <p>A database that can prepare decides only while its configuration is on the allow-list. What is known of the server
+ * and of the session's row is checked again for each new connection of the pool, because the server may have been
+ * restarted, restored or failed over, and every few seconds, because a pooler hides that and a standby may be attached
+ * at any time.
  */
 public final class Decisions implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Decisions.class);
 
-    static final int BATCH_MAX = 1_000;
+    /** How long a check holds. */
+    private static final long CHECKED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Maximum number of rows that wait for their removal. Agents remove the others when they are old. */
-    static final int WAITING_MAX = 100_000;
-
-    /**
-     * Time for which a row is kept after its transaction was carried out. Databases may write the commit of the other
-     * branches to disk a second late, and the group may not have been told yet: after a crash agents ask for the row.
-     */
-    private static final Duration KEPT = Duration.ofSeconds(2);
-
-    /** Between two rounds. Each delays a transaction or two, so that five a second show in the 99th percentile. */
+    /** Between two removals of rows. Each delays a transaction or two, so five a second show in the 99th percentile. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private static final long PAUSE_AFTER_FAILURE_MS = 5_000;
+    /** How long the database is left alone after it did not answer. */
+    private static final long FAILED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Rounds without work after which the connection is closed. */
-    private static final int IDLE_ROUNDS_MAX = 10;
-
-    /**
-     * How long a refusal is remembered. After that, a right that was granted meanwhile is noticed without a restart.
-     */
+    /** How long a refusal is remembered. After that, a changed configuration is noticed without a restart. */
     private static final long REFUSED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** The same where the user lacks a right: each attempt is an error in the server's log. */
+    /** The same where the user lacks a right: each attempt may be an error in the server's log. */
     private static final long FORBIDDEN_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     /** The same until the process ends, in a form that {@link System#nanoTime} can be compared with. */
     private static final long FOR_GOOD_NANOS = Long.MAX_VALUE / 2;
 
+    /** Sessions that are remembered. Transactions of an ended session outlive it by their timeout at most. */
+    private static final int SESSIONS_MAX = 100;
+
     /** Class of SQLSTATEs for what a user may not do. */
     private static final String FORBIDDEN = "42";
+
+    /** The connection that a transaction works on. It may work in another role than the one that logged in. */
+    public interface Work {
+        /** Returns its role, if that lacks a right to the table of decisions; else an empty text. */
+        String roleWithoutRights() throws SQLException;
+    }
+
+    /**
+     * The session's row, as it was last found or written.
+     *
+     * @param generation is raised whenever the table may have lost rows, among them those that keep a commit out
+     * @param insert SQL that inserts a decision into the table as it is
+     * @param highestReady the highest sequence of the session that was allowed to decide here
+     */
+    record Entry(
+            Gtrid key, long generation, ServerState state, boolean detailed, String insert, AtomicLong highestReady) {}
+
+    /** @param entry null if the database may not decide, for the reason in {@code refusal} */
+    record Readiness(@Nullable Entry entry, String refusal) {}
+
+    /** @param byServer whether the server's configuration is the reason, which a restart may change */
+    private record Refused(String why, long untilNanos, boolean byServer) {}
 
     private final ResourceName resource;
     private final DecisionTable table;
     private final String user;
-    private final Door door;
-    private final Duration patience;
-    private final long keptNanos;
-    private final long pauseMs;
-    private final ScheduledThreadPoolExecutor remover;
+    private final boolean mustDecide;
+    private final Duration timeout;
+    private final SharedConnection connection;
+    private final DecisionRemover remover;
 
-    /** A transaction of the session that has its row in the table. */
-    private volatile @Nullable Gtrid entered;
+    /** Held while the rows of the session are checked or changed. */
+    private final ReentrantLock checking = new ReentrantLock();
 
-    private record Refused(String why, long untilNanos) {}
+    /** For the last sessions, the highest sequence that was allowed to decide here. Guarded by {@link #checking}. */
+    private final Map<Gtrid, AtomicLong> highestReady = new LinkedHashMap<>();
 
+    private volatile @Nullable Entry entry;
     private volatile @Nullable Refused refused;
-    private boolean warned;
+    private volatile long checkedUntilNanos = System.nanoTime();
 
-    private record Needless(Gtrid gtrid, long sinceNanos) {}
+    /** Counts the events after which a check is due, so that one which comes during a check is not lost. */
+    private final AtomicLong changes = new AtomicLong();
 
-    /** Transactions that were carried out, the oldest first. Guards itself and {@link #removing}. */
-    private final Deque<Needless> needless = new ArrayDeque<>();
+    private volatile long changesChecked;
 
-    private boolean removing;
+    /** The last line of the log on who decides. */
+    private volatile String logged = "";
 
-    /** Used by the remover thread, and after its end by {@link #close}. */
-    private @Nullable Connection connection;
+    /** When the column for details may be added next. Guarded by {@link #checking}. */
+    private long upgradeAtNanos = System.nanoTime();
 
-    private int idleRounds;
-
-    /** @param user named in messages as the one who lacks a right */
-    public Decisions(ResourceName resource, DecisionTable table, String user, Door door, Duration patience) {
-        this(resource, table, user, door, patience, KEPT, PAUSE);
+    /** @param mustDecide whether the database can't prepare, so that it decides whatever its configuration is */
+    public Decisions(AdapterSettings settings, DecisionTable table, SharedConnection connection, boolean mustDecide) {
+        this(settings, table, connection, mustDecide, PAUSE);
     }
 
     Decisions(
-            ResourceName resource,
+            AdapterSettings settings,
             DecisionTable table,
-            String user,
-            Door door,
-            Duration patience,
-            Duration kept,
+            SharedConnection connection,
+            boolean mustDecide,
             Duration pause) {
-        this.pauseMs = pause.toMillis();
-        this.keptNanos = kept.toNanos();
-        this.resource = resource;
+        this.resource = settings.name();
         this.table = table;
-        this.user = user;
-        this.door = door;
-        this.patience = patience;
-        this.remover = new ScheduledThreadPoolExecutor(1, work -> {
-            Thread thread = new Thread(work, "nemcon-decisions-" + resource);
-            thread.setDaemon(true);
-            return thread;
-        });
-        remover.setKeepAliveTime(1, TimeUnit.SECONDS);
-        remover.allowCoreThreadTimeOut(true);
-        remover.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        this.user = settings.userInWords();
+        this.mustDecide = mustDecide;
+        this.timeout = settings.verifyTimeout();
+        this.connection = connection;
+        this.remover = new DecisionRemover(resource, table, connection, pause, this::becomeIdle);
     }
 
     public DecisionTable table() {
         return table;
     }
 
-    /** Whether nothing is known that keeps the database from deciding. Sends nothing. */
-    public boolean mayDecide() {
-        return refusal() == null;
+    /** Returns the decision that a branch of this transaction may make. Sends nothing. */
+    public Decision of(Gtrid gtrid) {
+        return new Decision(this, gtrid);
+    }
+
+    /** Asks the server, and logs who decides and why. Creates nothing. Called when the data source is built. */
+    public void announce() throws SQLException {
+        try {
+            log(connection.run(open -> DecisionCheck.decidedBy(table, open, mustDecide)));
+        } finally {
+            connection.release();
+        }
+    }
+
+    private void log(Finding decidedBy) {
+        if (decidedBy.words().equals(logged)) {
+            return;
+        }
+        logged = decidedBy.words();
+        if (decidedBy.verdict() == Finding.Verdict.OK) {
+            LOG.info("resource {}: transactions are decided by {}", resource, decidedBy.words());
+        } else {
+            LOG.warn("resource {}: transactions are decided by {}", resource, decidedBy.words());
+        }
+    }
+
+    /** Has the database checked before it decides again, because its server or its table may have changed. */
+    public void checkAgain() {
+        changes.incrementAndGet();
+    }
+
+    /** Returns what is known to keep the database from deciding; empty if nothing is. Sends nothing. */
+    String whyNot() {
+        Refused known = refusal();
+        return known == null ? "" : known.why();
     }
 
     private @Nullable Refused refusal() {
         Refused last = refused;
-        return last == null || System.nanoTime() - last.untilNanos() >= 0 ? null : last;
+        boolean over = last == null
+                || System.nanoTime() - last.untilNanos() >= 0
+                || last.byServer() && changes.get() != changesChecked;
+        return over ? null : last;
     }
 
-    /**
-     * What would let a database that can't prepare take part beside others, as text.
-     *
-     * @param id of its branch
-     * @param toPrepare what would let it prepare, to follow "or"; empty if nothing does
-     */
-    public String wayBesideOthers(BranchId id, String toPrepare) {
-        Refused known = refusal();
-        String toDecide = known == null
-                ? id.mayBeDecidedElsewhere() ? "" : "let databases decide: NemconConfig.decidedBy(DecidedBy.AUTO)"
-                : known.why();
-        return toDecide + (toDecide.isEmpty() || toPrepare.isEmpty() ? "" : "; or ") + toPrepare;
-    }
+    // ---- before a transaction is prepared
 
-    /** The connection that a transaction works on. It may work in another role than the one that logged in. */
-    public interface Work {
-
-        /** Returns its role, if that lacks a right to the table of decisions; else an empty text. */
-        String roleWithoutRights() throws SQLException;
-    }
-
-    /** Like {@link #enter(Gtrid, Work)}, where all connections of a user have the same rights. */
-    public String enter(Gtrid gtrid) {
-        return enter(gtrid, () -> "");
-    }
-
-    /**
-     * Records that this transaction's session decides here. Costs nothing from the second time on.
-     *
-     * @return why that is not possible, and what mends it; empty if it is recorded
-     */
-    public String enter(Gtrid gtrid, Work work) {
-        Refused before = refusal();
-        if (before != null) {
-            return before.why();
+    /** See {@link Decision#probe}. */
+    void probe(Connection inTransaction, Gtrid gtrid) {
+        Entry known = current(gtrid);
+        if (known != null && !table.isUnchanged(inTransaction, known.key(), known.state())) {
+            checkAgain();
         }
-        return isEntered(gtrid) ? "" : enterNow(gtrid, work);
     }
 
-    private boolean isEntered(Gtrid gtrid) {
-        Gtrid known = entered;
-        return known != null
-                && known.session().equals(gtrid.session())
-                && known.incarnation() == gtrid.incarnation()
-                && known.group().equals(gtrid.group());
+    /** Returns the entry if it is of this transaction's session, and no check is due. */
+    private @Nullable Entry current(Gtrid gtrid) {
+        Entry known = entry;
+        boolean holds = known != null
+                && changes.get() == changesChecked
+                && System.nanoTime() - checkedUntilNanos < 0
+                && isSameSession(known.key(), gtrid);
+        return holds ? known : null;
     }
 
-    private synchronized String enterNow(Gtrid gtrid, Work work) {
-        if (isEntered(gtrid)) {
-            return "";
-        }
-        Refused before = refusal();
-        if (before != null) {
-            return before.why();
-        }
-        try (Connection own = door.open(patience.toMillis())) {
-            if (table.enter(own, gtrid)) {
-                LOG.info(
-                        "resource {}: created {}, for transactions that the commit of this database decides",
-                        resource,
-                        table.name());
+    private static boolean isSameSession(Gtrid one, Gtrid other) {
+        return one.session().equals(other.session())
+                && one.incarnation() == other.incarnation()
+                && one.group().equals(other.group());
+    }
+
+    /** Whether the table has lost no rows since this entry, as far as is known. */
+    boolean isStill(Entry before) {
+        Entry now = entry;
+        return now != null && now.generation() == before.generation();
+    }
+
+    /** Makes sure that the database may decide this transaction, and that its session has its rows in the table. */
+    Readiness ready(Gtrid gtrid, Work work) {
+        Readiness known = known(gtrid);
+        if (known == null) {
+            checking.lock();
+            try {
+                known = known(gtrid);
+                known = known == null ? check(gtrid, work) : known;
+            } finally {
+                checking.unlock();
             }
-        } catch (SQLException e) {
-            boolean forbidden = e.getSQLState() != null && e.getSQLState().startsWith(FORBIDDEN);
-            return refuse(
-                    JdbcPasswords.masked(String.valueOf(e.getMessage())),
-                    user,
-                    forbidden ? FORBIDDEN_NANOS : REFUSED_NANOS);
         }
-        String role;
+        Entry allowed = known.entry();
+        if (allowed != null) {
+            allowed.highestReady().accumulateAndGet(gtrid.sequence(), Math::max);
+        }
+        return known;
+    }
+
+    private @Nullable Readiness known(Gtrid gtrid) {
+        Refused before = refusal();
+        if (before != null) {
+            return new Readiness(null, before.why());
+        }
+        Entry known = current(gtrid);
+        return known == null ? null : new Readiness(known, "");
+    }
+
+    private Readiness check(Gtrid gtrid, Work work) {
+        long changesBefore = changes.get();
+        Entry before = entry;
+        Readiness found;
         try {
-            role = work.roleWithoutRights();
-        } catch (SQLException broken) {
-            return ""; // so its transaction fails anyway, and the next one asks again
+            found = connection.run(open -> enter(open, gtrid));
+        } catch (SQLException e) {
+            String error = JdbcPasswords.masked(String.valueOf(e.getMessage()));
+            return String.valueOf(e.getSQLState()).startsWith(FORBIDDEN)
+                    ? refuseRights(error, user, FORBIDDEN_NANOS)
+                    : refuse(
+                            "resource " + resource + " could not be made ready to decide: " + error,
+                            FAILED_NANOS,
+                            false);
+        } finally {
+            remover.keepRunning();
         }
+        Entry now = found.entry();
+        if (now == null) {
+            changesChecked = changesBefore;
+            return found;
+        }
+        boolean rightsKnown = before != null
+                && before.generation() == now.generation()
+                && before.key().equals(now.key());
+        String role = rightsKnown && refused == null ? "" : roleWithoutRights(work);
+        entry = now;
         if (!role.isEmpty()) {
-            return refuse("transactions work in role " + role + ", which has no right to it", role, FORBIDDEN_NANOS);
+            return refuseRights(
+                    "transactions work in role " + role + ", which has no right to it", role, FORBIDDEN_NANOS);
         }
-        entered = gtrid;
         refused = null;
-        return "";
+        checkedUntilNanos = System.nanoTime() + CHECKED_NANOS;
+        changesChecked = changesBefore;
+        log(DecisionCheck.decidedBy(now.state(), mustDecide));
+        return found;
     }
 
-    /**
-     * Called when the table is gone although this session had its row there. Nobody can tell any more what the session
-     * decided, so it decides nothing from now on.
-     */
-    public synchronized void lost(String words) {
-        String why = "resource " + resource + " no longer decides transactions by its own commit, because "
-                + table.name() + " was removed (" + words + ")";
-        refused = new Refused(why, System.nanoTime() + FOR_GOOD_NANOS);
-        LOG.warn(why);
+    private static String roleWithoutRights(Work work) {
+        try {
+            return work.roleWithoutRights();
+        } catch (SQLException broken) {
+            return ""; // its transaction fails anyway
+        }
     }
 
-    /**
-     * Called when a transaction failed because it had no right to write its row, which nobody saw before.
-     *
-     * @param othersDecide whether its transactions can be decided elsewhere. Then nothing is decided here from now on,
-     *     for another try could fail a transaction again
-     */
-    public void refuse(String words, boolean othersDecide) {
-        refuse(words, user, othersDecide ? FOR_GOOD_NANOS : REFUSED_NANOS);
+    /** Checks the server, creates the table if there is none, and writes the rows of this transaction's session. */
+    private Readiness enter(Connection open, Gtrid gtrid) throws SQLException {
+        ServerState state = table.state(open);
+        if (!mustDecide && !state.unsuitable().isEmpty()) {
+            return refuseServer(state.unsuitable());
+        }
+        if (table.require(open)) {
+            LOG.info("resource {}: created {}, for transactions that this database decides", resource, table.name());
+            state = table.state(open);
+        }
+        DecisionRows rows = upgraded(open);
+        if (!mustDecide && !rows.isDetailed()) {
+            return refuseServer(table.name() + " lacks a column; to fix it its owner runs " + table.upgrade());
+        }
+        Gtrid key = DecisionRows.key(gtrid, DecisionTable.OF_SESSION);
+        Row row = rows.find(key);
+        SessionRecord stored = SessionRecord.parse(row == null ? null : row.details());
+        AtomicLong highest = highestReady(key);
+        boolean lostRows =
+                row == null ? highest.get() > 0 : !stored.suspicion(state).isEmpty();
+        String record = new SessionRecord(
+                        Math.max(lostRows ? highest.get() : 0, stored.after()), state.timeline(), state.synchronous())
+                .text();
+        if (rows.isDetailed()) {
+            Gtrid activity = DecisionRows.key(gtrid, DecisionRows.OF_ACTIVITY);
+            rows.put(key, DecisionRows.SESSION, record, row);
+            rows.put(activity, DecisionRows.ACTIVE, record, rows.find(activity));
+        } else if (!lostRows) { // a row without details would claim to cover all transactions
+            rows.put(key, DecisionRows.SESSION, record, row);
+        }
+        Entry before = entry;
+        long generation = (before == null ? 0 : before.generation()) + (lostRows && rows.isDetailed() ? 1 : 0);
+        String insert = table.insertCommitted(rows.isDetailed(), state);
+        return new Readiness(new Entry(key, generation, state, rows.isDetailed(), insert, highest), "");
     }
 
-    private synchronized String refuse(String words, String grantee, long nanos) {
+    private AtomicLong highestReady(Gtrid sessionKey) {
+        AtomicLong highest = highestReady.computeIfAbsent(sessionKey, unknown -> new AtomicLong());
+        if (highestReady.size() > SESSIONS_MAX) {
+            highestReady.remove(highestReady.keySet().iterator().next());
+        }
+        return highest;
+    }
+
+    /** Returns the rows of the table, to which the column for details is added if it lacks that and this user may. */
+    private DecisionRows upgraded(Connection open) throws SQLException {
+        DecisionRows rows = new DecisionRows(table, open);
+        if (rows.isDetailed() || System.nanoTime() - upgradeAtNanos < 0) {
+            return rows;
+        }
+        upgradeAtNanos = System.nanoTime() + FORBIDDEN_NANOS;
+        try {
+            table.addDetails(open);
+            LOG.info("resource {}: added a column to {}", resource, table.name());
+        } catch (SQLException e) {
+            if (!table.hasDetails(open)) {
+                LOG.warn(
+                        "resource {}: {} lacks the column in which decisions keep the other branches, so a branch that"
+                                + " is lost together with its application would go unnoticed. To fix it its owner runs:"
+                                + " {} ({})",
+                        resource,
+                        table.name(),
+                        table.upgrade(),
+                        JdbcPasswords.masked(String.valueOf(e.getMessage())));
+            }
+        }
+        return new DecisionRows(table, open);
+    }
+
+    // ---- refusals
+
+    /** See {@link Decision#forbidden}. Where the group can decide, another try is not worth a failed transaction. */
+    void forbidden(String error) {
+        refuseRights(error, user, mustDecide ? REFUSED_NANOS : FOR_GOOD_NANOS);
+    }
+
+    private Readiness refuseRights(String error, String grantee, long nanos) {
         String why = "resource " + resource + " can't decide transactions by its own commit, because " + table.name()
-                + " can't be written (" + words.replace('\n', ' ') + "); an administrator has to run "
+                + " can't be written (" + error.replace('\n', ' ') + "); an administrator has to run "
                 + table.mend(grantee);
-        refused = new Refused(why, System.nanoTime() + nanos);
-        if (!warned) {
-            warned = true;
+        if (!why.equals(logged)) {
+            logged = why;
             LOG.info("the group decides, as with DecidedBy.GROUP: {}", why);
         }
-        return why;
+        return refuse(why, nanos, false);
     }
 
-    /** Lets the row of this transaction be removed soon. */
-    public void carriedOut(Gtrid gtrid) {
-        synchronized (needless) {
-            if (needless.size() >= WAITING_MAX) {
+    private Readiness refuseServer(String because) {
+        log(DecisionCheck.byGroup(because));
+        return refuse(
+                "resource " + resource + " does not decide transactions, because " + because, REFUSED_NANOS, true);
+    }
+
+    private Readiness refuse(String why, long nanos, boolean byServer) {
+        refused = new Refused(why, System.nanoTime() + nanos, byServer);
+        checkedUntilNanos = System.nanoTime();
+        return new Readiness(null, why);
+    }
+
+    // ---- after the decision
+
+    /** See {@link Decision#acknowledged}. */
+    void acknowledged(Gtrid gtrid) {
+        remover.add(gtrid);
+    }
+
+    /**
+     * Removes the row that marks the session as active, so that a later failover is not taken for a loss of its commits.
+     * The row stays while the session has commits that the group may not know: its agent reports those.
+     */
+    private void becomeIdle() throws SQLException {
+        checking.lock();
+        try {
+            Entry known = entry;
+            if (known == null || !known.detailed()) {
                 return;
             }
-            needless.add(new Needless(gtrid, System.nanoTime()));
-            if (!removing && !remover.isShutdown()) {
-                removing = true;
-                remover.schedule(this::round, pauseMs, TimeUnit.MILLISECONDS);
-            }
-        }
-    }
-
-    /** Removes the rows that are due, however many batches they are. Remover thread only. */
-    void round() {
-        long nextMs = pauseMs;
-        try {
-            int removed = removeSome(keptNanos);
-            idleRounds = removed > 0 ? 0 : idleRounds + 1;
-            while (removed == BATCH_MAX && !remover.isShutdown()) {
-                removed = removeSome(keptNanos);
-            }
-        } catch (SQLException | RuntimeException e) {
-            LOG.debug("resource {}: rows of {} are removed later", resource, table.name(), e);
-            closeConnection();
-            nextMs = PAUSE_AFTER_FAILURE_MS;
-        }
-        synchronized (needless) {
-            if (remover.isShutdown() || idleRounds >= IDLE_ROUNDS_MAX && needless.isEmpty()) {
-                idleRounds = 0;
-                removing = false;
-                closeConnection();
-                return;
-            }
-            remover.schedule(this::round, nextMs, TimeUnit.MILLISECONDS);
-        }
-    }
-
-    /** Removes a batch of rows of transactions that were carried out so long ago. Returns their number. */
-    private int removeSome(long ageNanos) throws SQLException {
-        long untilNanos = System.nanoTime() - ageNanos;
-        List<Needless> batch = new ArrayList<>();
-        synchronized (needless) {
-            while (!needless.isEmpty() && needless.element().sinceNanos - untilNanos <= 0 && batch.size() < BATCH_MAX) {
-                batch.add(needless.remove());
-            }
-        }
-        if (batch.isEmpty()) {
-            return 0;
-        }
-        boolean removed = false;
-        try {
-            table.remove(connection(), batch.stream().map(one -> one.gtrid).toList());
-            removed = true;
-        } finally {
-            if (!removed) {
-                synchronized (needless) {
-                    needless.addAll(batch);
+            checkedUntilNanos = System.nanoTime();
+            connection.run(open -> {
+                Gtrid first = DecisionRows.key(known.key(), 1);
+                if (table.isThere(open)
+                        && new DecisionRows(table, open).commitsFrom(first, 1).isEmpty()) {
+                    table.remove(open, List.of(DecisionRows.key(first, DecisionRows.OF_ACTIVITY)));
                 }
-            }
-        }
-        return batch.size();
-    }
-
-    private Connection connection() throws SQLException {
-        Connection open = connection;
-        if (open == null) {
-            open = door.open(patience.toMillis());
-            connection = open;
-        }
-        return open;
-    }
-
-    private void closeConnection() {
-        Connection open = connection;
-        connection = null;
-        if (open == null) {
-            return;
-        }
-        try {
-            open.close();
-        } catch (SQLException e) {
-            LOG.debug("resource {}: the connection to {} was broken already", resource, table.name(), e);
+                return known;
+            });
+        } finally {
+            checking.unlock();
         }
     }
 
-    /** Removes the remaining rows, as far as the database answers at once. */
+    /** Runs the remover's next round at once. */
+    void removeNow() {
+        remover.round();
+    }
+
+    /** Removes the remaining rows, as far as the database answers at once, and closes the connection. */
     @Override
     public void close() {
-        remover.shutdown(); // not shutdownNow(): a driver may close its database when interrupted
-        try {
-            if (!remover.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-                return;
-            }
-            while (removeSome(0) > 0) {
-                LOG.debug("resource {}: removed its last rows of {}", resource, table.name());
-            }
-        } catch (SQLException | RuntimeException e) {
-            LOG.debug("resource {}: rows of {} are left to their age", resource, table.name(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        closeConnection();
+        remover.close(timeout);
+        connection.close();
     }
 }

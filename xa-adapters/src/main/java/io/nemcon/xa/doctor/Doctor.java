@@ -3,6 +3,7 @@ package io.nemcon.xa.doctor;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool.PoolInitializationException;
+import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.diagnosis.CommitMode;
 import io.nemcon.xa.diagnosis.Diagnosis;
 import io.nemcon.xa.diagnosis.Facts;
@@ -77,12 +78,12 @@ public final class Doctor {
                     further,
                     timeLeft.taken());
         }
-        return new Diagnosis(
-                settings.name().toString(),
-                facts,
-                examinee.mode(),
-                trials(settings, adapter, examinee, timeLeft),
-                timeLeft.taken());
+        List<Finding> further = new ArrayList<>();
+        if (facts.findings().stream().noneMatch(one -> one.check().equals(DecisionCheck.DECIDED_BY))) {
+            further.add(DecisionCheck.NEVER);
+        }
+        further.addAll(trials(settings, adapter, examinee, timeLeft));
+        return new Diagnosis(settings.name().toString(), facts, examinee.mode(), further, timeLeft.taken());
     }
 
     /**

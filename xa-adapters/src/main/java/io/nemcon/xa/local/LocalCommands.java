@@ -3,9 +3,10 @@ package io.nemcon.xa.local;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Witness;
+import io.nemcon.xa.decision.Decision;
 import io.nemcon.xa.decision.DecisionTable;
-import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
@@ -16,6 +17,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +42,8 @@ final class LocalCommands implements BranchCommands {
     private final WorkGate gate;
     private final LocalWork work;
     private final LocalVerifier verifier;
-    private final Decisions decisions;
+    private final Decision decision;
+    /** Whether the deciding COMMIT was sent, and answered by an error. */
     private boolean decisionFailed;
 
     /** Whether the one-phase commit failed with an error that does not rule out a commit. */
@@ -56,14 +59,14 @@ final class LocalCommands implements BranchCommands {
             WorkGate gate,
             LocalWork work,
             LocalVerifier verifier,
-            Decisions decisions) {
+            Decision decision) {
         this.id = id;
         this.settings = settings;
         this.connection = connection;
         this.gate = gate;
         this.work = work;
         this.verifier = verifier;
-        this.decisions = decisions;
+        this.decision = decision;
     }
 
     @Override
@@ -124,7 +127,7 @@ final class LocalCommands implements BranchCommands {
 
     @Override
     public String wayBesideOthers() {
-        return decisions.wayBesideOthers(
+        return decision.wayBesideOthers(
                 id,
                 Adapters.forUrl(settings.url()) == null
                         ? ""
@@ -135,43 +138,56 @@ final class LocalCommands implements BranchCommands {
 
     @Override
     public boolean canDecide() {
-        return id.mayBeDecidedElsewhere() && decisions.mayDecide();
+        return id.mayBeDecidedElsewhere() && decision.isPossible();
     }
 
+    /** Looks at the table each time, because it lies where tools that empty a schema drop it. */
     @Override
     public String readyToDecide() {
-        return decisions.enter(id.gtrid());
+        if (gate.isIdle()) {
+            limitAnswers();
+            decision.probe(connection);
+        }
+        return decision.makeReady();
     }
 
-    /** Sends the commit only after the row was accepted. */
+    /** Sends the commit only after the row was accepted, so an error of the insert proves that nothing is committed. */
     @Override
-    public void decide() throws SQLException {
+    public void decide(List<DecidedBranch> prepared) throws SQLException {
         limitAnswers();
+        decision.store(prepared);
         try {
-            DriverCalls.run(() -> {
-                DecisionTable table = decisions.table();
-                try (PreparedStatement insert = connection.prepareStatement(table.insertCommitted())) {
-                    table.bind(insert, id.gtrid());
-                    if (insert.executeUpdate() != 1) {
-                        throw new SQLException("the row that decides " + id.gtrid() + " was not accepted");
-                    }
-                }
-                connection.commit();
-            });
+            DriverCalls.run(this::insertDecision);
         } catch (SQLException e) {
-            decisionFailed = true;
+            decision.tableRefused();
             throw e;
+        }
+        decisionFailed = true;
+        DriverCalls.run(() -> {
+            connection.clearWarnings();
+            connection.commit();
+            decision.requireReplicated(connection.getWarnings());
+        });
+        decisionFailed = false;
+    }
+
+    private void insertDecision() throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement(decision.insert())) {
+            decision.bind(insert);
+            if (insert.executeUpdate() != 1) {
+                throw new SQLException("the row that decides " + id.gtrid() + " was not accepted");
+            }
         }
     }
 
     @Override
     public OnePhaseEnd decisionVerified() {
-        return verifier.decided(id.gtrid());
+        return verifier.decided(decision);
     }
 
     @Override
     public void decisionCarriedOut() {
-        decisions.carriedOut(id.gtrid());
+        decision.acknowledged();
     }
 
     /** Rolls back, then looks for the decision's row: an error of the commit proves nothing. */
@@ -191,7 +207,7 @@ final class LocalCommands implements BranchCommands {
 
     private boolean hasDecided() throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(decisions.table().find(id.gtrid()))) {
+                ResultSet row = statement.executeQuery(decision.find())) {
             boolean decided = row.next() && DecisionTable.isCommitted(row.getString(1));
             connection.rollback();
             return decided;
@@ -235,7 +251,7 @@ final class LocalCommands implements BranchCommands {
 
     // ---- the connection
 
-    private void limitAnswers() throws SQLException {
+    private void limitAnswers() {
         if (!answersLimited) {
             answersLimited = true;
             try {

@@ -5,11 +5,11 @@ import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.xa.decision.AgentsDecisions;
 import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.decision.Door;
+import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -26,9 +26,13 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Any JDBC database in local mode, reached by its URL or through a data source of the application. Thread-safe. */
 public final class LocalDatabase implements AdaptedDatabase {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LocalDatabase.class);
 
     /**
      * Idle timeout of connections that come from a data source of the application. That may be a pool, so they go back
@@ -45,8 +49,8 @@ public final class LocalDatabase implements AdaptedDatabase {
                     + " decision when its process is killed, which the other databases have carried out by then.";
 
     private final AdapterSettings settings;
-    private final @Nullable DataSource source;
-    private final Door door;
+    private final @Nullable ReservingDataSource source;
+    private final SharedConnection connection;
     private final DecisionTable table;
     private final boolean definitionsCommit;
     private final LocalVerifier verifier;
@@ -54,17 +58,17 @@ public final class LocalDatabase implements AdaptedDatabase {
 
     private LocalDatabase(
             AdapterSettings settings,
-            @Nullable DataSource source,
-            Door door,
+            @Nullable ReservingDataSource source,
+            SharedConnection connection,
             DecisionTable table,
             boolean definitionsCommit) {
         this.settings = settings;
         this.source = source;
-        this.door = door;
+        this.connection = connection;
         this.table = table;
         this.definitionsCommit = definitionsCommit;
-        this.verifier = new LocalVerifier(settings, door, table);
-        this.decisions = new Decisions(settings.name(), table, settings.userInWords(), door, settings.verifyTimeout());
+        this.verifier = new LocalVerifier(settings, connection);
+        this.decisions = new Decisions(settings, table, connection, true);
     }
 
     /**
@@ -74,17 +78,36 @@ public final class LocalDatabase implements AdaptedDatabase {
      * @throws SQLException if it does not answer, or has no transactions
      */
     public static LocalDatabase open(AdapterSettings settings, @Nullable DataSource source) throws SQLException {
-        Door door = source == null
+        ReservingDataSource reserving = source == null ? null : new ReservingDataSource(source);
+        Door door = reserving == null
                 ? withinMs -> Connecting.connect(settings.url(), settings.driverProperties(), withinMs)
-                : withinMs -> Connecting.committing(source.getConnection());
-        try (Connection connection = door.open(settings.verifyTimeout().toMillis())) {
-            DatabaseMetaData facts = connection.getMetaData();
-            if (!facts.supportsTransactions()) {
-                throw new SQLException(facts.getDatabaseProductName() + " has no transactions", "0A000");
+                : reserving;
+        SharedConnection shared = new SharedConnection(door, settings.verifyTimeout(), reserving != null);
+        try {
+            LocalDatabase database = shared.run(connection -> {
+                DatabaseMetaData facts = connection.getMetaData();
+                if (!facts.supportsTransactions()) {
+                    throw new SQLException(facts.getDatabaseProductName() + " has no transactions", "0A000");
+                }
+                return new LocalDatabase(
+                        settings,
+                        reserving,
+                        shared,
+                        LocalTables.of(connection),
+                        facts.dataDefinitionCausesTransactionCommit());
+            });
+            if (reserving != null
+                    && !reserving.hasAnother(settings.verifyTimeout().toMillis())) {
+                LOG.warn(
+                        "resource {}: its data source gives only one connection, so none is reserved for decisions and"
+                                + " recovery. It needs at least two for transactions with other databases",
+                        settings.name());
+                reserving.stopReserving();
+                shared.close();
             }
-            return new LocalDatabase(
-                    settings, source, door, LocalTables.of(connection), facts.dataDefinitionCausesTransactionCommit());
+            return database;
         } catch (SQLException e) {
+            shared.close();
             throw new SQLException(
                     "resource " + settings.name() + ": " + JdbcPasswords.masked(settings.url()) + " cannot be used: "
                             + JdbcPasswords.masked(String.valueOf(e.getMessage()), settings.url()),
@@ -98,9 +121,11 @@ public final class LocalDatabase implements AdaptedDatabase {
         if (!connection.getMetaData().supportsTransactions()) {
             return List.of(Finding.problem("transactions", "this database has none", ""));
         }
+        DecisionTable table = LocalTables.of(connection);
         return List.of(
                 Finding.ok("transactions", "its own commit decides, beside databases that prepare"),
-                DecisionCheck.of(LocalTables.of(connection), connection, settings.userInWords()));
+                DecisionCheck.of(table, connection, settings.userInWords()),
+                DecisionCheck.decidedBy(table, connection, true));
     }
 
     @Override
@@ -120,25 +145,38 @@ public final class LocalDatabase implements AdaptedDatabase {
 
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
-        Connection connection = borrowed.connection();
+        Connection own = borrowed.connection();
         LocalWork work = new LocalWork(definitionsCommit);
-        WorkGate gate = new WorkGate(id, connection, context, work);
+        WorkGate gate = new WorkGate(id, own, context, work);
         return new TwoPhaseBranch(
                 id,
                 settings,
                 borrowed,
                 gate,
-                new LocalCommands(id, settings, connection, gate, work, verifier, decisions));
+                new LocalCommands(id, settings, own, gate, work, verifier, decisions.of(id.gtrid())));
     }
 
     @Override
-    public void useAlone(Connection connection) throws SQLException {
-        connection.setAutoCommit(true);
+    public void useAlone(Connection pooled) throws SQLException {
+        pooled.setAutoCommit(true);
+    }
+
+    /** Called for each new connection, which may lead to a server that was restarted. */
+    @Override
+    public @Nullable String lifeOf(Connection pooled) {
+        decisions.checkAgain();
+        return null;
+    }
+
+    @Override
+    public boolean logWhoDecides() throws SQLException {
+        decisions.announce();
+        return true;
     }
 
     @Override
     public RecoverableResource recoverable() {
-        return new LocalRecovery(settings, door, new AgentsDecisions(table, door, settings.verifyTimeout()));
+        return new LocalRecovery(settings, connection, table);
     }
 
     @Override
@@ -154,6 +192,13 @@ public final class LocalDatabase implements AdaptedDatabase {
 
     @Override
     public void close() {
+        if (source != null) {
+            try {
+                source.stopReserving();
+            } catch (SQLException e) {
+                LOG.debug("resource {}: its reserved connection was broken already", settings.name(), e);
+            }
+        }
         decisions.close();
     }
 }

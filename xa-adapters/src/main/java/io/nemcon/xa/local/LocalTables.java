@@ -18,7 +18,7 @@ final class LocalTables {
         DatabaseMetaData facts = connection.getMetaData();
         String catalog = connection.getCatalog();
         return switch (facts.getDatabaseProductName()) {
-            case "PostgreSQL" -> new PostgresDecisionTable();
+            case "PostgreSQL" -> PostgresDecisionTable.overPlainJdbc();
             case "MariaDB" -> new MariaDbDecisionTable(String.valueOf(catalog));
             case "MySQL" -> new QualifiedTable(facts, catalog);
             default -> new QualifiedTable(facts, connection.getSchema());

@@ -1,32 +1,28 @@
 package io.nemcon.xa.local;
 
 import io.nemcon.client.branch.OnePhaseEnd;
-import io.nemcon.core.id.Gtrid;
-import io.nemcon.xa.decision.DecisionTable;
-import io.nemcon.xa.decision.Door;
+import io.nemcon.xa.decision.Decision;
+import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Deadline;
-import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * Finds out whether a commit that decides its transaction was carried out, over other connections and within a time
+ * Finds out whether a commit that decides its transaction was carried out, over another connection and within a time
  * limit. If not, it writes a row that rules the commit out from then on. Thread-safe.
  */
-record LocalVerifier(AdapterSettings settings, Door door, DecisionTable table) {
+record LocalVerifier(AdapterSettings settings, SharedConnection connection) {
 
-    OnePhaseEnd decided(Gtrid gtrid) {
+    OnePhaseEnd decided(Decision decision) {
         Deadline deadline = new Deadline(settings.verifyTimeout());
         String trouble;
         do {
-            try (Connection connection = door.open(Math.max(1, deadline.millisLeft()))) {
-                return table.decidedToCommit(connection, gtrid, door, settings.verifyTimeout())
-                        ? OnePhaseEnd.COMMITTED
-                        : OnePhaseEnd.rolledBack("the connection was lost before " + gtrid + " was committed");
+            try {
+                return connection.run(other -> decision.lookUp(other, settings.verifyTimeout()));
             } catch (SQLException e) {
                 trouble = String.valueOf(e.getMessage());
             }
         } while (deadline.pause());
-        return OnePhaseEnd.unknown("the commit of " + gtrid + " was not answered: " + trouble);
+        return OnePhaseEnd.unknown("its deciding commit was not answered: " + trouble);
     }
 }

@@ -1,8 +1,9 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.decision.DecisionTable;
-import io.nemcon.xa.decision.Door;
+import io.nemcon.xa.decision.ServerState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -26,6 +27,40 @@ public class MariaDbDecisionTable extends DecisionTable {
     public MariaDbDecisionTable(String schema) {
         super("`" + schema.replace("`", "``") + "`." + NAME);
         this.schema = schema;
+    }
+
+    @Override
+    protected ServerState state(Connection connection) throws SQLException {
+        boolean forced = "1"
+                .equals(text(
+                        connection,
+                        "SELECT @@innodb_flush_log_at_trx_commit IN (1, 3) AND (NOT @@log_bin OR @@sync_binlog = 1)"));
+        return ServerState.unknown(ServerState.RESTORE_UNNOTICED
+                + (forced
+                        ? ""
+                        : " So may a crash, because commits are not forced to disk: set innodb_flush_log_at_trx_commit"
+                                + " and sync_binlog to 1."));
+    }
+
+    /**
+     * Refuses at once while semi-synchronous replication waits for a replica that is away: the write would keep a thread
+     * of the server until that gives up. Once it has given up, it promises no replica, and commits count as they are.
+     */
+    @Override
+    protected Witness awaitDurability(Connection connection) throws SQLException {
+        String waitsForNobody =
+                "SELECT 1 FROM information_schema.GLOBAL_STATUS WHERE (VARIABLE_NAME, VARIABLE_VALUE) IN"
+                        + " (('RPL_SEMI_SYNC_MASTER_STATUS', 'ON'), ('RPL_SEMI_SYNC_MASTER_CLIENTS', '0')) HAVING COUNT(*) = 2";
+        boolean waiting = text(
+                        connection,
+                        "SELECT 1 FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME ="
+                                + " 'RPL_SEMI_SYNC_MASTER_WAIT_SESSIONS' AND VARIABLE_VALUE <> '0'")
+                != null;
+        if (waiting && text(connection, waitsForNobody) != null) {
+            throw new SQLException(
+                    "its semi-synchronous replica is away, and has not confirmed what the server shows", "08007");
+        }
+        return super.awaitDurability(connection);
     }
 
     /** Reads the catalog, because the driver would log the error of a query on a missing table. */
@@ -76,14 +111,9 @@ public class MariaDbDecisionTable extends DecisionTable {
     protected List<String> create() {
         return List.of("CREATE TABLE IF NOT EXISTS " + name()
                 + " (gtrid CHAR(56) CHARACTER SET ascii COLLATE ascii_bin NOT NULL PRIMARY KEY, outcome CHAR(1) NOT NULL,"
-                + " decided_at BIGINT NOT NULL, connection_id BIGINT UNSIGNED NOT NULL DEFAULT (CONNECTION_ID()))"
+                + " decided_at BIGINT NOT NULL, connection_id BIGINT UNSIGNED NOT NULL DEFAULT (CONNECTION_ID()), "
+                + detailsColumn() + ")"
                 + " ENGINE=InnoDB");
-    }
-
-    /** SQL that inserts the row that decides the transaction, as a statement with a result. */
-    String insertCommitted(Gtrid gtrid) {
-        return "INSERT INTO " + name() + " (gtrid, outcome, decided_at) VALUES ('" + gtrid + "', 'C', "
-                + System.currentTimeMillis() + ") RETURNING decided_at";
     }
 
     /**
@@ -110,7 +140,7 @@ public class MariaDbDecisionTable extends DecisionTable {
     }
 
     @Override
-    protected void endHolder(Connection connection, Gtrid gtrid, Door others) throws SQLException {
+    protected void endHolder(Connection connection, Gtrid gtrid) throws SQLException {
         execute(connection, "SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED");
         String holder = text(
                 connection,

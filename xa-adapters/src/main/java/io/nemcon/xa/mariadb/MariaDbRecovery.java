@@ -1,6 +1,6 @@
 package io.nemcon.xa.mariadb;
 
-import io.nemcon.agent.NotedDecision;
+import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.NumberedPlace;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
@@ -8,7 +8,6 @@ import io.nemcon.agent.Shipping;
 import io.nemcon.agent.WitnessedBranch;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
-import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
@@ -70,7 +69,7 @@ final class MariaDbRecovery implements RecoverableResource {
         this.keeping = new MariaDbKeeping(settings);
         this.sweep = new OldWitnesses(table, settings.name());
         this.decisions = new AgentsDecisions(
-                new MariaDbDecisionTable(table.schema()), MariaDbInspection.door(settings), settings.verifyTimeout());
+                new MariaDbDecisionTable(table.schema()), this::onConnection, settings.verifyTimeout());
     }
 
     private interface Question<T> {
@@ -250,21 +249,12 @@ final class MariaDbRecovery implements RecoverableResource {
     }
 
     @Override
-    public boolean decidedToCommit(Gtrid gtrid) throws ResourceUnreachableException {
-        return ask(inspection -> decisions.decidedToCommit(inspection.connection(), gtrid));
+    public DecisionRecords decisions() {
+        return decisions;
     }
 
-    @Override
-    public List<NotedDecision> oldDecisions(GroupId group, int max) throws ResourceUnreachableException {
-        return ask(inspection -> decisions.old(inspection.connection(), group, max));
-    }
-
-    @Override
-    public void removeDecisions(List<Gtrid> gtrids) throws ResourceUnreachableException {
-        ask(inspection -> {
-            decisions.remove(inspection.connection(), gtrids);
-            return ACKNOWLEDGED;
-        });
+    private <T> T onConnection(AgentsDecisions.Task<T> task) throws ResourceUnreachableException {
+        return ask(inspection -> task.run(inspection.connection()));
     }
 
     @Override

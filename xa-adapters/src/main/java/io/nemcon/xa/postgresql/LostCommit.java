@@ -39,10 +39,16 @@ final class LostCommit {
                 crashed
                         ? OnePhaseEnd.unknown("the server may have crashed, so its answer about transaction " + xid
                                 + " may be about another one")
-                        : OnePhaseEnd.COMMITTED;
+                        : replicated();
             case ROLLED_BACK -> OnePhaseEnd.rolledBack("the connection was lost; transaction " + xid + " is aborted");
             case IN_PROGRESS -> null;
             case UNKNOWN -> OnePhaseEnd.unknown("the server does not know transaction " + xid);
         };
+    }
+
+    /** The backend may have been ended while it waited for the synchronous standby. */
+    private OnePhaseEnd replicated() throws SQLException {
+        SynchronousCommit.awaitStandby(inspection.connection());
+        return OnePhaseEnd.COMMITTED;
     }
 }

@@ -1,18 +1,18 @@
 package io.nemcon.xa.postgresql;
 
-import static java.util.Objects.requireNonNull;
-
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.DeciderTag;
+import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Witness;
-import io.nemcon.xa.decision.Decisions;
+import io.nemcon.xa.decision.Decision;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Trials;
 import io.nemcon.xa.twophase.BranchCommands;
 import java.sql.SQLException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,14 +57,14 @@ final class PostgresCommands implements BranchCommands {
     /** Whether the one-phase commit was answered by an error. */
     private boolean commitFailed;
 
-    private final Decisions decisions;
+    private final Decision decision;
 
-    /** The transaction, if the branch may decide it; else null. */
-    private final @Nullable Gtrid decidable;
+    /** Whether the branch may record who decides when it is prepared. */
+    private final boolean tagged;
 
     private final boolean preparable;
 
-    /** Whether the commit that decides the transaction was answered by an error. */
+    /** Whether the commit that decides the transaction was answered by an error that proves nothing. */
     private boolean decisionFailed;
 
     private Witness decidedBy = Witness.NONE;
@@ -75,10 +75,12 @@ final class PostgresCommands implements BranchCommands {
             PostgresSession session,
             PostgresWork work,
             PostgresVerifier verifier,
-            Decisions decisions,
+            Decision decision,
             boolean preparable,
+            boolean tagged,
             @Nullable LeftReports reports) {
-        this.decisions = decisions;
+        this.decision = decision;
+        this.tagged = tagged && id.mayBeDecidedElsewhere();
         this.preparable = preparable;
         this.id = id;
         this.settings = settings;
@@ -86,7 +88,6 @@ final class PostgresCommands implements BranchCommands {
         this.work = work;
         this.verifier = verifier;
         this.reports = Trials.isTrial(id) ? null : reports; // the doctor's leave no rows
-        this.decidable = id.mayBeDecidedElsewhere() ? id.gtrid() : null;
         this.number = this.reports == null
                 ? PostgresSession.XID
                 : "nemcon.keep('\\x" + id.toString().replace("-", "', '\\x") + "')";
@@ -143,9 +144,16 @@ final class PostgresCommands implements BranchCommands {
 
     @Override
     public Witness prepare() throws SQLException {
+        return prepare(DeciderTag.UNKNOWN);
+    }
+
+    @Override
+    public Witness prepare(DeciderTag decider) throws SQLException {
         ending = true;
+        boolean records = tagged && !decider.equals(DeciderTag.UNKNOWN);
         try {
-            return verifier.witness(session.prepare(gid(), number));
+            return verifier.witness(
+                    session.prepare(gid(), records ? number + ", " + PostgresDeciderTags.record(decider) : number));
         } catch (SQLException e) {
             prepareFailed = !PostgresErrors.is(e, PostgresErrors.DUPLICATE_OBJECT);
             throw e;
@@ -184,34 +192,28 @@ final class PostgresCommands implements BranchCommands {
 
     @Override
     public String wayBesideOthers() {
-        return decisions.wayBesideOthers(
+        return decision.wayBesideOthers(
                 id, "to let " + settings.name() + " prepare run " + PostgresErrors.RAISE_PREPARED);
     }
 
     @Override
     public boolean canDecide() {
-        return decidable != null && (!preparable || work.isPlain()) && decisions.mayDecide();
+        return id.mayBeDecidedElsewhere() && (!preparable || work.isPlain()) && decision.isPossible();
     }
 
     @Override
     public String readyToDecide() {
-        Gtrid gtrid = requireNonNull(decidable);
-        return work.isPlain() ? decisions.enter(gtrid, session) : decisions.enter(gtrid);
+        return work.isPlain() ? decision.makeReady(session) : decision.makeReady();
     }
 
     @Override
-    public void decide() throws SQLException {
-        Gtrid gtrid = requireNonNull(decidable);
+    public void decide(List<DecidedBranch> prepared) throws SQLException {
         ending = true;
+        decision.store(prepared);
         try {
-            decidedBy = verifier.witness(session.decide(decisions.table(), gtrid, number));
+            decidedBy = verifier.witness(session.decide(decision, number));
         } catch (SQLException e) {
-            decisionFailed = true;
-            if (PostgresErrors.isAboutDecisions(e) && PostgresErrors.is(e, PostgresErrors.INSUFFICIENT_PRIVILEGE)) {
-                decisions.refuse(PostgresErrors.words(e), preparable);
-            } else if (PostgresErrors.isAboutDecisions(e)) {
-                decisions.lost(PostgresErrors.words(e));
-            }
+            decisionFailed = !PostgresErrors.refusedByTable(e, decision);
             throw e;
         }
     }
@@ -228,12 +230,12 @@ final class PostgresCommands implements BranchCommands {
 
     @Override
     public OnePhaseEnd decisionVerified() {
-        return verifier.decided(session.backend(), requireNonNull(decidable), decisions.table());
+        return verifier.decided(session.backend(), decision);
     }
 
     @Override
     public void decisionCarriedOut() {
-        decisions.carriedOut(requireNonNull(decidable));
+        decision.acknowledged();
     }
 
     /**
@@ -253,7 +255,7 @@ final class PostgresCommands implements BranchCommands {
         if (prepareFailed && session.lists(gid())) {
             throw new SQLException("it is prepared, although PREPARE failed");
         }
-        if (decisionFailed && session.hasDecided(decisions.table(), requireNonNull(decidable))) {
+        if (decisionFailed && session.hasDecided(decision)) {
             throw new SQLException("it is committed, although its commit failed");
         }
         if (commitFailed && xidTold != null) {

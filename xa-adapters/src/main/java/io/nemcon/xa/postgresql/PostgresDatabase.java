@@ -7,6 +7,7 @@ import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.Decisions;
+import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
@@ -48,11 +49,10 @@ final class PostgresDatabase implements AdaptedDatabase {
         this.settings = settings;
         this.preparable = preparable;
         this.decisions = new Decisions(
-                settings.name(),
+                settings,
                 new PostgresDecisionTable(),
-                settings.userInWords(),
-                PostgresInspection.door(settings),
-                settings.verifyTimeout());
+                new SharedConnection(PostgresInspection.door(settings), settings.verifyTimeout(), false),
+                !preparable);
         this.reports = new LeftReports(settings.url());
     }
 
@@ -123,8 +123,9 @@ final class PostgresDatabase implements AdaptedDatabase {
                             session,
                             work,
                             verifier,
-                            decisions,
+                            decisions.of(id.gtrid()),
                             preparable,
+                            timelines.areTagsAllowed(),
                             timelines.isWorkKept() ? reports : null));
         } catch (SQLException e) {
             connection.discard();
@@ -139,7 +140,18 @@ final class PostgresDatabase implements AdaptedDatabase {
 
     @Override
     public String lifeOf(Connection connection) throws SQLException {
+        decisions.checkAgain(); // a new connection, so the server may have been restarted
         return timelines.lifeOf(connection);
+    }
+
+    @Override
+    public boolean logWhoDecides() throws SQLException {
+        decisions.announce();
+        return true;
+    }
+
+    Decisions decisions() {
+        return decisions;
     }
 
     /**

@@ -1,14 +1,16 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.decision.DecisionTable;
-import io.nemcon.xa.decision.Door;
+import io.nemcon.xa.decision.ServerState;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The table of decisions in PostgreSQL. It has a schema of its own, so that no search path leads to another table, and
@@ -36,21 +38,122 @@ public final class PostgresDecisionTable extends DecisionTable {
     private static final String REMOVE = "select pg_catalog.set_config('synchronous_commit', 'off', true),"
             + " pg_catalog.set_config('enable_seqscan', 'off', true);delete from " + TABLE + " where gtrid = any (?)";
 
-    private static final long PATIENCE_MS = 5_000;
-    private static final long LOOK_EVERY_MS = 50;
+    /** Query for the table's id, which has no row if there is no table. It needs no right, and never fails. */
+    static final String OID = "select c.oid from pg_catalog.pg_class c join pg_catalog.pg_namespace n on n.oid ="
+            + " c.relnamespace where n.nspname = '" + SCHEMA + "' and c.relname = '" + NAME + "'";
 
+    /**
+     * Ends the sessions that have written to the table and have been idle in their transaction for a second. Only a
+     * decision whose COMMIT has not arrived looks like that. The query needs one connection and no process id of a
+     * client, so it ends nobody else's session behind a pooler.
+     */
+    private static final String END_HOLDERS = "select count(pg_catalog.pg_terminate_backend(a.pid))"
+            + " from pg_catalog.pg_stat_activity a where a.datname = pg_catalog.current_database()"
+            + " and a.wait_event = 'ClientRead' and a.state_change < pg_catalog.clock_timestamp() - interval '1 second'"
+            + " and a.pid in (select l.pid from pg_catalog.pg_locks l where l.granted and l.mode = 'RowExclusiveLock'"
+            + " and l.relation = '" + TABLE + "'::pg_catalog.regclass)";
+
+    private final boolean restoreNoticed;
+
+    /** Creates one for a database that the PostgreSQL adapter is connected to. */
     public PostgresDecisionTable() {
+        this(true);
+    }
+
+    private PostgresDecisionTable(boolean restoreNoticed) {
         super(TABLE);
+        this.restoreNoticed = restoreNoticed;
+    }
+
+    /** Returns one for a database that is reached with plain JDBC, over any driver. */
+    public static PostgresDecisionTable overPlainJdbc() {
+        return new PostgresDecisionTable(false);
+    }
+
+    /**
+     * Also forces the commit, and fails with a null in a NOT NULL column if the table was dropped and created again: the
+     * new one lacks the rows that keep commits out.
+     */
+    @Override
+    protected String insertCommitted(boolean detailed, ServerState state) {
+        String condition = state.table().isEmpty()
+                ? "coalesce(pg_catalog.set_config('synchronous_commit', 'on', true), '') is not null"
+                : SynchronousCommit.FORCED + " is not null and '" + TABLE
+                        + "'::pg_catalog.regclass::pg_catalog.oid = ?::int8";
+        return "INSERT INTO " + TABLE + " (gtrid, decided_at, " + (detailed ? DETAILS + ", " : "")
+                + "outcome) VALUES (?, ?, " + (detailed ? "?, " : "") + "case when " + condition + " then 'C' end)";
+    }
+
+    @Override
+    protected int bindTable(PreparedStatement insert, int index, ServerState state) throws SQLException {
+        if (state.table().isEmpty()) {
+            return index;
+        }
+        insert.setLong(index, Long.parseLong(state.table()));
+        return index + 1;
+    }
+
+    /** Reads the catalog, because any error would end the transaction. */
+    @Override
+    protected boolean isUnchanged(Connection inTransaction, Gtrid sessionKey, ServerState state) {
+        try {
+            return state.table().isEmpty() || state.table().equals(text(inTransaction, OID));
+        } catch (SQLException failedBefore) {
+            return true; // the transaction rolls back anyway
+        }
+    }
+
+    @Override
+    protected int detailsLengthMax() {
+        return Integer.MAX_VALUE;
+    }
+
+    @Override
+    protected String detailsColumn() {
+        return DETAILS + " text";
+    }
+
+    @Override
+    protected ServerState state(Connection connection) throws SQLException {
+        return PostgresServerState.of(connection, restoreNoticed);
+    }
+
+    /** PostgreSQL never shows uncommitted rows, and a session's setting would reach other clients of a pooler. */
+    @Override
+    protected void readCommittedOnly(Connection connection) {}
+
+    /** Any warning counts as a cancelled wait: these statements have no other cause for one, whatever the driver. */
+    @Override
+    protected Witness awaitDurability(Connection connection) throws SQLException {
+        if (state(connection).run().isEmpty()) {
+            return super.awaitDurability(connection);
+        }
+        String key = scratchKey();
+        String[] number = {""};
+        inTransaction(connection, () -> {
+            try (Statement statement = connection.createStatement()) {
+                try (ResultSet row =
+                        statement.executeQuery("select pg_catalog.txid_current()::text, " + SynchronousCommit.FORCED)) {
+                    row.next();
+                    number[0] = row.getString(1);
+                }
+                statement.setQueryTimeout(SynchronousCommit.WAIT_SECONDS);
+                statement.execute(insertScratch(key) + ";" + deleteScratch(key) + ";COMMIT");
+                if (statement.getWarnings() != null) {
+                    throw new SQLException(
+                            "its synchronous standby has not confirmed what the server shows",
+                            SynchronousCommit.UNRESOLVED,
+                            statement.getWarnings());
+                }
+            }
+        });
+        return restoreNoticed ? new Witness(number[0]) : Witness.NONE;
     }
 
     /** Reads the catalog, because the server would log the error of a query on a missing table. */
     @Override
     protected boolean isThere(Connection connection) throws SQLException {
-        return text(
-                        connection,
-                        "select 1 from pg_catalog.pg_class c join pg_catalog.pg_namespace n on n.oid = c.relnamespace"
-                                + " where n.nspname = '" + SCHEMA + "' and c.relname = 'nemcon_decision'")
-                != null;
+        return text(connection, OID) != null;
     }
 
     @Override
@@ -85,7 +188,7 @@ public final class PostgresDecisionTable extends DecisionTable {
                 "CREATE SCHEMA IF NOT EXISTS " + SCHEMA,
                 "CREATE TABLE IF NOT EXISTS " + name()
                         + " (gtrid text COLLATE \"C\" PRIMARY KEY, outcome char(1) NOT NULL,"
-                        + " decided_at bigint NOT NULL)");
+                        + " decided_at bigint NOT NULL, " + detailsColumn() + ")");
     }
 
     /** Also {@code pg_dump} by a user who may only read the application's own schema. */
@@ -110,35 +213,8 @@ public final class PostgresDecisionTable extends DecisionTable {
         }
     }
 
-    /**
-     * Ends the sessions that an insert of the same row waits for. The server names them only while somebody waits, so
-     * another connection does that.
-     */
     @Override
-    protected void endHolder(Connection connection, Gtrid gtrid, Door others) throws SQLException {
-        try (Connection waiting = others.open(PATIENCE_MS)) {
-            String pid = text(waiting, "select pg_catalog.pg_backend_pid()");
-            Thread insertion = new Thread(
-                    () -> {
-                        try {
-                            insertAborted(waiting, gtrid);
-                        } catch (SQLException later) {
-                            // the caller looks again
-                        }
-                    },
-                    "nemcon-asking");
-            insertion.setDaemon(true);
-            insertion.start();
-            while (insertion.isAlive()) {
-                text(
-                        connection,
-                        "select count(pg_catalog.pg_terminate_backend(holder)) from unnest(pg_catalog.pg_blocking_pids("
-                                + pid + ")) holder");
-                TimeUnit.MILLISECONDS.timedJoin(insertion, LOOK_EVERY_MS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new SQLException("interrupted while a decision was waited for", "57014", e);
-        }
+    protected void endHolder(Connection connection, Gtrid gtrid) throws SQLException {
+        text(connection, END_HOLDERS);
     }
 }

@@ -1,6 +1,7 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.xa.decision.Decision;
 import java.sql.SQLException;
 import java.util.Set;
 import org.postgresql.util.PSQLException;
@@ -30,8 +31,8 @@ final class PostgresErrors {
      */
     private static final Set<String> DOUBTFUL_CLASSES = Set.of("08", "57", "58", "XX");
 
-    /** SQLSTATEs for a missing table, schema or right. */
-    private static final Set<String> TABLE_REFUSED = Set.of("42P01", "3F000", INSUFFICIENT_PRIVILEGE);
+    /** SQLSTATEs for a missing table, schema, column or right, and for the null by which an insert refuses itself. */
+    private static final Set<String> TABLE_REFUSED = Set.of("42P01", "3F000", "42703", "23502", INSUFFICIENT_PRIVILEGE);
 
     private PostgresErrors() {}
 
@@ -52,10 +53,25 @@ final class PostgresErrors {
         return state.equals(error.getSQLState());
     }
 
-    /** Whether the table of decisions can't be written, because it is gone or this role has no right to it. */
-    static boolean isAboutDecisions(SQLException error) {
+    /** Whether the table of decisions can't be written, because it is gone, is another one, or this role has no right to it. */
+    private static boolean isAboutDecisions(SQLException error) {
         return TABLE_REFUSED.contains(String.valueOf(error.getSQLState()))
                 && String.valueOf(error.getMessage()).contains("nemcon_");
+    }
+
+    /**
+     * Tells the decision if its table has refused the row. Returns whether it has, which proves that COMMIT was not run.
+     */
+    static boolean refusedByTable(SQLException error, Decision decision) {
+        if (!isRefusal(error) || !isAboutDecisions(error)) {
+            return false;
+        }
+        if (is(error, INSUFFICIENT_PRIVILEGE)) {
+            decision.forbidden(words(error));
+        } else {
+            decision.tableRefused();
+        }
+        return true;
     }
 
     /** The server's message in one line. */

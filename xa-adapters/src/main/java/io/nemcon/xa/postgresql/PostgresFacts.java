@@ -6,6 +6,7 @@ import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +90,9 @@ final class PostgresFacts {
             String user =
                     '"' + String.valueOf(server.text("select session_user")).replace("\"", "\"\"") + '"';
             facts.findings.add(DecisionCheck.of(new PostgresDecisionTable(), server.connection(), user));
+            boolean mustDecide = settings.mode() == Mode.LOCAL
+                    || settings.mode() == Mode.TWO_PHASE && "0".equals(server.text("show " + PREPARED));
+            facts.findings.add(DecisionCheck.decidedBy(new PostgresDecisionTable(), server.connection(), mustDecide));
         }
         facts.durability();
         return new Facts("PostgreSQL " + server.text("show server_version"), driver, true, facts.findings);

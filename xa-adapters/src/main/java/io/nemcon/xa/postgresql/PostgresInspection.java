@@ -2,10 +2,9 @@ package io.nemcon.xa.postgresql;
 
 import io.nemcon.agent.PreparedUse;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
-import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.Door;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -116,11 +115,6 @@ final class PostgresInspection implements AutoCloseable {
         return isWorkKept() && reports.isHeldBack(connection, branch);
     }
 
-    /** See {@link DecisionTable#decidedToCommit}. */
-    boolean decidedToCommit(DecisionTable table, Gtrid gtrid, AdapterSettings settings) throws SQLException {
-        return table.decidedToCommit(connection, gtrid, door(settings), settings.verifyTimeout());
-    }
-
     /** The connection itself, for queries that are not about one branch. */
     Connection connection() {
         return connection;
@@ -153,22 +147,50 @@ final class PostgresInspection implements AutoCloseable {
     /** Every prepared transaction of this database, whoever made it. */
     List<Listed> prepared() throws SQLException {
         List<Listed> found = new ArrayList<>();
+        List<String> xids = new ArrayList<>();
         Map<String, String> theirs = new HashMap<>();
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(
                         "select gid, (extract(epoch from clock_timestamp() - prepared) * 1000)::bigint,"
                                 + " case when owner = current_user"
                                 + " or (select rolsuper from pg_roles where rolname = current_user)"
-                                + " then '' else owner::text end"
+                                + " then '' else owner::text end, transaction::text"
                                 + " from pg_prepared_xacts where database = current_database() order by prepared")) {
             while (rows.next()) {
                 String gid = rows.getString(1);
                 found.add(new Listed(PostgresGid.parse(gid), gid, Math.max(0, rows.getLong(2))));
                 theirs.put(gid, rows.getString(3));
+                xids.add(rows.getString(4));
             }
         }
         owners = theirs;
-        return found;
+        return withDeciders(found, xids);
+    }
+
+    /** Adds who decides, where a branch has recorded it. */
+    private List<Listed> withDeciders(List<Listed> branches, List<String> xids) throws SQLException {
+        if (branches.stream().noneMatch(PostgresInspection::mayWaitForDecider)) {
+            return branches;
+        }
+        Map<String, DeciderTag> tags = new HashMap<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(PostgresDeciderTags.OF_PREPARED)) {
+            while (rows.next()) {
+                tags.put(rows.getString(1), new DeciderTag((int) rows.getLong(2)));
+            }
+        }
+        List<Listed> tagged = new ArrayList<>();
+        for (int i = 0; i < branches.size(); i++) {
+            Listed one = branches.get(i);
+            DeciderTag decider = tags.getOrDefault(xids.get(i), DeciderTag.UNKNOWN);
+            tagged.add(new Listed(one.branch(), one.text(), one.preparedAgoMs(), false, decider));
+        }
+        return tagged;
+    }
+
+    private static boolean mayWaitForDecider(Listed one) {
+        BranchId branch = one.branch();
+        return branch != null && branch.mayBeDecidedElsewhere();
     }
 
     /** Counts the prepared transactions of the whole server, because its databases share the limit. */

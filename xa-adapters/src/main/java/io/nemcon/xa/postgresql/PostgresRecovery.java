@@ -1,13 +1,11 @@
 package io.nemcon.xa.postgresql;
 
-import io.nemcon.agent.NotedDecision;
+import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.PreparedUse;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.core.id.GroupId;
-import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
@@ -43,8 +41,7 @@ final class PostgresRecovery implements RecoverableResource {
     PostgresRecovery(AdapterSettings settings) {
         this.settings = settings;
         this.reports = new LeftReports(settings.url());
-        this.decisions = new AgentsDecisions(
-                new PostgresDecisionTable(), PostgresInspection.door(settings), settings.verifyTimeout());
+        this.decisions = new AgentsDecisions(new PostgresDecisionTable(), this::onConnection, settings.verifyTimeout());
     }
 
     private interface Question<T> {
@@ -110,21 +107,12 @@ final class PostgresRecovery implements RecoverableResource {
     }
 
     @Override
-    public boolean decidedToCommit(Gtrid gtrid) throws ResourceUnreachableException {
-        return ask(inspection -> decisions.decidedToCommit(inspection.connection(), gtrid));
+    public DecisionRecords decisions() {
+        return decisions;
     }
 
-    @Override
-    public List<NotedDecision> oldDecisions(GroupId group, int max) throws ResourceUnreachableException {
-        return ask(inspection -> decisions.old(inspection.connection(), group, max));
-    }
-
-    @Override
-    public void removeDecisions(List<Gtrid> gtrids) throws ResourceUnreachableException {
-        ask(inspection -> {
-            decisions.remove(inspection.connection(), gtrids);
-            return ACKNOWLEDGED;
-        });
+    private <T> T onConnection(AgentsDecisions.Task<T> task) throws ResourceUnreachableException {
+        return ask(inspection -> task.run(inspection.connection()));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.core.id.BranchId;
-import io.nemcon.core.id.Gtrid;
+import io.nemcon.xa.decision.Decision;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.redo.LeftReports;
@@ -11,11 +11,14 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.sql.Types;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
@@ -28,15 +31,16 @@ import org.postgresql.jdbc.PreferQueryMode;
  */
 final class PostgresSession implements Decisions.Work {
 
-    /** Has the transaction's commit forced to disk, also where the application or the server does without that. */
-    private static final String FORCED = "case when pg_catalog.current_setting('synchronous_commit') = 'off'"
-            + " then pg_catalog.set_config('synchronous_commit', 'on', true) end";
+    private static final String FORCED = SynchronousCommit.FORCED;
 
     /** SQL expression that returns the transaction id. */
     static final String XID = "pg_catalog.pg_current_xact_id()";
 
-    /** Made once: the driver finds its statement by the hash of the text, which a string remembers. */
-    private static final String DECIDE = deciding(new PostgresDecisionTable(), XID);
+    /**
+     * The statement that decides, for each of the few forms of the insert. Made once: the driver finds its statement by
+     * the hash of the text, which a string remembers.
+     */
+    private static final Map<String, String> DECIDE = new ConcurrentHashMap<>();
 
     private final BaseConnection connection;
     private final Backend backend;
@@ -87,7 +91,7 @@ final class PostgresSession implements Decisions.Work {
      * every transaction an id, so asking for one that does not exist yet changes nothing. No cast to text: it costs the
      * server as much as all the rest of the query.
      *
-     * @param number SQL expression that returns the id
+     * @param number SQL expression that returns the id; further expressions may follow it
      */
     String prepare(String gid, String number) throws SQLException {
         return DriverCalls.answer(() -> prepareAcknowledged(gid, number));
@@ -97,17 +101,19 @@ final class PostgresSession implements Decisions.Work {
         limitAnswers();
         String end = "PREPARE TRANSACTION " + PostgresGid.quoted(gid);
         try (Statement statement = connection.createStatement()) {
-            statement.execute("select " + number + ";" + end);
+            statement.execute("select " + number + ", " + SynchronousCommit.WARNED + ";" + end);
             return answeredAndEnded(statement, end);
         }
     }
 
     private String answeredAndEnded(Statement statement, String end) throws SQLException {
+        SQLWarning warnings = statement.getWarnings();
         String answer = singleNumber(statement);
         boolean acknowledged = !statement.getMoreResults() && statement.getUpdateCount() >= 0;
         if (answer == null || !acknowledged || state() != TransactionState.IDLE) {
             throw new SQLException(end + " was answered in an unknown way, state " + state(), "08P01");
         }
+        SynchronousCommit.requireAcknowledged(warnings);
         return answer;
     }
 
@@ -185,14 +191,14 @@ final class PostgresSession implements Decisions.Work {
     }
 
     /** Like {@link #vote}, for a branch whose commit decides its transaction: also inserts the row that says so. */
-    String voteAndDecide(DecisionTable table, BranchId branch) throws SQLException {
+    String voteAndDecide(Decision decision, BranchId branch) throws SQLException {
         limitAnswers();
         return DriverCalls.answer(() -> {
-            try (PreparedStatement statement = connection.prepareStatement("with decided as (" + table.insertCommitted()
-                    + " returning 1) select nemcon.vote(?, ?, true), " + FORCED + " from decided;COMMIT")) {
-                table.bind(statement, branch.gtrid());
-                statement.setBytes(3, branch.gtrid().toBytes());
-                statement.setBytes(4, branch.bqual());
+            try (PreparedStatement statement = connection.prepareStatement("with decided as (" + decision.insert()
+                    + " returning 1) select nemcon.vote(?, ?, true) from decided;COMMIT")) {
+                int next = decision.bind(statement);
+                statement.setBytes(next, branch.gtrid().toBytes());
+                statement.setBytes(next + 1, branch.bqual());
                 statement.execute();
                 return answeredAndEnded(statement, "COMMIT");
             }
@@ -202,15 +208,15 @@ final class PostgresSession implements Decisions.Work {
     /**
      * The same, and commits others as {@link #vote(BranchId, boolean, List)} does. Only if the undo log can do that.
      */
-    Voted voteAndDecide(DecisionTable table, BranchId branch, List<BranchId> others) throws SQLException {
+    Voted voteAndDecide(Decision decision, BranchId branch, List<BranchId> others) throws SQLException {
         limitAnswers();
         return DriverCalls.answer(() -> {
-            try (PreparedStatement statement = connection.prepareStatement("with decided as (" + table.insertCommitted()
-                    + " returning 1) select nemcon.vote(?, ?, true, ?), " + FORCED + " from decided;COMMIT")) {
-                table.bind(statement, branch.gtrid());
-                statement.setBytes(3, branch.gtrid().toBytes());
-                statement.setBytes(4, branch.bqual());
-                bindIds(statement, 5, others);
+            try (PreparedStatement statement = connection.prepareStatement("with decided as (" + decision.insert()
+                    + " returning 1) select nemcon.vote(?, ?, true, ?) from decided;COMMIT")) {
+                int next = decision.bind(statement);
+                statement.setBytes(next, branch.gtrid().toBytes());
+                statement.setBytes(next + 1, branch.bqual());
+                bindIds(statement, next + 2, others);
                 statement.execute();
                 return Voted.of(answeredAndEnded(statement, "COMMIT"));
             }
@@ -237,20 +243,22 @@ final class PostgresSession implements Decisions.Work {
      *
      * @param number SQL expression that returns the transaction id
      */
-    String decide(DecisionTable table, Gtrid gtrid, String number) throws SQLException {
+    String decide(Decision decision, String number) throws SQLException {
         limitAnswers();
+        String sql = number.equals(XID)
+                ? DECIDE.computeIfAbsent(decision.insert(), insert -> deciding(insert, XID))
+                : deciding(decision.insert(), number);
         return DriverCalls.answer(() -> {
-            try (PreparedStatement statement =
-                    connection.prepareStatement(number.equals(XID) ? DECIDE : deciding(table, number))) {
-                table.bind(statement, gtrid);
+            try (PreparedStatement statement = connection.prepareStatement(sql)) {
+                decision.bind(statement);
                 statement.execute();
                 return answeredAndEnded(statement, "COMMIT");
             }
         });
     }
 
-    private static String deciding(DecisionTable table, String number) {
-        return table.insertCommitted() + " returning " + number + ", " + FORCED + ";COMMIT";
+    private static String deciding(String insert, String number) {
+        return insert + " returning " + number + ";COMMIT";
     }
 
     /** Leaves a transaction open only if there was one. */
@@ -265,8 +273,8 @@ final class PostgresSession implements Decisions.Work {
     }
 
     /** Whether the row that decides the transaction is there. Only outside of the branch's transaction. */
-    boolean hasDecided(DecisionTable table, Gtrid gtrid) throws SQLException {
-        return DecisionTable.isCommitted(ask(table.find(gtrid)));
+    boolean hasDecided(Decision decision) throws SQLException {
+        return DecisionTable.isCommitted(ask(decision.find()));
     }
 
     /** Whether the branch's row says that it has voted. Only outside of the branch's transaction. */
@@ -352,8 +360,10 @@ final class PostgresSession implements Decisions.Work {
     /** Commits. Only in state OPEN: a failed transaction would be rolled back. */
     void commit() throws SQLException {
         limitAnswers();
+        connection.clearWarnings();
         DriverCalls.run(connection::commit);
         requireIdle("COMMIT");
+        SynchronousCommit.requireAcknowledged(connection.getWarnings());
     }
 
     /** Like {@link #commit()}, after the SQL expression that returns the transaction id was evaluated. */

@@ -23,7 +23,7 @@ final class PostgresTimelines {
      * Reads the timeline from the beginning of a log file's name, which any role may ask for. A standby has none of its
      * own.
      */
-    private static final String TIMELINE = "case when not pg_is_in_recovery() then left(pg_walfile_name('0/1'), 8) end";
+    static final String TIMELINE = "case when not pg_is_in_recovery() then left(pg_walfile_name('0/1'), 8) end";
 
     private static final String LIFE = "pg_postmaster_start_time()::text";
 
@@ -39,6 +39,13 @@ final class PostgresTimelines {
 
     private volatile boolean kept;
 
+    private volatile boolean tagsAllowed;
+
+    /** Whether prepared branches can record who decides, as the newest connection found it. */
+    boolean areTagsAllowed() {
+        return tagsAllowed;
+    }
+
     /** Whether changes are kept for a redo log, as the newest connection found it. */
     boolean isWorkKept() {
         return kept;
@@ -48,7 +55,11 @@ final class PostgresTimelines {
     String lifeOf(Connection pooled) throws SQLException {
         if (told) {
             try {
-                String[] answer = ask(pooled, "select " + LIFE + ", " + TIMELINE + ", " + KEPT, 3);
+                String[] answer = ask(
+                        pooled,
+                        "select " + LIFE + ", " + TIMELINE + ", " + KEPT + ", " + PostgresDeciderTags.ALLOWED,
+                        4);
+                tagsAllowed = "t".equals(answer[3]);
                 kept = "t".equals(answer[2]);
                 byConnection.put(pooled.unwrap(Connection.class), parse(answer[1]));
                 return answer[0] + " " + answer[1];

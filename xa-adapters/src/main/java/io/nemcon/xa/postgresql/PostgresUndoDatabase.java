@@ -5,7 +5,7 @@ import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.xa.decision.Decisions;
+import io.nemcon.xa.decision.Decision;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -44,7 +44,6 @@ final class PostgresUndoDatabase implements AdaptedDatabase {
     private final PostgresDatabase plain;
     private final PostgresUndoLog log = new PostgresUndoLog();
     private final Settler settler;
-    private final Decisions decisions;
     private final LeftReports reports;
     private final CaptureOption.Sessions capturing = new CaptureOption.Sessions();
 
@@ -61,12 +60,6 @@ final class PostgresUndoDatabase implements AdaptedDatabase {
         this.settings = settings;
         this.plain = PostgresDatabase.unchecked(settings);
         this.settler = new Settler(settings, log);
-        this.decisions = new Decisions(
-                settings.name(),
-                log.decisions(),
-                settings.userInWords(),
-                PostgresInspection.door(settings),
-                settings.verifyTimeout());
         this.reports = new LeftReports(settings.url());
         this.firstDecides = "true".equals(settings.properties().get(FIRST_DECIDES));
     }
@@ -85,7 +78,8 @@ final class PostgresUndoDatabase implements AdaptedDatabase {
             settler.settle();
         }
         try {
-            boolean captured = !firstDecides || !mayDecideUncaptured(id, connection.connection());
+            Decision decision = plain.decisions().of(id.gtrid());
+            boolean captured = !firstDecides || !mayDecideUncaptured(id, decision, connection.connection());
             capturing.set(connection.connection(), captured);
             PostgresSession session = new PostgresSession(connection.connection(), settings.answerTimeout());
             PostgresWork work = new PostgresWork(session, settler::settle);
@@ -97,12 +91,12 @@ final class PostgresUndoDatabase implements AdaptedDatabase {
                         settings,
                         connection,
                         gate,
-                        new PostgresCommands(id, settings, session, work, verifier, decisions, false, null));
+                        new PostgresCommands(id, settings, session, work, verifier, decision, false, false, null));
             }
             UndoCommands commands = new UndoCommands(
                     id,
                     settings,
-                    new PostgresUndoSession(session, work, log, decisions, reports, othersMax),
+                    new PostgresUndoSession(session, work, log, decision, reports, othersMax),
                     log,
                     settler);
             return new TwoPhaseBranch(id, settings, connection, gate, commands);
@@ -116,15 +110,12 @@ final class PostgresUndoDatabase implements AdaptedDatabase {
      * Whether this branch can do without capture: it decides its transaction, so it never has to be undone, and no redo
      * log needs its changes. Only the first branch of a transaction qualifies, since there can be one decider.
      */
-    private boolean mayDecideUncaptured(BranchId id, Connection pooled) throws SQLException {
+    private boolean mayDecideUncaptured(BranchId id, Decision decision, Connection pooled) throws SQLException {
         if (!id.mayBeDecidedElsewhere()
                 || (id.number() & NUMBER_BITS) != 0
                 || Trials.isTrial(id)
-                || !decisions
-                        .enter(
-                                id.gtrid(),
-                                () -> String.valueOf(
-                                        PostgresTimelines.ask(pooled, PostgresDecisionTable.ROLE_WITHOUT_RIGHTS, 1)[0]))
+                || !decision.makeReady(() -> String.valueOf(
+                                PostgresTimelines.ask(pooled, PostgresDecisionTable.ROLE_WITHOUT_RIGHTS, 1)[0]))
                         .isEmpty()) { // asked before there is work that only a decision could commit
             return false;
         }
@@ -143,6 +134,11 @@ final class PostgresUndoDatabase implements AdaptedDatabase {
     @Override
     public String lifeOf(Connection connection) throws SQLException {
         return plain.lifeOf(connection);
+    }
+
+    @Override
+    public boolean logWhoDecides() throws SQLException {
+        return plain.logWhoDecides();
     }
 
     @Override
@@ -177,6 +173,6 @@ final class PostgresUndoDatabase implements AdaptedDatabase {
     @Override
     public void close() {
         settler.close();
-        decisions.close();
+        plain.close();
     }
 }

@@ -1,7 +1,7 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.core.id.BranchId;
-import io.nemcon.xa.decision.Decisions;
+import io.nemcon.xa.decision.Decision;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.Trials;
 import io.nemcon.xa.undo.UndoSession;
@@ -35,7 +35,7 @@ final class PostgresUndoSession implements UndoSession {
     /** Whether a command that ends the transaction was sent, so that its end is expected. */
     private boolean ending;
 
-    private final Decisions decisions;
+    private final Decision decision;
 
     /**
      * While an agent reports committed branches, which it copies first, no transaction is decided here: nobody would
@@ -51,13 +51,13 @@ final class PostgresUndoSession implements UndoSession {
             PostgresSession session,
             PostgresWork work,
             PostgresUndoLog log,
-            Decisions decisions,
+            Decision decision,
             LeftReports reports,
             int othersMax) {
         this.session = session;
         this.work = work;
         this.log = log;
-        this.decisions = decisions;
+        this.decision = decision;
         this.reports = reports;
         this.othersMax = othersMax;
     }
@@ -155,22 +155,18 @@ final class PostgresUndoSession implements UndoSession {
     }
 
     @Override
-    public boolean canDecide(BranchId branch) {
-        return branch.mayBeDecidedElsewhere()
-                && !Trials.isTrial(branch)
-                && !reports.wereLeft()
-                && work.isPlain()
-                && decisions.mayDecide();
+    public @Nullable Decision decision(BranchId branch) {
+        return branch.mayBeDecidedElsewhere() && !Trials.isTrial(branch) ? decision : null;
     }
 
     @Override
-    public String readyToDecide(BranchId branch) {
-        return decisions.enter(branch.gtrid(), session);
+    public boolean canDecide() {
+        return !reports.wereLeft() && work.isPlain() && decision.isPossible();
     }
 
     @Override
-    public void decide(BranchId branch) throws SQLException {
-        decide(branch, List.of());
+    public String readyToDecide() {
+        return decision.makeReady(session);
     }
 
     @Override
@@ -182,11 +178,7 @@ final class PostgresUndoSession implements UndoSession {
             answeredNanos = System.nanoTime();
         } catch (SQLException e) {
             refusedVote = branch;
-            if (PostgresErrors.isAboutDecisions(e) && PostgresErrors.is(e, PostgresErrors.INSUFFICIENT_PRIVILEGE)) {
-                decisions.refuse(PostgresErrors.words(e), true);
-            } else if (PostgresErrors.isAboutDecisions(e)) {
-                decisions.lost(PostgresErrors.words(e));
-            }
+            PostgresErrors.refusedByTable(e, decision);
             throw e;
         }
         reports.leftToAgent(session.idle());
@@ -195,15 +187,10 @@ final class PostgresUndoSession implements UndoSession {
 
     private boolean decided(BranchId branch, List<BranchId> others) throws SQLException {
         if (othersMax == 0) {
-            number = Long.parseLong(session.voteAndDecide(decisions.table(), branch));
+            number = Long.parseLong(session.voteAndDecide(decision, branch));
             return others.isEmpty();
         }
-        return answered(session.voteAndDecide(decisions.table(), branch, others), others);
-    }
-
-    @Override
-    public void decisionCarriedOut(BranchId branch) {
-        decisions.carriedOut(branch.gtrid());
+        return answered(session.voteAndDecide(decision, branch, others), others);
     }
 
     /**

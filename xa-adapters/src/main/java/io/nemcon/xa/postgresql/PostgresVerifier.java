@@ -3,9 +3,8 @@ package io.nemcon.xa.postgresql;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.commit.Ended;
-import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Witness;
-import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.decision.Decision;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Deadline;
 import java.sql.SQLException;
@@ -138,18 +137,13 @@ final class PostgresVerifier {
      * Finds out whether a commit that decides its transaction was carried out: ends the backend, then reads the table
      * of decisions, or writes a row there that rules the commit out.
      */
-    OnePhaseEnd decided(Backend backend, Gtrid gtrid, DecisionTable table) {
+    OnePhaseEnd decided(Backend backend, Decision decision) {
         return look(
-                inspection -> () -> {
-                    if (!inspection.end(backend)) {
-                        return null;
-                    }
-                    return inspection.decidedToCommit(table, gtrid, settings)
-                            ? OnePhaseEnd.COMMITTED
-                            : OnePhaseEnd.rolledBack("the connection was lost before " + gtrid + " was committed");
-                },
+                inspection -> () -> inspection.end(backend)
+                        ? decision.lookUp(inspection.connection(), settings.verifyTimeout())
+                        : null,
                 trouble -> OnePhaseEnd.unknown(
-                        "COMMIT of " + gtrid + " on backend " + backend.pid() + " was not answered: " + trouble));
+                        "the deciding COMMIT on backend " + backend.pid() + " was not answered: " + trouble));
     }
 
     private <T> T look(Question<T> question, Verdict<T> tooLate) {

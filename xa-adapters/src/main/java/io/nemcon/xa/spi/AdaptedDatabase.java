@@ -65,6 +65,16 @@ public interface AdaptedDatabase {
         return "";
     }
 
+    /**
+     * Logs in one line whether this database decides transactions by last resource commit, and why. Called once, when
+     * the data source is built, if databases may decide.
+     *
+     * @return false if this kind of database never decides, and nothing was logged
+     */
+    default boolean logWhoDecides() throws SQLException {
+        return false;
+    }
+
     /** What this database cannot do in transactions, as text for an operator; empty if nothing is missing. */
     String limits();
 

@@ -2,8 +2,11 @@ package io.nemcon.xa.twophase;
 
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
+import io.nemcon.core.id.DeciderTag;
+import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Witness;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +57,11 @@ public interface BranchCommands {
     /** Prepares the branch, and returns the evidence that will prove a commit. */
     Witness prepare() throws SQLException;
 
+    /** Like {@link #prepare()}, and records with the branch who decides, if the database can. */
+    default Witness prepare(DeciderTag decider) throws SQLException {
+        return prepare();
+    }
+
     /** Whether {@link #prepare} found that the branch wrote nothing, and ended it. Sends nothing. */
     default boolean endedByPrepare() {
         return false;
@@ -83,7 +91,7 @@ public interface BranchCommands {
         return false;
     }
 
-    /** Why it can't decide, as text; empty if it can. Costs something the first time only. */
+    /** Why it can't decide, as text; empty if it can. Sends nothing most of the time. */
     default String readyToDecide() {
         return "";
     }
@@ -92,7 +100,7 @@ public interface BranchCommands {
      * Records the transaction as committed and commits the work, in one message. If the record is refused, the work is
      * not committed.
      */
-    default void decide() throws SQLException {
+    default void decide(List<DecidedBranch> prepared) throws SQLException {
         throw new SQLException(describe() + " can't decide its transaction", "0A000");
     }
 

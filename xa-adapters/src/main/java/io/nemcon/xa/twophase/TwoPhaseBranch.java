@@ -5,7 +5,9 @@ import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -14,6 +16,7 @@ import io.nemcon.xa.spi.BranchLog;
 import io.nemcon.xa.spi.WorkBranch;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -156,6 +159,11 @@ public final class TwoPhaseBranch implements WorkBranch {
 
     @Override
     public PrepareAnswer prepare() {
+        return prepare(DeciderTag.UNKNOWN);
+    }
+
+    @Override
+    public PrepareAnswer prepare(DeciderTag decider) {
         if (phase == Phase.PREPARED) {
             return PrepareAnswer.yes(witness);
         }
@@ -167,7 +175,7 @@ public final class TwoPhaseBranch implements WorkBranch {
             return leave();
         }
         try {
-            witness = database.prepare();
+            witness = database.prepare(decider);
             if (database.endedByPrepare()) {
                 over(BranchEnd.ROLLED_BACK); // as in endReadOnly
                 return PrepareAnswer.READ_ONLY;
@@ -236,9 +244,14 @@ public final class TwoPhaseBranch implements WorkBranch {
 
     // ---- deciding
 
-    /** Called again after an unknown outcome, it looks that up again. */
     @Override
     public OnePhaseEnd decide() {
+        return decide(List.of());
+    }
+
+    /** Called again after an unknown outcome, it looks that up again. */
+    @Override
+    public OnePhaseEnd decide(List<DecidedBranch> prepared) {
         if (deciding) {
             return end == null ? decided(lookedUpDecision(), null) : decided(end);
         }
@@ -255,7 +268,7 @@ public final class TwoPhaseBranch implements WorkBranch {
         }
         try {
             deciding = true;
-            database.decide();
+            database.decide(prepared);
             over(BranchEnd.COMMITTED);
             return OnePhaseEnd.COMMITTED;
         } catch (SQLException e) {

@@ -1,9 +1,13 @@
 package io.nemcon.xa.undo;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Witness;
+import io.nemcon.xa.decision.Decision;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Trials;
 import io.nemcon.xa.twophase.BranchCommands;
@@ -134,22 +138,27 @@ public final class UndoCommands implements BranchCommands {
 
     @Override
     public boolean canDecide() {
-        return session.canDecide(id);
+        return session.decision(id) != null && session.canDecide();
     }
 
     @Override
     public String readyToDecide() {
-        return session.readyToDecide(id);
+        return session.readyToDecide();
     }
 
     @Override
-    public void decide() throws SQLException {
+    public void decide(List<DecidedBranch> prepared) throws SQLException {
+        decision().store(prepared);
         withOthers(others -> session.decide(id, others));
+    }
+
+    private Decision decision() {
+        return requireNonNull(session.decision(id), "only a branch that can decide is asked to");
     }
 
     @Override
     public int costOfPrepare() {
-        return session.mustDecide() ? COST_OF_PREPARE + 1 : COST_OF_PREPARE;
+        return COST_OF_PREPARE;
     }
 
     @Override
@@ -159,12 +168,12 @@ public final class UndoCommands implements BranchCommands {
 
     @Override
     public OnePhaseEnd decisionVerified() {
-        return verifier.decision();
+        return verifier.decision(decision());
     }
 
     @Override
     public void decisionCarriedOut() {
-        session.decisionCarriedOut(id);
+        decision().acknowledged();
     }
 
     @Override

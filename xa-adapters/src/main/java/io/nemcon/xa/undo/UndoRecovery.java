@@ -1,6 +1,6 @@
 package io.nemcon.xa.undo;
 
-import io.nemcon.agent.NotedDecision;
+import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
@@ -8,7 +8,6 @@ import io.nemcon.agent.UndoUse;
 import io.nemcon.agent.WitnessedBranch;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
-import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
@@ -61,10 +60,8 @@ public final class UndoRecovery implements RecoverableResource {
         this.reports = new LeftReports(settings.url());
         this.connection = new SideConnection(settings);
         DecisionTable table = log.decisions();
-        this.decisions = table == null
-                ? null
-                : new AgentsDecisions(
-                        table, withinMs -> SideConnection.open(settings, withinMs), settings.verifyTimeout());
+        this.decisions =
+                table == null ? null : new AgentsDecisions(table, this::onConnection, settings.verifyTimeout());
     }
 
     @Override
@@ -228,28 +225,12 @@ public final class UndoRecovery implements RecoverableResource {
     }
 
     @Override
-    public boolean decidedToCommit(Gtrid gtrid) throws ResourceUnreachableException {
-        AgentsDecisions known = decisions;
-        return known == null
-                ? RecoverableResource.super.decidedToCommit(gtrid)
-                : ask(open -> known.decidedToCommit(open, gtrid));
+    public DecisionRecords decisions() {
+        return decisions == null ? RecoverableResource.super.decisions() : decisions;
     }
 
-    @Override
-    public List<NotedDecision> oldDecisions(GroupId group, int max) throws ResourceUnreachableException {
-        AgentsDecisions known = decisions;
-        return known == null ? List.of() : ask(open -> known.old(open, group, max));
-    }
-
-    @Override
-    public void removeDecisions(List<Gtrid> gtrids) throws ResourceUnreachableException {
-        AgentsDecisions known = decisions;
-        if (known != null) {
-            ask(open -> {
-                known.remove(open, gtrids);
-                return ACKNOWLEDGED;
-            });
-        }
+    private <T> T onConnection(AgentsDecisions.Task<T> task) throws ResourceUnreachableException {
+        return ask(task::run);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.nemcon.xa.undo;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.decision.Decision;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -108,31 +109,26 @@ public interface UndoSession {
 
     // ---- deciding: see the methods of the same names in io.nemcon.xa.twophase.BranchCommands
 
-    default boolean canDecide(BranchId branch) {
+    /** Returns the decision that this branch may make; null if it never decides. */
+    default @Nullable Decision decision(BranchId branch) {
+        return null;
+    }
+
+    default boolean canDecide() {
         return false;
     }
 
-    /** Whether nothing is kept of the branch's work, so that only its own commit can be the decision. */
-    default boolean mustDecide() {
-        return false;
-    }
-
-    default String readyToDecide(BranchId branch) {
+    default String readyToDecide() {
         return "";
     }
 
-    /** Like {@link #vote} in one phase; also records, in the same message, that the transaction is committed. */
-    default void decide(BranchId branch) throws SQLException {
+    /**
+     * Like {@link #vote(BranchId, boolean, List)} in one phase; also records, in the same message, that the transaction
+     * is committed.
+     */
+    default boolean decide(BranchId branch, List<BranchId> others) throws SQLException {
         throw new SQLException(describe() + " can't decide its transaction", "0A000");
     }
-
-    /** Like {@link #decide(BranchId)}, and commits others as {@link #vote(BranchId, boolean, List)} does. */
-    default boolean decide(BranchId branch, List<BranchId> others) throws SQLException {
-        decide(branch);
-        return others.isEmpty();
-    }
-
-    default void decisionCarriedOut(BranchId branch) {}
 
     /** Cancels the running statement. May be called from any thread. */
     void cancel() throws SQLException;

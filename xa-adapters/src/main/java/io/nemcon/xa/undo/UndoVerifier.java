@@ -1,11 +1,10 @@
 package io.nemcon.xa.undo;
 
-import static java.util.Objects.requireNonNull;
-
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.decision.Decision;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Deadline;
@@ -159,24 +158,14 @@ final class UndoVerifier {
                 trouble -> OnePhaseEnd.unknown("the commit of " + branch + " was not answered: " + trouble));
     }
 
-    /** Finds out the outcome of a commit that decides its transaction and whose answer was lost. */
-    OnePhaseEnd decision() {
+    /** Finds out the outcome of a deciding commit whose answer was lost. Ends the branch's session first. */
+    OnePhaseEnd decision(Decision decision) {
         return retried(
-                () -> settler.undos().ask(this::hasDecided)
-                        ? OnePhaseEnd.COMMITTED
-                        : OnePhaseEnd.rolledBack("the connection was lost before " + branch.gtrid() + " was committed"),
+                () -> settler.undos().ask(other -> {
+                    session.end(other);
+                    return decision.lookUp(other, settings.verifyTimeout());
+                }),
                 trouble -> OnePhaseEnd.unknown("the commit of " + branch + " was not answered: " + trouble));
-    }
-
-    /** Ends the branch's session first, so that a commit that is not there can't arrive later. */
-    private boolean hasDecided(Connection other) throws SQLException {
-        session.end(other);
-        return requireNonNull(log.decisions())
-                .decidedToCommit(
-                        other,
-                        branch.gtrid(),
-                        withinMs -> SideConnection.open(settings, withinMs),
-                        settings.verifyTimeout());
     }
 
     /** @param endsSession whether to end the branch's own session first, because it may still be at work */

@@ -79,7 +79,7 @@ public abstract class DecisionConformance extends Conformance {
         branch.decisionCarriedOut();
         branch.release();
         assertPoolIsSound(orders);
-        await().until(() -> ask("select count(*) from " + database.decisions()), "1"::equals); // its session's
+        await().until(() -> ask("select count(*) from " + database.decisions() + " where outcome = 'C'"), "0"::equals);
     }
 
     @Test
@@ -119,6 +119,8 @@ public abstract class DecisionConformance extends Conformance {
         branch.release();
         assertThat(agent().oldDecisions(FakeTransactions.GROUP, 10)).isEmpty();
 
+        execute("delete from " + database.decisions()
+                + " where outcome = 'L'"); // as the agent does when a session ends
         execute("update " + database.decisions() + " set decided_at = decided_at - 3600000");
 
         List<NotedDecision> old = agent().oldDecisions(FakeTransactions.GROUP, 10);

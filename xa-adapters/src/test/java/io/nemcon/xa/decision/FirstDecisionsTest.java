@@ -40,7 +40,9 @@ class FirstDecisionsTest {
                     entries.add(() -> {
                         try (Connection connection = DriverManager.getConnection(url)) {
                             together.await();
-                            return table.enter(connection, gtrid);
+                            boolean created = table.require(connection);
+                            new DecisionRows(table, connection).insert(gtrid, DecisionRows.SESSION, null);
+                            return created;
                         }
                     });
                 }

@@ -37,9 +37,10 @@ class PostgresDecisionTableTest extends PostgresTest {
         List<Gtrid> gtrids = LongStream.rangeClosed(1, BATCH)
                 .mapToObj(i -> new Gtrid(new GroupId(1), 1, new SessionId(2), (long) batch * BATCH + i))
                 .toList();
-        try (PreparedStatement insert = connection.prepareStatement(table.insertCommitted())) {
+        try (PreparedStatement insert =
+                connection.prepareStatement("insert into " + table.name() + " values (?, 'C', 0)")) {
             for (Gtrid gtrid : gtrids) {
-                table.bind(insert, gtrid);
+                insert.setString(1, gtrid.toString());
                 insert.addBatch();
             }
             insert.executeBatch();

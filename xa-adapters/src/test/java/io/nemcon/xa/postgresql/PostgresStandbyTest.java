@@ -1,8 +1,10 @@
 package io.nemcon.xa.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
@@ -10,6 +12,8 @@ import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
@@ -19,6 +23,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +31,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** A server that answers only once its standby has what it wrote: and a standby that is not there. */
 @Tag("long")
@@ -40,6 +48,7 @@ class PostgresStandbyTest {
     private static PostgresPair servers;
 
     private final FakeTransactions transactions = new FakeTransactions();
+    private final FakeRegistrar registrar = new FakeRegistrar();
     private NemconDataSource orders;
 
     @BeforeAll
@@ -74,13 +83,20 @@ class PostgresStandbyTest {
     }
 
     private Branch withdrawTen() throws SQLException {
-        Transaction transaction = transactions.begin();
-        try (Connection connection = orders.getConnection();
+        return withdrawTen(orders);
+    }
+
+    private Branch withdrawTen(NemconDataSource source) throws SQLException {
+        return withdrawTen(source, transactions.begin());
+    }
+
+    private Branch withdrawTen(NemconDataSource source, Transaction transaction) throws SQLException {
+        try (Connection connection = source.getConnection();
                 Statement statement = connection.createStatement()) {
             statement.executeUpdate("update account set balance = balance - 10 where id = 1");
         }
         transactions.suspend();
-        return transaction.branch("orders");
+        return transaction.branch(source.name().value());
     }
 
     private String balance() throws SQLException {
@@ -138,29 +154,88 @@ class PostgresStandbyTest {
     }
 
     @Test
-    void aOnePhaseCommitThatWaitsForItsStandbyIsDoneOnItsServerAndToldSo() throws Exception {
-        // ending the backend only ends its wait for the standby: the transaction is committed
+    void aOnePhaseCommitThatIsVisibleButNotReplicatedHasAnUnknownOutcome() throws Exception {
+        // ending the backend only ends its wait for the standby: the transaction is committed on this server
         servers.waitForStandby();
         Branch branch = withdrawTen();
 
         OnePhaseEnd end = branch.commitOnePhase();
         branch.release();
 
-        assertThat(end).isEqualTo(OnePhaseEnd.COMMITTED);
+        assertThat(end.ended()).isEqualTo(Ended.UNSETTLED);
         assertThat(balance()).isEqualTo("90");
     }
 
+    /** Cancels the wait for the standby of the next commit, as a DBA or a statement timeout of a driver does. */
+    private static CompletableFuture<Void> cancelNextWait() {
+        return CompletableFuture.runAsync(() -> await().atMost(LONG)
+                .until(() -> servers.askPrimary("select pg_cancel_backend(pid) from pg_stat_activity where wait_event ="
+                                + " 'SyncRep' and query not like '%does this commit wait%'")
+                        != null));
+    }
+
+    private NemconDataSourceBuilder patient(String name) {
+        return NemconDataSource.builder(transactions, registrar, name).verifyTimeout(SHORT);
+    }
+
     @Test
-    void soIsACommitThatDecides() throws Exception {
+    void aPrepareWhoseWaitForTheStandbyWasCancelledIsNoVote() throws Exception {
+        try (NemconDataSource quiet = patient("quiet")
+                .url(servers.primaryUrl() + "&options=-c%20client_min_messages=error")
+                .build()) {
+            servers.waitForStandby();
+            Branch branch = withdrawTen(quiet);
+            CompletableFuture<Void> cancelled = cancelNextWait();
+
+            assertThat(branch.prepare().vote()).isNotEqualTo(Vote.YES);
+
+            cancelled.get();
+            servers.waitForNobody();
+            await().atMost(LONG).until(() -> branch.rollback().equals(BranchEnd.ROLLED_BACK));
+            branch.release();
+        }
+    }
+
+    @Test
+    void aServerWithASynchronousStandbyIsNotOnTheAllowList() throws Exception {
         transactions.databasesDecide = true;
-        Branch branch = withdrawTen();
-        assertThat(branch.readyToDecide()).isEmpty();
         servers.waitForStandby();
+        Branch branch = withdrawTen();
 
-        OnePhaseEnd end = branch.decide();
+        assertThat(branch.readyToDecide()).contains("synchronous standby");
+        assertThat(branch.canDecide()).isFalse();
         branch.release();
+    }
 
-        assertThat(end).isEqualTo(OnePhaseEnd.COMMITTED);
-        assertThat(balance()).isEqualTo("90");
+    /** A database that can't prepare decides all the same. Neither its owner nor an agent believes the visible row. */
+    @ParameterizedTest
+    @CsvSource({"url, timeout", "url, cancel", "own, timeout", "own, cancel"})
+    void aDecisionCountsOnlyWhenTheStandbyHasIt(String given, String endOfWait) throws Exception {
+        transactions.databasesDecide = true;
+        PGSimpleDataSource own = new PGSimpleDataSource();
+        own.setUrl(servers.primaryUrl() + "&options=-c%20synchronous_commit=local");
+        NemconDataSourceBuilder builder = given.equals("own")
+                ? patient("last").dataSource(own)
+                : patient("last").url(own.getUrl()).user("postgres").mode(Mode.LOCAL);
+        servers.onPrimary(new PostgresDecisionTable().mend("postgres"));
+        try (NemconDataSource last =
+                builder.answerTimeout(endOfWait.equals("cancel") ? LONG : SHORT).build()) {
+            servers.waitForStandby();
+            Transaction transaction = transactions.begin();
+            Branch branch = withdrawTen(last, transaction);
+            assertThat(branch.readyToDecide()).isEmpty();
+            CompletableFuture<Void> cancelled =
+                    endOfWait.equals("cancel") ? cancelNextWait() : CompletableFuture.completedFuture(null);
+
+            assertThat(branch.decide().ended()).isEqualTo(Ended.UNSETTLED);
+            cancelled.get();
+            assertThatThrownBy(() -> registrar.resource("last").decidedToCommit(transaction.gtrid))
+                    .isInstanceOf(ResourceUnreachableException.class);
+
+            servers.waitForNobody();
+            await().atMost(LONG).until(branch::decide, OnePhaseEnd.COMMITTED::equals);
+            branch.release();
+            assertThat(balance()).isEqualTo("90");
+        }
     }
 }

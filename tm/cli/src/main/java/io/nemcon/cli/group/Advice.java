@@ -16,6 +16,10 @@ public final class Advice {
             return "decided ABORT, but not undone: somebody changed one of its rows, bypassing the triggers of undo"
                     + " mode";
         }
+        if (incident.isUnanswered()) {
+            return "its outcome is unknown: this database may have committed it and lost the record; its branches in"
+                    + " other databases stay prepared";
+        }
         return switch (incident.kind()) {
             case FORGOTTEN_BRANCH ->
                 "prepared and holding its locks; the decision is so old that the group no longer has it";
@@ -49,7 +53,10 @@ public final class Advice {
         String close = "nemcon incident close " + incident.incident() + " --reason \"...\"";
         switch (incident.kind()) {
             case FORGOTTEN_BRANCH -> {
-                steps.add("Its database was away for very long, or was restored. Check in the transaction's other"
+                String cause = incident.isUnanswered()
+                        ? "This database was restored or failed over, or its table of decisions was dropped."
+                        : "Its database was away for very long, or was restored.";
+                steps.add(cause + " Check in the transaction's other"
                         + " databases, which 'nemcon tx show " + tx(incident) + "' names, whether it committed there,"
                         + " and decide the same. Agents carry the decision out, and the incident closes by itself:");
                 steps.add("nemcon tx resolve " + tx(incident) + " commit --reason \"...\"");
@@ -102,6 +109,9 @@ public final class Advice {
 
     /** Returns the id of the transaction that the incident is about; null if it is about none of ours. */
     public static @Nullable String tx(IncidentInfo incident) {
+        if (incident.isUnanswered()) {
+            return incident.branch();
+        }
         BranchId branch = BranchId.parse(incident.branch());
         return branch == null ? null : branch.gtrid().toString();
     }

@@ -98,12 +98,13 @@ final class TxShowCommand extends GroupTask {
         }
     }
 
-    /** A transaction that no database is asked about may be rolled back: owners don't report that. */
+    /** The outcome is unknown while a database may have committed the transaction without the group hearing of it. */
     private static String outcome(TransactionInfo info, Deciders deciders) {
-        boolean unreported =
-                !deciders.resources().isEmpty() && deciders.silent().isEmpty();
-        if (info.outcome() == Outcome.PENDING && unreported) {
-            return info.ownerAlive() ? "PENDING, or rolled back" : "ABORTED, unless a database committed it";
+        if (info.outcome() == Outcome.PENDING && !deciders.resources().isEmpty()) {
+            if (!deciders.silent().isEmpty()) {
+                return "UNKNOWN until a database answers";
+            }
+            return info.ownerAlive() ? "PENDING, or rolled back" : "UNKNOWN: no commit was reported to the group";
         }
         return info.outcome() + (info.reason() == Reason.NONE ? "" : " (" + info.reason() + ")");
     }

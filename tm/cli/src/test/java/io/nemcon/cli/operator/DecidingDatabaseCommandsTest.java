@@ -30,7 +30,7 @@ class DecidingDatabaseCommandsTest {
 
             assertThat(terminal.type(node.endpoint(), "tx", "show", tx)).isZero();
             assertThat(terminal.out)
-                    .contains("outcome     ABORTED, unless a database committed it")
+                    .contains("outcome     UNKNOWN: no commit was reported to the group")
                     .contains("the group was not told whether it committed; look in the database of: stock")
                     .contains("none left that the group knows");
             assertThat(terminal.type(node.endpoint(), "tx", "resolve", tx, "rollback", "--reason", "it is late"))

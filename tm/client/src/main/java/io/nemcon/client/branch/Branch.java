@@ -1,6 +1,9 @@
 package io.nemcon.client.branch;
 
+import io.nemcon.core.id.DeciderTag;
+import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Witness;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -62,6 +65,14 @@ public interface Branch {
     /** Prepares the branch (XA 3.3, xa_prepare). After a NO it has been rolled back, and that was verified. */
     PrepareAnswer prepare();
 
+    /**
+     * Like {@link #prepare()}, and records with the branch who decides its transaction, if the database allows that.
+     * After a crash a branch without that record waits for every database in which its process decides.
+     */
+    default PrepareAnswer prepare(DeciderTag decider) {
+        return prepare();
+    }
+
     /** Commits the branch without prepare (XA 3.3, xa_commit with TMONEPHASE). */
     OnePhaseEnd commitOnePhase();
 
@@ -106,8 +117,8 @@ public interface Branch {
 
     /**
      * Makes the database ready to decide transactions of this session: from then on its agent can tell the outcome of
-     * each. Called once for each session and resource, before the group is told that the session decides there. May ask
-     * the database.
+     * each. Called before each transaction that it is to decide, and before the group is told that the session decides
+     * there. May ask the database, but should do so seldom.
      *
      * @return why it can't decide, and how to change that, in words; empty if it can
      */
@@ -134,6 +145,14 @@ public interface Branch {
     }
 
     /**
+     * Like {@link #decide()}, and stores the other branches with the decision. From their witnesses agents can tell
+     * after a crash whether each of them was committed.
+     */
+    default OnePhaseEnd decide(List<DecidedBranch> prepared) {
+        return decide();
+    }
+
+    /**
      * After {@link #decide} has committed: the number of its local transaction, which tells whether the database was
      * set back. NONE if it has none.
      */
@@ -156,8 +175,8 @@ public interface Branch {
     }
 
     /**
-     * All prepared branches are committed, so the note of {@link #decide} may be removed, at any time. Called after
-     * {@link #release} if another branch {@linkplain #commitsLater commits later}, so it must not use the connection.
+     * All prepared branches are committed and the group knows it, so the note of {@link #decide} may be removed, at any
+     * time. Called on any thread, as a rule after {@link #release}; must neither block nor use the connection.
      */
     default void decisionCarriedOut() {}
 

@@ -30,6 +30,12 @@ public interface Enlister {
         return false;
     }
 
+    /**
+     * Called when the data source of a resource closes, so that later transactions do not wait for its database in
+     * recovery. May wait a second for the group.
+     */
+    default void closed(ResourceName resource) {}
+
     /** Opens a branch: takes a connection and starts the branch on it. */
     interface BranchFactory {
         Branch open(BranchId id, BranchContext context) throws SQLException;

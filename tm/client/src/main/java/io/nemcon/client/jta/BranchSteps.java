@@ -120,7 +120,11 @@ final class BranchSteps {
     private List<Step> carryOut(Step step) {
         if (step instanceof Step.Prepare prepare) {
             status.accept(Status.STATUS_PREPARING);
-            return vote(Phase.PREPARE, prepare.branches(), Enlistment::prepare, this::prepareAnswered);
+            return vote(
+                    Phase.PREPARE,
+                    prepare.branches(),
+                    branch -> branch.prepare(prepare.decider()),
+                    this::prepareAnswered);
         } else if (step instanceof Step.Commit commit) {
             status.accept(Status.STATUS_COMMITTING);
             return group.commitsLater(commit) ? List.of() : end(Phase.COMMIT, commit.branches(), Enlistment::commit);

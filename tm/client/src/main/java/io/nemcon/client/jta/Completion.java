@@ -3,6 +3,7 @@ package io.nemcon.client.jta;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.client.jta.PhaseExecutor.Phase;
+import io.nemcon.client.session.Deciders;
 import io.nemcon.client.session.TransactionSlot;
 import io.nemcon.core.commit.CommitProtocol;
 import io.nemcon.core.commit.Ended;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -233,7 +235,7 @@ final class Completion implements BranchSteps.Group {
         } else if (step instanceof Step.CommitOnePhase onePhase) {
             return commitOnePhase(branches.branch(onePhase.number()));
         } else if (step instanceof Step.DecideThere there) {
-            return decideThere(branches.branch(there.number()));
+            return decideThere(branches.branch(there.number()), there.prepared());
         } else if (step instanceof Step.EndReadOnly check) {
             status.accept(Status.STATUS_PREPARING);
             return branches.vote(Phase.CHECK, check.branches(), Enlistment::endReadOnly, this::readOnlyAnswered);
@@ -241,7 +243,7 @@ final class Completion implements BranchSteps.Group {
             carriedOut(done);
         } else if (step instanceof Step.LeaveToTheAgents leave) {
             closedWhenTold = true;
-            slot.decide(leave.command()).whenComplete((settled, closed) -> closeSlot());
+            narrowed(leave.command(), slot.decide(leave.command())).whenComplete((settled, closed) -> closeSlot());
         } else if (step instanceof Step.Tell tell) {
             told = tell.told();
         }
@@ -268,39 +270,44 @@ final class Completion implements BranchSteps.Group {
         return protocol.onePhaseEnded(end.ended(), why);
     }
 
-    private List<Step> decideThere(Enlistment decider) {
-        OnePhaseEnd end = branches.commitOnePhase(decider, deciding::decide);
+    private List<Step> decideThere(Enlistment decider, List<DecidedBranch> prepared) {
+        OnePhaseEnd end = branches.commitOnePhase(decider, branch -> deciding.decide(branch, prepared));
         if (end.ended() == Ended.COMMITTED) {
             mixedStatus = Status.STATUS_COMMITTED;
         }
         return protocol.decidedThere(decider.number(), end.ended(), BranchEnds.inWords(decider, end));
     }
 
-    /**
-     * Reports the database's decision to the group, later. Its note of the decision may go only if no agent can ask for
-     * it any more.
-     */
+    /** Reports the database's decision to the group, later. */
     private void carriedOut(Step.CarriedOut done) {
         Enlistment decider = branches.branch(done.decider());
         List<DecidedBranch> marks = Deciding.marks(done, decider);
+        Consumer<Boolean> told = deciding.whenReported(decider, done.left().isEmpty());
+        Deciders deciders = environment.sessions().deciders();
         if (locks.isReliedOn()) {
             closedWhenTold = true;
             locks.passOnWhenTold();
-            environment.sessions().deciders().reportUnderLocks(slot.gtrid(), done.left(), marks, this::closeSlot);
+            deciders.reportUnderLocks(slot.gtrid(), done.left(), marks, told.andThen(known -> closeSlot()));
         } else {
-            environment.sessions().deciders().report(slot.gtrid(), done.left(), marks);
+            deciders.report(slot.gtrid(), done.left(), marks, told);
         }
-        if (done.left().isEmpty()) {
-            decider.decisionCarriedOut();
+    }
+
+    /** Once an abort is answered, tells the group which database, if any, its branches have to wait for. */
+    private CompletableFuture<Result> narrowed(SessionCommand.Decide command, CompletableFuture<Result> answer) {
+        if (command.decision() == Decision.ABORT) {
+            answer.thenRun(() -> slot.askOnly(command, deciding.decider()));
         }
+        return answer;
     }
 
     private List<Step> decide(SessionCommand.Decide command) {
         boolean commits = command.decision() == Decision.COMMIT;
         status.accept(commits ? Status.STATUS_PREPARED : Status.STATUS_ROLLING_BACK);
         boolean asksOthers = handedOut && commits;
-        CompletableFuture<Result> answer =
-                asksOthers ? slot.decideWithJoined(command, deadline.atNanos()) : slot.decideAwaited(command);
+        CompletableFuture<Result> answer = asksOthers
+                ? slot.decideWithJoined(command, deadline.atNanos())
+                : narrowed(command, slot.decideAwaited(command));
         long patienceNanos =
                 Math.max(deadline.nanosLeft(), DECIDE_PATIENCE_NANOS) + (asksOthers ? VOTES_PATIENCE_NANOS : 0);
         try {

@@ -1,16 +1,20 @@
 package io.nemcon.client.jta;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.session.TransactionSlot;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.commit.Participant;
 import io.nemcon.core.commit.Step;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.node.host.Host;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +31,12 @@ final class Deciding {
     private final TransactionDeadline deadline;
     private String refusal = "";
 
+    /** The database that the decision was sent to; the group as long as none was sent. */
+    private volatile DeciderTag sentTo = DeciderTag.GROUP;
+
+    /** Releases the registration of that database. Null unless it has committed the transaction. */
+    private @Nullable Runnable release;
+
     Deciding(Host host, TransactionSlot slot, TransactionDeadline deadline) {
         this.host = host;
         this.slot = slot;
@@ -34,8 +44,8 @@ final class Deciding {
     }
 
     /**
-     * Returns the branches for a commit, with those marked that can decide. The best one is made ready, if no
-     * transaction of the session did that before.
+     * Returns the branches for a commit, with the one marked that is to decide. That one is checked, and registered
+     * with the group if no transaction of the session did that before.
      *
      * @param underLocks whether the transaction relies on locks, so that even a single branch is not committed without
      *     a decision
@@ -43,11 +53,9 @@ final class Deciding {
     List<Participant> participants(List<Enlistment> branches, boolean underLocks) {
         List<Participant> participants = new ArrayList<>(branches.size());
         Enlistment best = best(branches, underLocks ? 1 : 2);
-        if (best != null) {
-            makeReady(best);
-        }
+        refusal = best == null ? "" : makeReady(best);
         for (Enlistment branch : branches) {
-            boolean can = branch.branch().canDecide() && slot.isDecidedIn(branch.resource());
+            boolean can = branch == best && refusal.isEmpty();
             Participant one = branch.participant();
             participants.add(can ? one.deciding(branch.branch().costOfPrepare()) : one);
         }
@@ -84,8 +92,8 @@ final class Deciding {
     }
 
     /**
-     * Prefers, other things being equal, a database that decides already: after a crash every one that does is asked,
-     * and the others wait until all of them have answered.
+     * Prefers, other things being equal, a database that decides already: after a crash, branches that could not record
+     * who decides wait for every registered database.
      */
     private boolean isBetter(Enlistment one, Enlistment than) {
         if (one.branch().twoPhase() != than.branch().twoPhase()) {
@@ -95,13 +103,15 @@ final class Deciding {
         return more > 0 || more == 0 && slot.isDecidedIn(one.resource()) && !slot.isDecidedIn(than.resource());
     }
 
-    private void makeReady(Enlistment best) {
-        if (slot.isDecidedIn(best.resource())) {
-            return;
+    /** Returns why the branch can't decide; empty if it can. */
+    private String makeReady(Enlistment best) {
+        String hindrance = best.readyToDecide();
+        if (!hindrance.isEmpty() || slot.isDecidedIn(best.resource())) {
+            return hindrance;
         }
         long patienceNanos = best.branch().twoPhase() ? PATIENCE_NANOS : Long.MAX_VALUE;
         long untilNanos = host.nanoTime() + Math.max(0, Math.min(patienceNanos, deadline.nanosLeft()));
-        refusal = slot.haveDecidedIn(best.resource(), best::readyToDecide, untilNanos);
+        return slot.haveDecidedIn(best.resource(), untilNanos);
     }
 
     /** Returns why these branches can't be committed together, in words; empty if they can. */
@@ -120,10 +130,50 @@ final class Deciding {
      * Has the branch decide. If the answer was lost, and the database says that it did not commit, the group is asked
      * too: if this process stood still meanwhile, agents may have carried the decision out and removed its note.
      */
-    OnePhaseEnd decide(Enlistment decider) {
+    OnePhaseEnd decide(Enlistment branch, List<DecidedBranch> prepared) {
+        Runnable registered = slot.beginDecision(branch.resource());
+        if (registered == null) {
+            branch.rollback();
+            return OnePhaseEnd.rolledBack("its data source was closed"); // its commit is never sent
+        }
+        sentTo = DeciderTag.of(branch.resource());
+        OnePhaseEnd end = decideAndVerify(branch, prepared);
+        if (end.ended() == Ended.COMMITTED) {
+            release = registered;
+        } else if (end.ended() == Ended.ROLLED_BACK) {
+            sentTo = DeciderTag.GROUP;
+            registered.run();
+        }
+        return end;
+    }
+
+    /** Returns who could have committed the transaction so far. */
+    DeciderTag decider() {
+        return sentTo;
+    }
+
+    /**
+     * Returns what takes the news whether the group has acknowledged the commit. Only then may the database's record of
+     * the decision go: a branch that a crash or a restore brings back as prepared is decided by one of the two.
+     *
+     * @param finished whether all other branches are committed
+     */
+    Consumer<Boolean> whenReported(Enlistment branch, boolean finished) {
+        Runnable registered = requireNonNull(release);
+        return known -> {
+            if (known && finished) {
+                branch.decisionCarriedOut();
+            }
+            if (known) {
+                registered.run();
+            }
+        };
+    }
+
+    private OnePhaseEnd decideAndVerify(Enlistment decider, List<DecidedBranch> prepared) {
         long beganNanos = host.nanoTime();
         long beganMs = host.currentTimeMillis();
-        OnePhaseEnd end = decider.decide();
+        OnePhaseEnd end = decider.decide(prepared);
         if (end.ended() != Ended.ROLLED_BACK || !decider.branch().decisionLookedUp()) {
             return end;
         }

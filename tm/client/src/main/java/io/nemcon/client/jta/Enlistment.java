@@ -8,10 +8,13 @@ import io.nemcon.client.metrics.Answered;
 import io.nemcon.client.metrics.TransactionMetrics;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.commit.Participant;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.host.HostLock;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -80,8 +83,8 @@ final class Enlistment {
         return end(branch::endReadOnly, PrepareAnswer::unanswered, "endReadOnly");
     }
 
-    PrepareAnswer prepare() {
-        return end(branch::prepare, PrepareAnswer::unanswered, "prepare");
+    PrepareAnswer prepare(DeciderTag decider) {
+        return end(() -> branch.prepare(decider), PrepareAnswer::unanswered, "prepare");
     }
 
     OnePhaseEnd commitOnePhase() {
@@ -93,22 +96,21 @@ final class Enlistment {
         return said(branch::readyToDecide, "readyToDecide", "it is not known why");
     }
 
-    OnePhaseEnd decide() {
-        return end(branch::decide, OnePhaseEnd::unknown, "decide");
+    OnePhaseEnd decide(List<DecidedBranch> prepared) {
+        return end(() -> branch.decide(prepared), OnePhaseEnd::unknown, "decide");
     }
 
     Witness decisionWitness() {
         return said(branch::decisionWitness, "decisionWitness", Witness.NONE);
     }
 
+    /** Called on a thread that must not block, so it does not wait for other calls. */
     void decisionCarriedOut() {
-        said(
-                () -> {
-                    branch.decisionCarriedOut();
-                    return "";
-                },
-                "decisionCarriedOut",
-                "");
+        try {
+            branch.decisionCarriedOut();
+        } catch (RuntimeException broken) {
+            LOG.error("{}: decisionCarriedOut threw", branch.describe(), broken);
+        }
     }
 
     /** Calls the branch between other calls. Returns the last argument if it throws. */

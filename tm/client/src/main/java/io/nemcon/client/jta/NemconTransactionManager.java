@@ -192,7 +192,7 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
     }
 
     public Enlister enlister() {
-        return new ThreadEnlister(threads, config.databasesDecide());
+        return new ThreadEnlister(threads, config.databasesDecide(), sessions.deciders());
     }
 
     public Propagation propagation() {

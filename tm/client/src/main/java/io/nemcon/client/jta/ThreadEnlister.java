@@ -2,12 +2,13 @@ package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.Enlister;
+import io.nemcon.client.session.Deciders;
 import io.nemcon.core.id.ResourceName;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** Enlists adapters' work in the calling thread's transaction. Thread-safe. */
-record ThreadEnlister(ThreadTransactions threads, boolean databasesDecide) implements Enlister {
+record ThreadEnlister(ThreadTransactions threads, boolean databasesDecide, Deciders deciders) implements Enlister {
 
     @Override
     public @Nullable Branch enlist(ResourceName resource, BranchFactory factory) throws SQLException {
@@ -18,5 +19,10 @@ record ThreadEnlister(ThreadTransactions threads, boolean databasesDecide) imple
     @Override
     public boolean inTransaction() {
         return threads.current() != null;
+    }
+
+    @Override
+    public void closed(ResourceName resource) {
+        deciders.closed(resource);
     }
 }

@@ -29,16 +29,12 @@ final class ClientSession {
     private final NumberWindow<TransactionSlot> sequences;
 
     /** Numbers of requests whose results the ledger keeps until they are known here. */
-    private final NumberWindow<LockClaim> requests = new NumberWindow<>(REQUESTS_MAX);
+    private final NumberWindow<NumberWindow.Slot> requests = new NumberWindow<>(REQUESTS_MAX);
 
     /** Claims that are held or waiting, by request number. */
     private final Map<Long, LockClaim> claims = new ConcurrentHashMap<>();
 
-    /**
-     * Resources that may decide transactions of this session, as the group knows. Each with the sequence of the last
-     * transaction that was begun before the group knew.
-     */
-    private final Map<ResourceName, Long> deciders = new ConcurrentHashMap<>();
+    private final SessionDeciders deciders = new SessionDeciders();
 
     /**
      * Resources in which transactions may have branches that a database decides under locks of their own, as the group
@@ -68,7 +64,7 @@ final class ClientSession {
         return sequences;
     }
 
-    Map<ResourceName, Long> deciders() {
+    SessionDeciders deciders() {
         return deciders;
     }
 
@@ -94,12 +90,12 @@ final class ClientSession {
         return new RequestHeader(id, RequestHeader.IDEMPOTENT, requests.lowest(), sequences.lowest());
     }
 
-    /** Header of a claim, which is carried out once however often it is sent. */
-    RequestHeader header(LockClaim claim) {
-        return new RequestHeader(id, claim.number(), requests.lowest(), sequences.lowest());
+    /** Header of a request that is carried out once however often it is sent, such as a claim. */
+    RequestHeader header(NumberWindow.Slot request) {
+        return new RequestHeader(id, request.number(), requests.lowest(), sequences.lowest());
     }
 
-    NumberWindow<LockClaim> requests() {
+    NumberWindow<NumberWindow.Slot> requests() {
         return requests;
     }
 

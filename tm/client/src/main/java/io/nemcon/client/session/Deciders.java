@@ -1,19 +1,18 @@
 package io.nemcon.client.session;
 
 import io.nemcon.client.group.Backoff;
+import io.nemcon.client.session.SessionDeciders.Registration;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Command;
-import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.node.GroupException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,12 +48,16 @@ public final class Deciders {
     /** Pause before a group is asked again to keep locks that did not: it may have been upgraded. */
     private static final long KEEP_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** Longest wait of a data source that closes for the group to acknowledge its last commits. */
+    private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private record Key(ClientSession session, ResourceName resource) {}
 
     private record Refused(String why, long atNanos) {}
 
-    /** @param told called once the group knows, or never will */
-    private record Reported(DeciderCommand.CommittedThere committed, List<DecidedBranch> marks, Runnable told) {}
+    /** @param told receives whether the group knows of the commit; if not, it never will from this process */
+    private record Reported(
+            DeciderCommand.CommittedThere committed, List<DecidedBranch> marks, Consumer<Boolean> told) {}
 
     private final Sessions sessions;
     private final LateReports<Reported> reports;
@@ -81,7 +84,13 @@ public final class Deciders {
     }
 
     private LateReports<Reported> reports(LateReports.Pace pace, int max) {
-        return new LateReports<>(sessions, pace, max, Deciders::inWords, this::answered, report -> report.told.run());
+        return new LateReports<>(
+                sessions,
+                pace,
+                max,
+                Deciders::inWords,
+                this::answered,
+                (report, isKnown) -> report.told.accept(isKnown));
     }
 
     /** Whether the group's ledger knows of databases that decide. Once true, it stays true. */
@@ -139,19 +148,25 @@ public final class Deciders {
      * Tells the group that the resource may decide this transaction, and later ones of its session.
      *
      * @param sequence of the transaction
-     * @param ready makes the database ready; returns why it is not, in words
-     * @return why the resource may not decide, in words; empty if it may
+     * @param confirmed receives the registration if the group has confirmed it
+     * @return why the resource may not decide; empty if it may
      */
-    String tell(ClientSession session, long sequence, ResourceName resource, Supplier<String> ready, long untilNanos) {
+    String register(
+            ClientSession session,
+            long sequence,
+            ResourceName resource,
+            Consumer<Registration> confirmed,
+            long untilNanos) {
         Key key = new Key(session, resource);
         Refused before = refused.get(key);
         if (before != null && sessions.host().nanoTime() - before.atNanos < AGAIN_NANOS) {
             return before.why;
         }
-        String refusal = session.deciders().containsKey(resource) ? "" : ready.get();
-        if (refusal.isEmpty()) {
-            refusal = await(ask(session, sequence, resource), untilNanos);
-        }
+        String refusal = await(
+                session.deciders()
+                        .withdrawal(resource)
+                        .thenCompose(over -> ask(session, sequence, resource, confirmed)),
+                untilNanos);
         if (refused.size() > REFUSED_MAX) {
             refused.clear(); // entries of sessions that have ended
         }
@@ -163,23 +178,63 @@ public final class Deciders {
         return refusal;
     }
 
-    private CompletableFuture<String> ask(ClientSession session, long sequence, ResourceName resource) {
+    private CompletableFuture<String> ask(
+            ClientSession session, long sequence, ResourceName resource, Consumer<Registration> confirmed) {
+        Registration registration = session.deciders().register(resource);
+        if (registration == null) {
+            return CompletableFuture.completedFuture("its data source was closed");
+        }
         return propose(session, new DeciderCommand.DecidesIn(List.of(resource), sequence))
                 .handle((result, failure) -> {
                     if (result instanceof Result.Done) {
                         session.deciders()
-                                .putIfAbsent(resource, session.sequences().newest());
-                        return "";
-                    } else if (result instanceof Result.Refused refusal) {
-                        return refusal.why();
-                    } else if (result instanceof Result.SessionEnded) {
-                        sessions.succession().ended(session);
-                        return "session " + session.id() + " has ended";
-                    } else if (result != null) {
-                        return "it was aborted meanwhile";
+                                .confirmed(registration, session.sequences().newest());
+                        confirmed.accept(registration);
                     }
-                    return "the group could not be told that this database decides: "
-                            + Sessions.knowledgeOf(failure).getMessage();
+                    release(session, registration);
+                    return refusalOf(session, result, failure);
+                });
+    }
+
+    private String refusalOf(ClientSession session, @Nullable Result result, @Nullable Throwable failure) {
+        if (failure != null) {
+            return "the group could not be told that this database decides: "
+                    + Sessions.knowledgeOf(failure).getMessage();
+        } else if (result instanceof Result.Refused refusal) {
+            return refusal.why();
+        } else if (result instanceof Result.SessionEnded) {
+            sessions.succession().ended(session);
+            return "session " + session.id() + " has ended";
+        }
+        return result instanceof Result.Done ? "" : "it was aborted meanwhile";
+    }
+
+    /** Ends one use of a registration. The last use of a closed database has it withdrawn. */
+    void release(ClientSession session, Registration registration) {
+        session.deciders().release(registration, resource -> DeciderWithdrawal.start(sessions, session, resource));
+    }
+
+    /**
+     * Called when the data source of this resource closes. Reports its last commits, waits a moment for the answer, and
+     * withdraws the resource, so that no later transaction waits for a database that may be dropped next.
+     */
+    public void closed(ResourceName resource) {
+        for (ClientSession session : sessions.succession().all()) {
+            session.deciders().close(resource, name -> DeciderWithdrawal.start(sessions, session, name));
+        }
+        await(drain().thenApply(drained -> ""), sessions.host().nanoTime() + CLOSE_NANOS);
+    }
+
+    /**
+     * Tells the group who could have decided a transaction that its owner has aborted, so that the branches that are
+     * left do not wait for other databases. Nothing depends on the answer: an older group asks all of them.
+     */
+    void askOnly(ClientSession session, Gtrid gtrid, ResourceName branch, DeciderTag decider) {
+        propose(session, new DeciderCommand.Settle(branch, List.of(gtrid), List.of(decider)))
+                .whenComplete((result, failure) -> {
+                    if (failure != null) {
+                        LOG.debug("tx {}: the group was not told who could have decided it", gtrid, failure);
+                    }
                 });
     }
 
@@ -214,30 +269,33 @@ public final class Deciders {
     }
 
     /**
-     * Reports that the commit of one of its databases has committed the transaction. Sent when convenient; at once if
-     * branches are left.
+     * Reports that the commit of one of its databases has committed the transaction. Sent when convenient, but at once
+     * if branches are left, or if one has no witness: should this process die first, nothing proves its commit.
      *
      * @param left branches that are not committed yet
-     * @param marks branches that wrote, with their witnesses
+     * @param marks branches that wrote, with their witnesses; the deciding one comes last
+     * @param told receives whether the group knows of the commit; must not block
      */
-    public void report(Gtrid gtrid, List<DecidedBranch> left, List<DecidedBranch> marks) {
-        reports.add(List.of(new Reported(new DeciderCommand.CommittedThere(gtrid, left), marks, () -> {})));
-        if (!left.isEmpty()) {
+    public void report(Gtrid gtrid, List<DecidedBranch> left, List<DecidedBranch> marks, Consumer<Boolean> told) {
+        reports.add(List.of(new Reported(new DeciderCommand.CommittedThere(gtrid, left), marks, told)));
+        boolean urgent = !left.isEmpty();
+        for (int i = 0; i < marks.size() - 1; i++) {
+            urgent |= !marks.get(i).witness().isPresent();
+        }
+        if (urgent) {
             reports.flush();
         }
     }
 
-    /**
-     * Like {@link #report}, for a transaction that relied on locks of its own: at once, for others may wait for them.
-     *
-     * @param told called once the group knows, or never will; must not block
-     */
-    public void reportUnderLocks(Gtrid gtrid, List<DecidedBranch> left, List<DecidedBranch> marks, Runnable told) {
+    /** Like {@link #report}, for a transaction that relied on locks of its own: at once, for others may wait for them. */
+    public void reportUnderLocks(
+            Gtrid gtrid, List<DecidedBranch> left, List<DecidedBranch> marks, Consumer<Boolean> told) {
         reportsUnderLocks.add(List.of(new Reported(new DeciderCommand.CommittedThere(gtrid, left), marks, told)));
         reportsUnderLocks.flush();
     }
 
-    CompletableFuture<Void> drain() {
+    /** Sends all reports that wait. Completes when they are acknowledged, or when that has failed. */
+    public CompletableFuture<Void> drain() {
         return CompletableFuture.allOf(reports.drain(), reportsUnderLocks.drain());
     }
 
@@ -274,22 +332,9 @@ public final class Deciders {
     }
 
     private static DeciderCommand inWords(List<Reported> batch) {
-        Map<ResourceName, DecidedBranch> highest = new HashMap<>();
-        for (Reported one : batch) {
-            for (DecidedBranch mark : one.marks) {
-                if (number(mark) > 0) {
-                    highest.merge(mark.resource(), mark, (old, next) -> number(next) > number(old) ? next : old);
-                }
-            }
-        }
-        List<DecidedBranch> marks = new ArrayList<>(highest.values());
-        return new DeciderCommand.Committed(
+        return DeciderCommand.Committed.of(
                 batch.stream().map(Reported::committed).toList(),
-                marks.subList(0, Math.min(marks.size(), CommandCodec.BRANCHES_MAX)));
-    }
-
-    private static long number(DecidedBranch mark) {
-        return mark.witness().withoutTimeline().number();
+                batch.stream().flatMap(one -> one.marks.stream()).toList());
     }
 
     /** Looks whether the group says that a database was set back. Such a database decides no more. */
@@ -298,7 +343,7 @@ public final class Deciders {
             LOG.warn(
                     "resource {} was set back to an older state: the group decides its transactions again",
                     suspended.resource());
-            sessions.succession().all().forEach(session -> session.deciders().remove(suspended.resource()));
+            sessions.succession().all().forEach(session -> session.deciders().suspend(suspended.resource()));
         }
     }
 }

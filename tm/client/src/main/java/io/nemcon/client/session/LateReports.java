@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -45,7 +46,7 @@ final class LateReports<T> {
     private final int waitingMax;
     private final Function<List<T>, SessionCommand> inWords;
     private final Consumer<Result> answered;
-    private final Consumer<T> over;
+    private final BiConsumer<T, Boolean> over;
     private final Queue<T> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicBoolean sending = new AtomicBoolean();
@@ -59,7 +60,7 @@ final class LateReports<T> {
     /**
      * @param inWords makes one command of at most {@link CommandCodec#FINISHED_MAX} reports
      * @param answered receives the group's answer to it
-     * @param over receives each report that the group knows, or never will; must not block
+     * @param over receives each report with whether the group knows it; if not, it never will. Must not block
      */
     LateReports(
             Sessions sessions,
@@ -67,7 +68,7 @@ final class LateReports<T> {
             int waitingMax,
             Function<List<T>, SessionCommand> inWords,
             Consumer<Result> answered,
-            Consumer<T> over) {
+            BiConsumer<T, Boolean> over) {
         this.sessions = sessions;
         this.pace = pace;
         this.waitingMax = waitingMax;
@@ -95,7 +96,7 @@ final class LateReports<T> {
                                 + " these branches by a scan",
                         waitingMax);
             }
-            over.accept(report);
+            over.accept(report, false);
             return;
         }
         waiting.add(report);
@@ -153,7 +154,7 @@ final class LateReports<T> {
             } else {
                 warned.set(false);
                 answered.accept(result);
-                batch.forEach(over);
+                batch.forEach(one -> over.accept(one, !(result instanceof Result.Refused)));
             }
             sending.set(false);
             if (failure == null && (again || count.get() >= pace.batch)) {

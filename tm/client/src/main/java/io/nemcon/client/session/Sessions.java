@@ -76,7 +76,7 @@ public final class Sessions implements AutoCloseable {
                 config.finishedMax(),
                 SessionCommand.Finished::new,
                 done -> {},
-                finished -> {});
+                (finished, known) -> {});
         this.deciders = new Deciders(this, config.finishedMax());
         this.lookingAtClaims = whileNeeded(LOOK_EVERY_MS, claims::any, claims::look);
         this.succession = new Succession(this, config);

@@ -74,7 +74,7 @@ final class Succession {
      */
     ClientSession forTransaction() throws SessionException {
         ClientSession session = current();
-        if (!session.ended() || session.deciders().isEmpty()) {
+        if (!session.ended() || !session.deciders().any()) {
             return alive();
         }
         SessionOpener underWay = reopen();

@@ -1,5 +1,7 @@
 package io.nemcon.client.session;
 
+import io.nemcon.client.session.SessionDeciders.Registration;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.LockCommand;
@@ -8,7 +10,6 @@ import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,10 +26,8 @@ public final class TransactionSlot extends NumberWindow.Slot {
     private volatile @Nullable Gtrid gtrid;
     private volatile @Nullable Runnable onTimeout;
 
-    /**
-     * A resource that may decide this transaction, though the transaction began before the group knew of that resource.
-     */
-    private volatile @Nullable ResourceName decidedIn;
+    /** The database that the group has confirmed for this very transaction, which began before the group knew it. */
+    private volatile @Nullable Registration confirmed;
 
     /** Guarded by the window's lock once the slot is open. */
     private long alarmNanos;
@@ -51,24 +50,39 @@ public final class TransactionSlot extends NumberWindow.Slot {
 
     /** Whether this resource may decide the transaction: the group knows that agents have to ask there. */
     public boolean isDecidedIn(ResourceName resource) {
-        Long before = session.deciders().get(resource);
-        ResourceName mine = decidedIn;
-        return before != null && (number() > before || mine != null && mine.equals(resource));
+        return session.deciders().covers(resource, number(), confirmed);
     }
 
     /**
      * Tells the group that this resource may decide the transaction, and later ones of its session. Waits for the
      * answer until this time, by the host's clock.
      *
-     * @param ready makes the database ready; returns why it is not, in words
-     * @return why the resource may not decide, in words; empty if it may
+     * @return why the resource may not decide; empty if it may
      */
-    public String haveDecidedIn(ResourceName resource, Supplier<String> ready, long untilNanos) {
-        String refusal = sessions.deciders().tell(session, number(), resource, ready, untilNanos);
-        if (refusal.isEmpty()) {
-            decidedIn = resource;
-        }
-        return refusal;
+    public String haveDecidedIn(ResourceName resource, long untilNanos) {
+        return sessions.deciders()
+                .register(session, number(), resource, registration -> confirmed = registration, untilNanos);
+    }
+
+    /**
+     * Keeps the resource registered for a decision that is about to be sent there. Returns what has to be run once that
+     * decision is rolled back, or the group knows of it; null if the resource was withdrawn and must not decide.
+     */
+    public @Nullable Runnable beginDecision(ResourceName resource) {
+        Registration registration = session.deciders().use(resource, number(), confirmed);
+        return registration == null ? null : () -> sessions.deciders().release(session, registration);
+    }
+
+    /**
+     * Tells the group who could have decided the transaction, after it has answered this DECIDE with ABORTED. Does
+     * nothing if no branch waits for that.
+     */
+    public void askOnly(SessionCommand.Decide abort, DeciderTag decider) {
+        abort.branches().stream()
+                .filter(branch -> branch.id(gtrid()).mayBeDecidedElsewhere()
+                        && session.deciders().any())
+                .findFirst()
+                .ifPresent(branch -> sessions.deciders().askOnly(session, gtrid(), branch.resource(), decider));
     }
 
     /**

@@ -7,7 +7,9 @@ import io.nemcon.client.branch.Enlister.BranchFactory;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Witness;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +46,9 @@ public class FakeBranch implements Branch, BranchFactory {
     private volatile String unready = "";
     private volatile boolean lookedUp;
     private volatile boolean commitsLater;
+
+    private volatile DeciderTag decider = DeciderTag.UNKNOWN;
+    private volatile List<DecidedBranch> stored = List.of();
 
     public FakeBranch(String name) {
         this.name = name;
@@ -341,5 +346,27 @@ public class FakeBranch implements Branch, BranchFactory {
             throw new IllegalStateException("a bug of branch " + name);
         }
         return "branch " + name;
+    }
+
+    @Override
+    public PrepareAnswer prepare(DeciderTag told) {
+        decider = told;
+        return prepare();
+    }
+
+    @Override
+    public OnePhaseEnd decide(List<DecidedBranch> prepared) {
+        stored = prepared;
+        return decide();
+    }
+
+    /** Who decides, as it was told when it was prepared. */
+    public DeciderTag decider() {
+        return decider;
+    }
+
+    /** The other branches that it was given with its decision. */
+    public List<DecidedBranch> stored() {
+        return stored;
     }
 }

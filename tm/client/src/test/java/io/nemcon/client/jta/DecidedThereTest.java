@@ -9,11 +9,16 @@ import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.session.SessionException;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.DeciderQuery;
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.LockWant;
 import io.nemcon.core.protocol.Outcome;
@@ -51,7 +56,9 @@ class DecidedThereTest {
         FakeBranch stock = rig.enlist(new FakeBranch("stock").decides(), "stock");
         manager.commit();
         assertThat(orders.heard()).containsExactly("open", "prepare", "commit", "release");
-        assertThat(stock.heard()).containsExactly("open", "decide", "decisionCarriedOut", "release");
+        assertThat(stock.heard())
+                .filteredOn(call -> !call.equals("decisionCarriedOut"))
+                .containsExactly("open", "decide", "release");
         return gtrid;
     }
 
@@ -62,6 +69,108 @@ class DecidedThereTest {
         assertThat(rig.group.sent(SessionCommand.Decide.class)).isEmpty();
         await().untilAsserted(() -> assertThat(rig.group.outcome(gtrid)).isEqualTo(Outcome.COMMITTED));
         assertThat(rig.group.unfinished()).isZero();
+    }
+
+    private FakeBranch commitDecidedBy(String decider) throws Exception {
+        manager.begin();
+        rig.enlist("orders");
+        FakeBranch branch = rig.enlist(new FakeBranch(decider).decides(), decider);
+        manager.commit();
+        return branch;
+    }
+
+    private List<ResourceName> decidersOfNextTransaction() throws Exception {
+        manager.begin();
+        Gtrid gtrid = rig.gtrid();
+        manager.rollback();
+        return ((Answer.Deciders)
+                        rig.group.query(new DeciderQuery.DecidersOf(gtrid)).get())
+                .resources();
+    }
+
+    /** A restore may bring a branch back as prepared, and then either the database or the group has to know. */
+    @Test
+    void theRecordOfADecisionMayGoOnlyWhenTheGroupHasAcknowledgedTheCommit() throws Exception {
+        FakeBranch reported = commitDecidedBy("stock");
+        await().until(() -> reported.heard().contains("decisionCarriedOut"));
+
+        rig.group.loseLeader();
+        FakeBranch unreported = commitDecidedBy("stock");
+        rig.sessions.deciders().drain().get();
+
+        assertThat(unreported.heard()).doesNotContain("decisionCarriedOut");
+    }
+
+    @Test
+    void branchesAreToldWhoDecidesAndTheDeciderIsToldTheBranches() throws Exception {
+        manager.begin();
+        FakeBranch orders = rig.enlist("orders");
+        FakeBranch stock = rig.enlist(new FakeBranch("stock").decides(), "stock");
+        manager.commit();
+        manager.begin();
+        FakeBranch beside = rig.enlist("orders");
+        rig.enlist("mail");
+        manager.commit();
+
+        assertThat(orders.decider()).isEqualTo(DeciderTag.of(stock.resource()));
+        assertThat(stock.stored()).extracting(DecidedBranch::resource).containsExactly(orders.resource());
+        assertThat(beside.decider()).isEqualTo(DeciderTag.GROUP);
+    }
+
+    @Test
+    void aClosedDatabaseIsWithdrawnAndRegisteredAgainWhenItIsUsedAgain() throws Exception {
+        FakeBranch red = commitDecidedBy("red");
+        FakeBranch blue = commitDecidedBy("blue");
+
+        manager.enlister().closed(red.resource());
+        await().until(this::decidersOfNextTransaction, List.of(blue.resource())::equals);
+
+        assertThat(commitDecidedBy("red").heard()).contains("decide");
+        Command.FromSession late =
+                rig.group.requests(DeciderCommand.DecidesNoMore.class).get(0);
+        rig.group.propose(late).get();
+        assertThat(decidersOfNextTransaction()).containsExactly(blue.resource(), red.resource());
+    }
+
+    @Test
+    void aClosedDatabaseStaysRegisteredWhileOneOfItsDecisionsIsUnknown() throws Exception {
+        manager.begin();
+        rig.enlist("orders");
+        FakeBranch red = rig.enlist(new FakeBranch("red").decides(1, () -> OnePhaseEnd.unknown("away")), "red");
+        assertThatThrownBy(manager::commit).isInstanceOf(OutcomeUnknownException.class);
+
+        manager.enlister().closed(red.resource());
+
+        assertThat(rig.group.sent(DeciderCommand.DecidesNoMore.class)).isEmpty();
+        assertThat(decidersOfNextTransaction()).containsExactly(red.resource());
+    }
+
+    @Test
+    void aSessionDecidesInMoreThanSixtyFourDatabases() throws Exception {
+        rig.group
+                .propose(new Command.RaiseVersion(LedgerVersions.WITH_DECIDER_TAGS))
+                .get();
+        for (int tenant = 1; tenant <= DeciderCommand.DecidesIn.RESOURCES_MAX + 2; tenant++) {
+            assertThat(commitDecidedBy("tenant" + tenant).heard()).contains("decide");
+        }
+    }
+
+    @Test
+    void theRollbackOfALivingApplicationWaitsForNoDatabase() throws Exception {
+        commitDecidedBy("red");
+        manager.begin();
+        Gtrid gtrid = rig.gtrid();
+        rig.enlist(new FakeBranch("orders").prepares(() -> PrepareAnswer.unanswered("timeout")), "orders");
+        rig.enlist(new FakeBranch("blue").decides(), "blue");
+        assertThatThrownBy(manager::commit).isInstanceOf(RollbackException.class);
+
+        await().until(() -> ((Answer.Outcomes) rig.group
+                                .query(new Query.Outcomes(List.of(gtrid)))
+                                .get())
+                        .outcomes()
+                        .get(0)
+                        .outcome()
+                == Outcome.ABORTED);
     }
 
     @Test
@@ -126,7 +235,9 @@ class DecidedThereTest {
         manager.commit();
 
         assertThat(orders.heard()).containsExactly("open", "prepare", "commit", "release");
-        assertThat(stock.heard()).containsExactly("open", "decide", "decisionCarriedOut", "release");
+        assertThat(stock.heard())
+                .filteredOn(call -> !call.equals("decisionCarriedOut"))
+                .containsExactly("open", "decide", "release");
     }
 
     @Test
@@ -164,7 +275,9 @@ class DecidedThereTest {
         manager.commit();
 
         assertThat(orders.heard()).containsExactly("open", "prepare", "commit", "release");
-        assertThat(stock.heard()).containsExactly("open", "decide", "decisionCarriedOut", "release");
+        assertThat(stock.heard())
+                .filteredOn(call -> !call.equals("decisionCarriedOut"))
+                .containsExactly("open", "decide", "release");
     }
 
     /** So after a crash fewer have to be asked. */
@@ -177,7 +290,9 @@ class DecidedThereTest {
         manager.commit();
 
         assertThat(bills.heard()).containsExactly("open", "prepare", "commit", "release");
-        assertThat(stock.heard()).containsExactly("open", "decide", "decisionCarriedOut", "release");
+        assertThat(stock.heard())
+                .filteredOn(call -> !call.equals("decisionCarriedOut"))
+                .containsExactly("open", "decide", "release");
     }
 
     @Test

@@ -340,7 +340,7 @@ class SessionsTest {
     void decisionsOfDatabasesTravelInFewMessages() throws Exception {
         Sessions sessions = open();
         for (int i = 0; i < 900; i++) {
-            sessions.deciders().report(begin(sessions).gtrid(), List.of(), List.of());
+            sessions.deciders().report(begin(sessions).gtrid(), List.of(), List.of(), known -> {});
         }
         sessions.deciders().drain().get(30, TimeUnit.SECONDS);
 

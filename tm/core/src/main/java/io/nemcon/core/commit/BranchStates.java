@@ -1,6 +1,7 @@
 package io.nemcon.core.commit;
 
 import io.nemcon.core.commit.BranchState.State;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.FinishedBranch;
@@ -123,6 +124,17 @@ final class BranchStates {
 
     private static boolean isBetter(Participant one, Participant than) {
         return one.twoPhase() == than.twoPhase() ? one.costOfPrepare() > than.costOfPrepare() : !one.twoPhase();
+    }
+
+    /** Returns the step that prepares all open branches but the decider, which is null if the group decides. */
+    List<Step> prepareBeside(@Nullable BranchState decider) {
+        DeciderTag tag = decider == null ? DeciderTag.GROUP : DeciderTag.of(decider.participant.resource());
+        return ask(branch -> branch.state == State.OPEN && branch != decider, open -> new Step.Prepare(open, tag));
+    }
+
+    /** Returns the step that has this branch decide the transaction, when all others are prepared. */
+    List<Step> decideBy(BranchState decider) {
+        return ask(branch -> branch == decider, one -> new Step.DecideThere(one.get(0), left()));
     }
 
     /** Adds the announced branches to those to be reported: the group has named them in its decision. */

@@ -280,7 +280,7 @@ public final class CommitProtocol implements Step.Answers {
         }
         if (decider != null) {
             become(Phase.DECIDING_THERE);
-            return branches.ask(branch -> branch == decider, one -> new Step.DecideThere(one.get(0)));
+            return branches.decideBy(decider);
         }
         return decide(Decision.COMMIT); // also for one prepared branch beside read-only ones
     }
@@ -465,7 +465,7 @@ public final class CommitProtocol implements Step.Answers {
     private List<Step> prepare() {
         decider = mayBeDecidedThere() ? branches.decider() : null;
         become(Phase.PREPARING);
-        List<Step> steps = branches.ask(branch -> branch.state == State.OPEN && branch != decider, Step.Prepare::new);
+        List<Step> steps = branches.prepareBeside(decider);
         return steps.isEmpty() ? allVotesAreIn() : steps;
     }
 

@@ -1,5 +1,6 @@
 package io.nemcon.core.commit;
 
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.Reason;
@@ -22,10 +23,19 @@ public sealed interface Step {
         }
     }
 
-    /** Prepares branches. Each answers with {@link Answers#prepareAnswered}. */
-    record Prepare(List<Integer> branches) implements Step {
+    /**
+     * Prepares branches. Each answers with {@link Answers#prepareAnswered}.
+     *
+     * @param decider who is going to decide the transaction, for the branches to record
+     */
+    record Prepare(List<Integer> branches, DeciderTag decider) implements Step {
         public Prepare {
             branches = List.copyOf(branches);
+        }
+
+        /** Creates one for a transaction that the group decides. */
+        public Prepare(List<Integer> branches) {
+            this(branches, DeciderTag.GROUP);
         }
     }
 
@@ -44,8 +54,16 @@ public sealed interface Step {
      */
     record Decide(SessionCommand.Decide command) implements Step {}
 
-    /** Has the branch's own commit decide the transaction. Answered with {@link CommitProtocol#decidedThere}. */
-    record DecideThere(int number) implements Step {}
+    /**
+     * Has the branch's own commit decide the transaction. Answered with {@link CommitProtocol#decidedThere}.
+     *
+     * @param prepared the other branches with their witnesses, which are stored with the decision
+     */
+    record DecideThere(int number, List<DecidedBranch> prepared) implements Step {
+        public DecideThere {
+            prepared = List.copyOf(prepared);
+        }
+    }
 
     /**
      * Reports a transaction that this branch's database has decided. Sent when convenient, at once if a branch is left;

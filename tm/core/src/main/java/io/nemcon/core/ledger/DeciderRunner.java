@@ -1,20 +1,25 @@
 package io.nemcon.core.ledger;
 
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Answer.Closing;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.IncidentKind;
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +31,11 @@ import org.jspecify.annotations.Nullable;
  * transaction, it is committed, whatever the ledger said before. Agents are told PENDING until the abort is final:
  * those of an older release would take any abort as final.
  *
- * <p>Not chosen: the database's name in the ids of the other branches, because MariaDB fixes an id before anybody knows
- * who decides; agents that ask the database themselves, because each would need a login there; an abort by the group
+ * <p>A branch can't name the deciding database in its id, because MariaDB fixes the id before anybody knows who decides.
+ * It records a {@link DeciderTag} when it is prepared, where its database allows that, and then only that database is
+ * asked.
+ *
+ * <p>Not chosen: agents that ask the database themselves, because each would need a login there; an abort by the group
  * that the database has to respect, because its commit would have to ask the group first.
  */
 final class DeciderRunner implements DeciderCommand.Visitor<Result> {
@@ -54,18 +62,33 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         if (command.sequence() > 0 && alive.outcome(command.sequence()) != Outcome.PENDING) {
             return new Result.NotApplicable();
         }
+        int decidersMax = knowsTags() ? Limits.RESOURCES_MAX : DeciderCommand.DecidesIn.RESOURCES_MAX;
         for (ResourceName resource : command.resources()) {
             IncidentInfo setBack = ledger.incidents.setBack(resource);
             if (setBack != null) {
                 return new Result.Refused(
                         RequestRunner.suspended("session " + sender + " can't decide there", resource, setBack));
             }
-            if (!alive.deciders.contains(resource) && alive.deciders.size() >= DeciderCommand.DecidesIn.RESOURCES_MAX) {
-                return new Result.Refused("limit decidersPerSessionMax of " + DeciderCommand.DecidesIn.RESOURCES_MAX
-                        + " reached: session " + sender + " decides in as many resources");
+            if (!alive.deciders.contains(resource) && alive.deciders.size() >= decidersMax) {
+                return new Result.Refused("limit decidersPerSessionMax of " + decidersMax + " reached: session "
+                        + sender + " decides in as many resources");
             }
             alive.deciders.add(resource);
         }
+        return new Result.Done();
+    }
+
+    private boolean knowsTags() {
+        return ledger.version >= LedgerVersions.WITH_DECIDER_TAGS;
+    }
+
+    /** Questions that are open already go on waiting for the resource: its agents still answer them. */
+    @Override
+    public Result decidesNoMore(DeciderCommand.DecidesNoMore command) {
+        if (alive == null) {
+            return new Result.SessionEnded(sender);
+        }
+        alive.deciders.remove(command.resource());
         return new Result.Done();
     }
 
@@ -76,17 +99,54 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         }
         List<ResourceName> asked = new ArrayList<>();
         List<Outcome> outcomes = new ArrayList<>();
-        for (Gtrid gtrid : command.gtrids()) {
-            Outcome outcome = lastWord(ledger, gtrid);
-            if (outcome == Outcome.PENDING
+        for (int i = 0; i < command.gtrids().size(); i++) {
+            Gtrid gtrid = command.gtrids().get(i);
+            if (lastWord(ledger, gtrid) == Outcome.PENDING
                     && ledger.outcome(gtrid) == Outcome.ABORTED
                     && (ledger.settlements.find(gtrid) != null || !ledger.settlements.isFull())) {
-                asked.addAll(ask(gtrid, List.of(command.resource())));
+                ask(gtrid, List.of(command.resource()));
+                asked.addAll(askOnly(gtrid, command.deciderOf(i)));
             }
-            outcomes.add(outcome);
+            outcomes.add(lastWord(ledger, gtrid));
         }
         wake(asked);
         return new Result.Outcomes(outcomes);
+    }
+
+    /**
+     * Stops waiting for databases that could not have decided the transaction. Returns the resources whose agents have
+     * work: the databases that have to answer, or those with branches if the abort is final now.
+     */
+    private Collection<ResourceName> askOnly(Gtrid gtrid, DeciderTag decider) {
+        Settlements.Question question = ledger.settlements.find(gtrid);
+        if (question == null) {
+            return List.of();
+        }
+        question.silent.removeIf(resource -> !decider.includes(resource));
+        return question.silent.isEmpty() ? abortForGood(gtrid) : question.silent;
+    }
+
+    /** Makes the abort final. Returns the resources with branches that have waited for that. */
+    private Collection<ResourceName> abortForGood(Gtrid gtrid) {
+        Settlements.Question question = closeQuestion(gtrid);
+        ledger.abortedForGood(gtrid);
+        new KeptLocks(ledger).over(gtrid);
+        return question == null ? List.of() : question.branches;
+    }
+
+    /** Removes the question, and closes the incidents of databases that could not answer it. */
+    private Settlements.@Nullable Question closeQuestion(Gtrid gtrid) {
+        Settlements.Question question = ledger.settlements.remove(gtrid);
+        if (question != null && knowsTags()) {
+            for (IncidentInfo incident : ledger.incidents.openAbout(gtrid)) {
+                if (incident.isUnanswered()) {
+                    ledger.closeIncident(
+                            incident.incident(),
+                            new Closing(Closing.BY_ITSELF, "the transaction is decided", ledger.timeMs));
+                }
+            }
+        }
+        return question;
     }
 
     /** Returns the outcome if it is final; PENDING where a database may have committed the transaction. */
@@ -95,7 +155,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         Session owner = ledger.ownerOf(gtrid);
         boolean doubtful = outcome == Outcome.ABORTED
                 && owner != null
-                && !owner.deciders.isEmpty()
+                && (!owner.deciders.isEmpty() || ledger.settlements.find(gtrid) != null)
                 && !owner.abortedForGood.contains(gtrid.sequence());
         return doubtful ? Outcome.PENDING : outcome;
     }
@@ -138,13 +198,12 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         for (Gtrid gtrid : command.committed()) {
             wanted.addAll(committed(gtrid, List.of(), command.decider(), false));
         }
-        for (Gtrid gtrid : command.not()) {
+        // A newer state of a database that was set back may have the commit, and an operator may bring that back.
+        boolean setBack = knowsTags() && ledger.incidents.setBack(command.decider()) != null;
+        for (Gtrid gtrid : setBack ? List.<Gtrid>of() : command.not()) {
             Settlements.Question question = ledger.settlements.find(gtrid);
             if (question != null && question.silent.remove(command.decider()) && question.silent.isEmpty()) {
-                ledger.settlements.remove(gtrid);
-                wanted.addAll(question.branches);
-                ledger.abortedForGood(gtrid);
-                new KeptLocks(ledger).over(gtrid);
+                wanted.addAll(abortForGood(gtrid));
             }
         }
         wake(wanted);
@@ -153,14 +212,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
 
     /** Takes an operator's decision in place of a database that does not answer. */
     void resolved(Gtrid gtrid, Decision decision) {
-        if (decision == Decision.COMMIT) {
-            wake(committed(gtrid, List.of(), null, false));
-            return;
-        }
-        Settlements.Question question = ledger.settlements.remove(gtrid);
-        ledger.abortedForGood(gtrid);
-        new KeptLocks(ledger).over(gtrid);
-        wake(question == null ? List.of() : question.branches);
+        wake(decision == Decision.COMMIT ? committed(gtrid, List.of(), null, false) : abortForGood(gtrid));
     }
 
     @Override
@@ -170,14 +222,17 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
             wanted.addAll(committed(one.gtrid(), one.left(), null, true));
         }
         wake(wanted);
+        Result result = new Result.Done();
         for (DecidedBranch mark : command.marks()) {
-            IncidentInfo setBack = ledger.incidents.setBack(mark.resource());
-            if (setBack != null) {
+            if (ledger.incidents.setBack(mark.resource()) == null) {
+                RequestRunner.mark(ledger, mark);
+            } else if (knowsTags()) {
+                result = new Result.Suspended(mark.resource()); // the marks of the other resources count all the same
+            } else {
                 return new Result.Suspended(mark.resource());
             }
-            RequestRunner.mark(ledger, mark);
         }
-        return new Result.Done();
+        return result;
     }
 
     /**
@@ -196,7 +251,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
             callAPerson(gtrid, decider == null ? List.copyOf(owner.deciders) : List.of(decider));
             return List.of();
         }
-        Settlements.Question question = ledger.settlements.remove(gtrid);
+        Settlements.Question question = closeQuestion(gtrid);
         Transactions.Transaction aborted = ledger.transactions.find(gtrid);
         owner.committed.add(gtrid.sequence());
         List<DecidedBranch> branches = aborted == null ? left : List.copyOf(aborted.branches);
@@ -216,7 +271,9 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
             owner.unfinished += aborted == null ? 1 : 0;
         }
         new KeptLocks(ledger).committed(owner, gtrid, allNamed && left.isEmpty(), !left.isEmpty());
-        return question == null ? branches.stream().map(DecidedBranch::resource).toList() : question.branches;
+        Set<ResourceName> unfinished = new LinkedHashSet<>(question == null ? List.of() : question.branches);
+        branches.forEach(branch -> unfinished.add(branch.resource()));
+        return unfinished;
     }
 
     /**

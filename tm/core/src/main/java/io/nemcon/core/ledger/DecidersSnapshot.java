@@ -4,7 +4,6 @@ import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
-import io.nemcon.core.protocol.DeciderCommand;
 import java.util.Collection;
 
 /** The part of a snapshot about databases that decide. */
@@ -29,13 +28,13 @@ final class DecidersSnapshot {
     /** Reads it into a ledger that has its sessions already. */
     static void read(ByteReader in, Ledger ledger) {
         for (Session session : ledger.sessions.all()) {
-            read(in, DeciderCommand.DecidesIn.RESOURCES_MAX, session.deciders);
+            read(in, Limits.RESOURCES_MAX, session.deciders);
             session.abortedForGood = SequenceSet.readFrom(in);
         }
         for (int left = in.readCount(Integer.MAX_VALUE); left > 0; left--) {
             Settlements.Question question = new Settlements.Question(in.readVar(), Gtrid.readFrom(in), in.readLong());
             read(in, Limits.RESOURCES_MAX, question.branches);
-            read(in, DeciderCommand.DecidesIn.RESOURCES_MAX, question.silent);
+            read(in, Limits.RESOURCES_MAX, question.silent);
             ledger.settlements.add(question);
         }
     }

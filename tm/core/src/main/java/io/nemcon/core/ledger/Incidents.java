@@ -129,7 +129,7 @@ final class Incidents {
     }
 
     private static Stream<IncidentInfo> about(Gtrid gtrid, Collection<IncidentInfo> all) {
-        String prefix = gtrid + "-";
+        String prefix = gtrid.toString(); // of its branches, and of incidents about the whole transaction
         return all.stream().filter(incident -> incident.branch().startsWith(prefix));
     }
 

@@ -15,6 +15,7 @@ import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.RegistryQuery;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
@@ -68,10 +69,15 @@ final class QueryRunner {
             Settlements.Question open = ledger.settlements.find(question.gtrid());
             boolean known = open == null && DeciderRunner.lastWord(ledger, question.gtrid()) != Outcome.PENDING;
             return new Answer.Deciders(
-                    owner == null || known ? List.of() : List.copyOf(owner.deciders),
-                    open == null ? List.of() : List.copyOf(open.silent));
+                    owner == null || known ? List.of() : firstOf(owner.deciders),
+                    open == null ? List.of() : firstOf(open.silent));
         }
         throw new IllegalArgumentException("no answer to " + query);
+    }
+
+    /** Returns as many of the resources as an answer holds. */
+    private static List<ResourceName> firstOf(Collection<ResourceName> resources) {
+        return resources.stream().limit(DeciderCommand.DecidesIn.RESOURCES_MAX).toList();
     }
 
     private Answer answerOperator(Query query) {

@@ -120,6 +120,14 @@ public sealed interface Answer
         public boolean isNotUndone() {
             return kind == IncidentKind.HEURISTIC_COMMIT && evidence.startsWith(NOT_UNDONE);
         }
+
+        /**
+         * Whether the resource may have decided a transaction, and can no longer tell how. Then {@link #branch} is the
+         * id of the transaction. An operator decides it, as for a branch whose outcome the group has forgotten.
+         */
+        public boolean isUnanswered() {
+            return kind == IncidentKind.FORGOTTEN_BRANCH && Gtrid.parse(branch) != null;
+        }
     }
 
     /** The end of an incident: the person who settled it, and the reason. */

@@ -125,7 +125,9 @@ public final class CommandCodec {
             case RegistryCodec.REGISTER, RegistryCodec.DEREGISTER, RegistryCodec.SET_HEALTH, RegistryCodec.RENEW ->
                 new Command.FromSession(readHeader(in), RegistryCodec.read(tag, in));
             case DeciderCodec.DECIDES_IN,
+                    DeciderCodec.DECIDES_NO_MORE,
                     DeciderCodec.SETTLE,
+                    DeciderCodec.SETTLE_WITH_TAGS,
                     DeciderCodec.SETTLED,
                     DeciderCodec.COMMITTED,
                     DeciderCodec.KEEPS_LOCKS,

@@ -3,6 +3,7 @@ package io.nemcon.core.protocol;
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.codec.MalformedBytesException;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import java.util.ArrayList;
@@ -18,6 +19,8 @@ final class DeciderCodec {
     static final int COMMITTED = 63;
     static final int KEEPS_LOCKS = 64;
     static final int LOOKED_THROUGH = 65;
+    static final int SETTLE_WITH_TAGS = 66;
+    static final int DECIDES_NO_MORE = 67;
 
     /** Tags of queries. */
     static final int TO_SETTLE = 14;
@@ -29,8 +32,10 @@ final class DeciderCodec {
     static int tagOf(DeciderCommand command) {
         if (command instanceof DeciderCommand.DecidesIn) {
             return DECIDES_IN;
-        } else if (command instanceof DeciderCommand.Settle) {
-            return SETTLE;
+        } else if (command instanceof DeciderCommand.DecidesNoMore) {
+            return DECIDES_NO_MORE;
+        } else if (command instanceof DeciderCommand.Settle settle) {
+            return settle.deciders().isEmpty() ? SETTLE : SETTLE_WITH_TAGS;
         }
         if (command instanceof DeciderCommand.KeepsLocks) {
             return KEEPS_LOCKS;
@@ -48,6 +53,8 @@ final class DeciderCodec {
         return switch (tag) {
             case DECIDES_IN -> new DeciderCommand.DecidesIn(readResources(in), in.readVar());
             case SETTLE -> new DeciderCommand.Settle(new ResourceName(in.readString()), readGtrids(in));
+            case SETTLE_WITH_TAGS -> readSettleWithTags(in);
+            case DECIDES_NO_MORE -> new DeciderCommand.DecidesNoMore(new ResourceName(in.readString()));
             case SETTLED ->
                 new DeciderCommand.Settled(new ResourceName(in.readString()), readGtrids(in), readGtrids(in));
             case COMMITTED -> new DeciderCommand.Committed(readCommitted(in), CommandCodec.readDecidedBranches(in));
@@ -78,6 +85,16 @@ final class DeciderCodec {
 
     static List<ResourceName> readResources(ByteReader in) {
         return readList(in, DeciderCommand.DecidesIn.RESOURCES_MAX, from -> new ResourceName(from.readString()));
+    }
+
+    private static DeciderCommand.Settle readSettleWithTags(ByteReader in) {
+        ResourceName resource = new ResourceName(in.readString());
+        List<Gtrid> gtrids = readGtrids(in);
+        List<DeciderTag> deciders = new ArrayList<>(gtrids.size());
+        for (int i = 0; i < gtrids.size(); i++) {
+            deciders.add(new DeciderTag(in.readInt()));
+        }
+        return new DeciderCommand.Settle(resource, gtrids, deciders);
     }
 
     private static List<Gtrid> readGtrids(ByteReader in) {
@@ -111,9 +128,16 @@ final class DeciderCodec {
         }
 
         @Override
+        public ByteWriter decidesNoMore(DeciderCommand.DecidesNoMore command) {
+            return out.writeString(command.resource().value());
+        }
+
+        @Override
         public ByteWriter settle(DeciderCommand.Settle command) {
             out.writeString(command.resource().value());
-            return gtrids(command.gtrids());
+            gtrids(command.gtrids());
+            command.deciders().forEach(decider -> out.writeInt(decider.value()));
+            return out;
         }
 
         @Override

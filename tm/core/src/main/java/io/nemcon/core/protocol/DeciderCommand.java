@@ -1,8 +1,11 @@
 package io.nemcon.core.protocol;
 
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A session's request about transactions that one of their databases decides, by its own commit. The ledger is told of
@@ -27,6 +30,7 @@ public sealed interface DeciderCommand extends SessionCommand {
      */
     record DecidesIn(List<ResourceName> resources, long sequence) implements DeciderCommand {
 
+        /** Resources in one command; before version 7 of the ledger also the limit for a whole session. */
         public static final int RESOURCES_MAX = 64;
 
         public DecidesIn {
@@ -45,17 +49,47 @@ public sealed interface DeciderCommand extends SessionCommand {
     }
 
     /**
+     * Takes a resource off the list of those that may decide transactions of this session, because its data source was
+     * closed. The sender knows that every decision that it sent there is rolled back, or was reported to the group. Has
+     * to be sent with a request number, so that a late copy does not undo a later {@link DecidesIn}.
+     */
+    record DecidesNoMore(ResourceName resource) implements DeciderCommand {
+
+        @Override
+        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
+            return visitor.decidesNoMore(this);
+        }
+    }
+
+    /**
      * Asks whether a database has committed these transactions. Sent by the agent of a resource in which branches of
      * them are prepared, and whose session has ended or does nothing about them. Answered with {@link Result.Outcomes}:
      * COMMITTED and ABORTED are final; PENDING means that the databases are being asked, or that the owner may still
      * decide. The resource's agent is woken when they have answered.
+     *
+     * @param deciders for each transaction, who could have decided it; empty if that is not known of any. Needs version
+     *     7 of the ledger
      */
-    record Settle(ResourceName resource, List<Gtrid> gtrids) implements DeciderCommand {
+    record Settle(ResourceName resource, List<Gtrid> gtrids, List<DeciderTag> deciders) implements DeciderCommand {
 
         public static final int GTRIDS_MAX = 100;
 
         public Settle {
             gtrids = List.copyOf(gtrids);
+            deciders = deciders.stream().allMatch(DeciderTag.UNKNOWN::equals) ? List.of() : List.copyOf(deciders);
+            if (!deciders.isEmpty() && deciders.size() != gtrids.size()) {
+                throw new IllegalArgumentException(deciders.size() + " tags for " + gtrids.size() + " transactions");
+            }
+        }
+
+        /** Creates one that has every database asked in which the sessions decide. */
+        public Settle(ResourceName resource, List<Gtrid> gtrids) {
+            this(resource, gtrids, List.of());
+        }
+
+        /** Returns who could have decided the transaction at this index. */
+        public DeciderTag deciderOf(int index) {
+            return deciders.isEmpty() ? DeciderTag.UNKNOWN : deciders.get(index);
         }
 
         @Override
@@ -97,6 +131,23 @@ public sealed interface DeciderCommand extends SessionCommand {
         public Committed {
             transactions = List.copyOf(transactions);
             marks = List.copyOf(marks);
+        }
+
+        /** Creates one whose marks are the highest witnesses of each resource among these branches. */
+        public static Committed of(List<CommittedThere> transactions, List<DecidedBranch> branches) {
+            Map<ResourceName, DecidedBranch> highest = new TreeMap<>();
+            for (DecidedBranch branch : branches) {
+                if (number(branch) > 0) {
+                    highest.merge(branch.resource(), branch, (old, next) -> number(next) > number(old) ? next : old);
+                }
+            }
+            return new Committed(
+                    transactions,
+                    highest.values().stream().limit(CommandCodec.BRANCHES_MAX).toList());
+        }
+
+        private static long number(DecidedBranch branch) {
+            return branch.witness().withoutTimeline().number();
         }
 
         @Override
@@ -152,6 +203,8 @@ public sealed interface DeciderCommand extends SessionCommand {
     /** Handles every command: a new one breaks the compile until all visitors know it. */
     interface Visitor<R> {
         R decidesIn(DecidesIn command);
+
+        R decidesNoMore(DecidesNoMore command);
 
         R settle(Settle command);
 

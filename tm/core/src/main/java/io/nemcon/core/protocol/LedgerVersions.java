@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
  * 4   agents that know of version 3 come before those that don't
  * 5   the audit: what operators said is kept, and what they did outside of the ledger ({@link OperatorCommand.Note})
  * 6   transactions that a database decides under locks of their own ({@link DeciderCommand.KeepsLocks})
+ * 7   only databases that could have decided a transaction are asked about it; a session decides in any number of
+ *     them, and withdraws one that it has closed; a database that was set back is not believed when it says no
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -66,8 +68,11 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version a lock may wait for what databases say of its transaction. */
     public static final int WITH_KEPT_LOCKS = 6;
 
+    /** Since this version a transaction waits only for databases that could have decided it. */
+    public static final int WITH_DECIDER_TAGS = 7;
+
     /** The versions that this software knows. */
-    public static final LedgerVersions OURS = new LedgerVersions(WITH_KEPT_LOCKS, LedgerVersions::broughtBy);
+    public static final LedgerVersions OURS = new LedgerVersions(WITH_DECIDER_TAGS, LedgerVersions::broughtBy);
 
     private static int broughtBy(Command command) {
         if (command instanceof Command.FromOperator operator) {
@@ -75,6 +80,11 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
         }
         if (!(command instanceof Command.FromSession request)) {
             return FIRST;
+        }
+        if (request.body() instanceof DeciderCommand.DecidesNoMore
+                || request.body() instanceof DeciderCommand.Settle settle
+                        && !settle.deciders().isEmpty()) {
+            return WITH_DECIDER_TAGS;
         }
         if (request.body() instanceof DeciderCommand.KeepsLocks
                 || request.body() instanceof DeciderCommand.LookedThrough) {

@@ -1,13 +1,13 @@
 package io.nemcon.core.recovery;
 
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Prepared branches of transactions that a database may have decided. None is touched before the group knows that
@@ -18,7 +18,7 @@ final class DoubtfulBranches {
     private record Prepared(Listed branch, boolean ownerAlive) {}
 
     private final List<Prepared> prepared = new ArrayList<>();
-    private final Set<Gtrid> doubtful = new LinkedHashSet<>();
+    private final Map<Gtrid, DeciderTag> doubtful = new LinkedHashMap<>();
     private final Map<Gtrid, Outcome> settled = new HashMap<>();
 
     void beginRound() {
@@ -29,18 +29,20 @@ final class DoubtfulBranches {
 
     void add(Listed branch, boolean ownerAlive) {
         prepared.add(new Prepared(branch, ownerAlive));
-        doubtful.add(branch.known().gtrid());
+        doubtful.put(branch.known().gtrid(), branch.decider());
     }
 
     /** Returns the step that has the databases asked; empty if nothing is in doubt. */
     List<RecoveryStep> question() {
-        return doubtful.isEmpty() ? List.of() : List.of(new RecoveryStep.Settle(List.copyOf(doubtful)));
+        return doubtful.isEmpty()
+                ? List.of()
+                : List.of(new RecoveryStep.Settle(List.copyOf(doubtful.keySet()), List.copyOf(doubtful.values())));
     }
 
     /** Takes the answers to {@link #question}, in the same order; returns the commits and rollbacks that follow. */
     List<RecoveryStep> settled(List<Outcome> outcomes) {
         int next = 0;
-        for (Gtrid gtrid : doubtful) {
+        for (Gtrid gtrid : doubtful.keySet()) {
             settled.put(gtrid, outcomes.get(next++));
         }
         List<RecoveryStep> commands = new ArrayList<>();

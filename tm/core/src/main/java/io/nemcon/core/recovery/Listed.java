@@ -1,6 +1,7 @@
 package io.nemcon.core.recovery;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,8 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param preparedAgoMs its age by the resource's own clock; 0 if the resource does not tell
  * @param atWork whether it is not prepared yet. Such branches are listed by resources that keep them when their
  *     application has died; while that lives they are left alone
+ * @param decider who decides its transaction, as the branch recorded it when it was prepared
  */
-public record Listed(@Nullable BranchId branch, String text, long preparedAgoMs, boolean atWork) {
+public record Listed(@Nullable BranchId branch, String text, long preparedAgoMs, boolean atWork, DeciderTag decider) {
+
+    /** Creates the entry of a branch that has not recorded who decides. */
+    public Listed(@Nullable BranchId branch, String text, long preparedAgoMs, boolean atWork) {
+        this(branch, text, preparedAgoMs, atWork, DeciderTag.UNKNOWN);
+    }
 
     /** Creates the entry of a prepared branch. */
     public Listed(@Nullable BranchId branch, String text, long preparedAgoMs) {

@@ -1,6 +1,7 @@
 package io.nemcon.core.recovery;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.Witness;
@@ -27,10 +28,13 @@ public sealed interface RecoveryStep {
     /**
      * Has the group ask databases which of these transactions they have committed. Answered with
      * {@link RecoveryProtocol#settled}.
+     *
+     * @param deciders for each transaction, who could have decided it
      */
-    record Settle(List<Gtrid> gtrids) implements RecoveryStep {
+    record Settle(List<Gtrid> gtrids, List<DeciderTag> deciders) implements RecoveryStep {
         public Settle {
             gtrids = List.copyOf(gtrids);
+            deciders = List.copyOf(deciders);
         }
     }
 

@@ -205,7 +205,8 @@ final class RandomWorld {
     private void strayAnswer() {
         Phase before = commit.phase();
         int number = random.nextInt(branches.size() + 1);
-        boolean isAsked = waiting.stream().anyMatch(step -> step.toString().matches(".*=\\[?" + number + "]+"));
+        boolean isAsked =
+                waiting.stream().anyMatch(step -> step.toString().matches("\\w+\\[\\w+=\\[?" + number + "].*"));
         if (isAsked || before == Phase.ONE_PHASE) {
             return;
         }

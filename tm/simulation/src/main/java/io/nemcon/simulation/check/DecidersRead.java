@@ -1,5 +1,6 @@
 package io.nemcon.simulation.check;
 
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
@@ -91,7 +92,12 @@ final class DecidersRead {
                 known.addAll(where.resources());
             }
         } else if (command instanceof DeciderCommand.Settle settle && alive.test(sender)) {
-            settle.gtrids().forEach(this::ask);
+            for (int i = 0; i < settle.gtrids().size(); i++) {
+                ask(settle.gtrids().get(i));
+                askOnly(settle.gtrids().get(i), settle.deciderOf(i));
+            }
+        } else if (command instanceof DeciderCommand.DecidesNoMore withdrawn && alive.test(sender)) {
+            deciders.getOrDefault(sender, new TreeSet<>()).remove(withdrawn.resource());
         } else if (command instanceof DeciderCommand.Settled settled) {
             settled.committed().forEach(gtrid -> committed(gtrid, List.of()));
             settled.not().forEach(gtrid -> notThere(gtrid, settled.decider()));
@@ -112,6 +118,15 @@ final class DecidersRead {
             Set<ResourceName> waitedFor = new TreeSet<>(where);
             waitedFor.removeAll(answered.getOrDefault(gtrid, Set.of()));
             silent.putIfAbsent(gtrid, waitedFor);
+        }
+    }
+
+    /** A database that could not have decided the transaction counts as one that has said no. */
+    private void askOnly(Gtrid gtrid, DeciderTag decider) {
+        for (ResourceName other : List.copyOf(silent.getOrDefault(gtrid, Set.of()))) {
+            if (!decider.includes(other)) {
+                notThere(gtrid, other);
+            }
         }
     }
 

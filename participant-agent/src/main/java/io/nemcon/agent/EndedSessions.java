@@ -1,0 +1,120 @@
+package io.nemcon.agent;
+
+import io.nemcon.agent.DecisionRecords.ActiveSession;
+import io.nemcon.agent.DecisionRecords.Committed;
+import io.nemcon.core.id.GroupId;
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.DecidedBranch;
+import io.nemcon.core.protocol.DeciderCommand;
+import io.nemcon.core.protocol.IncidentKind;
+import io.nemcon.core.protocol.Outcome;
+import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.SessionCommand;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports the last commits of a process that died before it could. With each commit the group gets the witnesses of the
+ * other branches, so their agents verify them as they do after a decision by the group: a branch that somebody rolled
+ * back, or that its database lost, becomes an incident. Agent thread only.
+ */
+final class EndedSessions {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EndedSessions.class);
+
+    /** Sessions that one round looks at. The old records of any further ones are found by the sweep. */
+    private static final int SESSIONS_MAX = 1_000;
+
+    private static final int BATCH = DeciderCommand.Settle.GTRIDS_MAX;
+
+    private final AskedGroup group;
+    private final ResourceName resource;
+    private final DecisionRecords records;
+    private final GroupId groupId;
+
+    EndedSessions(AskedGroup group, ResourceName resource, DecisionRecords records, GroupId groupId) {
+        this.group = group;
+        this.resource = resource;
+        this.records = records;
+        this.groupId = groupId;
+    }
+
+    /** Deals with every session that has ended with its record still in the database. */
+    void run() throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+        List<ActiveSession> sessions = records.activeSessions(groupId, SESSIONS_MAX);
+        if (sessions.isEmpty()) {
+            return;
+        }
+        Set<Gtrid> ended = new HashSet<>();
+        for (Answer.OutcomeOf one :
+                outcomesOf(sessions.stream().map(ActiveSession::key).toList())) {
+            if (!one.ownerAlive()) {
+                ended.add(one.gtrid());
+            }
+        }
+        for (ActiveSession session : sessions) {
+            if (ended.contains(session.key())) {
+                finish(session);
+            }
+        }
+    }
+
+    /** The record goes last, so that another agent repeats the work if this one fails. */
+    private void finish(ActiveSession session)
+            throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+        Gtrid key = session.key();
+        if (!session.suspicion().isEmpty()) {
+            String evidence = "session " + key.session() + " ended before it had reported its last commits, and "
+                    + session.suspicion() + ": transactions of its last seconds may be missing in this database";
+            LOG.warn("resource {}: {}", resource, evidence);
+            group.request(new SessionCommand.OpenIncident(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence));
+        }
+        long next = 1;
+        List<Committed> commits;
+        do {
+            commits = records.commitsFrom(new Gtrid(key.group(), key.incarnation(), key.session(), next), BATCH);
+            if (!commits.isEmpty()) {
+                report(commits);
+                next = commits.get(commits.size() - 1).gtrid().sequence() + 1;
+            }
+        } while (commits.size() == BATCH);
+        records.remove(List.of(key));
+    }
+
+    /**
+     * Hands those of these commits to the group that it does not know yet, with their branches. Records without branches
+     * are left out, because the group would take such a transaction for finished.
+     */
+    void report(List<Committed> commits) throws GroupUnreachableException, InterruptedException {
+        Set<Gtrid> unknown = new HashSet<>();
+        for (Answer.OutcomeOf one :
+                outcomesOf(commits.stream().map(Committed::gtrid).toList())) {
+            if (one.outcome() == Outcome.PENDING) {
+                unknown.add(one.gtrid());
+            }
+        }
+        List<DeciderCommand.CommittedThere> news = new ArrayList<>();
+        List<DecidedBranch> marks = new ArrayList<>();
+        for (Committed commit : commits) {
+            if (unknown.contains(commit.gtrid()) && !commit.branches().isEmpty()) {
+                news.add(new DeciderCommand.CommittedThere(commit.gtrid(), commit.branches()));
+                marks.addAll(commit.branches());
+                marks.add(new DecidedBranch(resource, 0, commit.position()));
+            }
+        }
+        if (!news.isEmpty()) {
+            group.request(DeciderCommand.Committed.of(news, marks));
+        }
+    }
+
+    private List<Answer.OutcomeOf> outcomesOf(List<Gtrid> gtrids)
+            throws GroupUnreachableException, InterruptedException {
+        return group.query(new Query.Outcomes(gtrids), Answer.Outcomes.class).outcomes();
+    }
+}

@@ -1,0 +1,28 @@
+package io.nemcon.agent;
+
+import io.nemcon.core.id.GroupId;
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.protocol.Witness;
+import java.util.List;
+
+/** The decisions of a resource that only implements {@link RecoverableResource#decidedToCommit} and its companions. */
+record PlainDecisionRecords(RecoverableResource resource) implements DecisionRecords {
+
+    @Override
+    public Answer ask(Gtrid gtrid, boolean mayRuleOut) throws ResourceUnreachableException {
+        if (!mayRuleOut) {
+            return new Unknown("it can only be asked in a way that rules a commit out");
+        }
+        return resource.decidedToCommit(gtrid) ? new Committed(gtrid, List.of(), Witness.NONE) : new NotCommitted();
+    }
+
+    @Override
+    public List<NotedDecision> old(GroupId group, int max) throws ResourceUnreachableException {
+        return resource.oldDecisions(group, max);
+    }
+
+    @Override
+    public void remove(List<Gtrid> keys) throws ResourceUnreachableException {
+        resource.removeDecisions(keys);
+    }
+}

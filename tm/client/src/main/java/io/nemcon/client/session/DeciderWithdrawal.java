@@ -1,0 +1,58 @@
+package io.nemcon.client.session;
+
+import io.nemcon.client.group.Backoff;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.DeciderCommand;
+import io.nemcon.node.GroupException;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Tells the group that a database decides no more transactions of a session, and repeats that until it is answered. The
+ * request has a number, so the ledger carries it out once, and drops a copy that arrives after a new registration.
+ */
+final class DeciderWithdrawal extends NumberWindow.Slot {
+
+    private final Sessions sessions;
+    private final ClientSession session;
+    private final ResourceName resource;
+    private final Backoff backoff;
+    private final CompletableFuture<Void> over = new CompletableFuture<>();
+
+    private DeciderWithdrawal(Sessions sessions, ClientSession session, ResourceName resource) {
+        this.sessions = sessions;
+        this.session = session;
+        this.resource = resource;
+        this.backoff = new Backoff(sessions.host(), 20, 1_000);
+    }
+
+    /**
+     * Starts a withdrawal. The result completes when it can have no further effect, and never fails. A database that
+     * could not be withdrawn is merely asked in vain after a crash.
+     */
+    static CompletableFuture<Void> start(Sessions sessions, ClientSession session, ResourceName resource) {
+        DeciderWithdrawal withdrawal = new DeciderWithdrawal(sessions, session, resource);
+        if (session.requests().open(withdrawal)) {
+            withdrawal.send(true);
+        } else {
+            withdrawal.over.complete(null);
+        }
+        return withdrawal.over;
+    }
+
+    private void send(boolean first) {
+        Command command = new Command.FromSession(session.header(this), new DeciderCommand.DecidesNoMore(resource));
+        sessions.group().propose(command).whenComplete((result, failure) -> {
+            // An older group refuses the command. That rules it out only if no earlier copy may be on its way.
+            boolean refused = first
+                    && failure != null
+                    && Sessions.knowledgeOf(failure).knowledge() == GroupException.Knowledge.REFUSED;
+            if (failure == null || refused || session.ended()) {
+                session.requests().close(this);
+                over.complete(null);
+            } else if (!sessions.closing()) {
+                sessions.later(() -> send(false), backoff.nextMillis());
+            }
+        });
+    }
+}

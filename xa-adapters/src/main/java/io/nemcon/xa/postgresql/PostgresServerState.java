@@ -1,0 +1,110 @@
+package io.nemcon.xa.postgresql;
+
+import io.nemcon.xa.decision.ServerState;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.postgresql.PGConnection;
+
+/**
+ * The allow-list for last resource commit: a single PostgreSQL server that is reached directly and forces its commits to
+ * disk. Wherever a copy of the server can take over, the decision would depend on that copy, so the group decides. Every
+ * role may run the queries.
+ */
+final class PostgresServerState {
+
+    private static final String QUESTION = "select pg_catalog.pg_postmaster_start_time()::text as run, "
+            + PostgresTimelines.TIMELINE + " as timeline, (" + PostgresDecisionTable.OID + ")::text as decisions,"
+            + " pg_catalog.pg_backend_pid() as pid,"
+            + " pg_catalog.current_setting('synchronous_standby_names') <> '' as synchronous,"
+            + " pg_catalog.current_setting('fsync') = 'on' as forced,"
+            + " pg_catalog.current_setting('archive_mode') <> 'off' as archived,"
+            + " exists (select from pg_catalog.pg_replication_slots where slot_type = 'physical') or exists (select from"
+            + " pg_catalog.pg_stat_replication r where not exists (select from pg_catalog.pg_replication_slots s"
+            + " where s.active_pid = r.pid)) as streamed,"
+            + " exists (select from pg_catalog.pg_class c join pg_catalog.pg_namespace n on n.oid = c.relnamespace"
+            + " where n.nspname = 'nemcon' and c.relname = 'redo' and pg_catalog.has_schema_privilege(n.oid, 'usage')"
+            + " and pg_catalog.has_table_privilege(c.oid, 'select')) as redo_table";
+
+    private PostgresServerState() {}
+
+    /** @param restoreNoticed whether the data source compares the server with what the group knows of it */
+    static ServerState of(Connection connection, boolean restoreNoticed) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(QUESTION)) {
+            row.next();
+            boolean redo = row.getBoolean("redo_table") && hasRedoLog(connection);
+            return new ServerState(
+                    row.getString("run"),
+                    Objects.toString(row.getString("timeline"), ""),
+                    row.getBoolean("synchronous"),
+                    Objects.toString(row.getString("decisions"), ""),
+                    unsuitable(row, redo, restoreNoticed && isPooled(connection, row.getInt("pid"))),
+                    weakness(row, redo, restoreNoticed));
+        } catch (SQLException e) {
+            String state = String.valueOf(e.getSQLState());
+            if (!state.startsWith("42") && !state.startsWith("0A") && !state.startsWith("55")) {
+                throw e;
+            }
+            // a function is missing or forbidden, as on servers that only speak PostgreSQL's protocol
+            return new ServerState(
+                    "",
+                    "",
+                    false,
+                    "",
+                    "the server does not tell whether it is replicated",
+                    ServerState.RESTORE_UNNOTICED);
+        }
+    }
+
+    private static String unsuitable(ResultSet row, boolean redo, boolean pooled) throws SQLException {
+        if (row.getBoolean("synchronous")) {
+            return "it has a synchronous standby (synchronous_standby_names)";
+        } else if (row.getBoolean("streamed")) {
+            return "it has a standby or a physical replication slot, and a failover could lose decisions";
+        } else if (row.getBoolean("archived")) {
+            return "it archives its log (archive_mode), and a recovery from the archive could lose decisions";
+        } else if (!row.getBoolean("forced")) {
+            return "fsync is off";
+        } else if (pooled) {
+            return "it is reached through a pooler or proxy";
+        }
+        return redo ? "it has a redo log, which does not restore decisions" : "";
+    }
+
+    private static String weakness(ResultSet row, boolean redo, boolean restoreNoticed) throws SQLException {
+        List<String> sentences = new ArrayList<>();
+        if (!restoreNoticed) {
+            sentences.add("A restore from a backup may go unnoticed, and leave the last transactions committed only in"
+                    + " the other databases.");
+        }
+        if (!row.getBoolean("synchronous") && (row.getBoolean("streamed") || row.getBoolean("archived"))) {
+            sentences.add("A failover to an asynchronous standby, or a recovery from the archive, loses the last"
+                    + " decisions, and an operator has to settle those transactions.");
+        }
+        if (!row.getBoolean("forced")) {
+            sentences.add("With fsync off, a power failure may lose decisions that other databases have carried out.");
+        }
+        if (redo) {
+            sentences.add("The redo log restores work, but not decisions: resolve the transactions in doubt before you"
+                    + " apply it.");
+        }
+        return String.join(" ", sentences);
+    }
+
+    private static boolean hasRedoLog(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("select 1 from nemcon.redo where shipping_until <> 0")) {
+            return row.next();
+        }
+    }
+
+    /** A pooler gives its clients process ids of its own. */
+    private static boolean isPooled(Connection connection, int backendPid) throws SQLException {
+        return connection.unwrap(PGConnection.class).getBackendPID() != backendPid;
+    }
+}
