@@ -3,6 +3,7 @@ package io.nemcon.xa.mariadb;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -83,7 +84,12 @@ final class MariaDbCommands implements BranchCommands {
 
     @Override
     public Witness prepare() throws SQLException {
-        Witness witness = session.prepare();
+        return prepare(DeciderTag.UNKNOWN);
+    }
+
+    @Override
+    public Witness prepare(DeciderTag decider) throws SQLException {
+        Witness witness = session.prepare(decider);
         if (witness != null) {
             return witness;
         }
@@ -92,7 +98,7 @@ final class MariaDbCommands implements BranchCommands {
             return Witness.NONE;
         }
         tableMaker.make();
-        witness = session.prepare();
+        witness = session.prepare(decider);
         if (witness == null) {
             throw tableMaker.missingAgain();
         }

@@ -1,6 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
@@ -261,7 +262,7 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
      * @param owner the connection that the branch belongs to, or did
      * @param ageMs by the server's clock
      */
-    record PreparedRow(Owner owner, CommitKind kind, long ageMs) {}
+    record PreparedRow(Owner owner, CommitKind kind, long ageMs, DeciderTag decider) {}
 
     /** The row of a prepared branch; null if it has none. */
     @Nullable
@@ -271,17 +272,27 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
 
     /** The rows of these branches, whether they are committed or not. The table has to exist. */
     Map<BranchId, PreparedRow> uncommittedRows(WitnessTable table, List<BranchId> branches) throws SQLException {
+        List<BranchId> keys = new ArrayList<>(branches);
+        branches.forEach(branch -> keys.add(WitnessTable.deciderKey(branch)));
         execute(DIRTY_READ);
         Map<BranchId, PreparedRow> found = new HashMap<>();
         try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(table.rows(branches))) {
+                ResultSet rows = statement.executeQuery(table.rows(keys))) {
             while (rows.next()) {
-                BranchId branch = MariaDbXid.fromKey(rows.getBytes(1));
-                if (branch != null) {
+                BranchId key = MariaDbXid.fromKey(rows.getBytes(1));
+                if (key != null) {
                     Owner owner = new Owner(rows.getLong(2), rows.getLong(3));
                     long ageMs = TimeUnit.MICROSECONDS.toMillis(rows.getLong(5));
-                    found.put(branch, new PreparedRow(owner, CommitKind.of(rows.getInt(4)), ageMs));
+                    found.put(key, new PreparedRow(owner, CommitKind.of(rows.getInt(4)), ageMs, DeciderTag.UNKNOWN));
                 }
+            }
+        }
+        for (BranchId branch : branches) {
+            PreparedRow second = found.remove(WitnessTable.deciderKey(branch));
+            if (second != null) {
+                DeciderTag decider = new DeciderTag((int) second.owner().connectionId());
+                found.computeIfPresent(
+                        branch, (key, row) -> new PreparedRow(row.owner(), row.kind(), row.ageMs(), decider));
             }
         }
         return found;

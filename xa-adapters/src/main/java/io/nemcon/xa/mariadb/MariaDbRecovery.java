@@ -7,6 +7,7 @@ import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
 import io.nemcon.agent.WitnessedBranch;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
@@ -118,10 +119,23 @@ final class MariaDbRecovery implements RecoverableResource {
             long seenMs = TimeUnit.NANOSECONDS.toMillis(nowNanos - since);
             BranchId branch = one.branch();
             PreparedRow row = branch == null ? null : rows.get(branch);
-            described.add(new Listed(branch, one.text(), row == null ? seenMs : Math.max(seenMs, row.ageMs())));
+            long ageMs = row == null ? seenMs : Math.max(seenMs, row.ageMs());
+            DeciderTag decider = row == null ? DeciderTag.UNKNOWN : row.decider();
+            boolean onePhase = branch != null && isOnePhase(inspection, branch, row);
+            described.add(new Listed(branch, one.text(), ageMs, false, decider, onePhase));
         }
         seenSinceNanos.keySet().retainAll(there);
         return described;
+    }
+
+    /** Whether this branch was sent its commit without a vote, so that no decision will come. */
+    private boolean isOnePhase(MariaDbInspection inspection, BranchId branch, @Nullable PreparedRow row)
+            throws SQLException {
+        if (row != null) {
+            return row.kind() != CommitKind.TWO_PHASES;
+        }
+        return branch.resourceHash() == name().hash()
+                && recovered.doubtAbout(inspection, branch).isEmpty();
     }
 
     @Override

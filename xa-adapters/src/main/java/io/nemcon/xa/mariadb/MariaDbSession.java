@@ -1,6 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.DriverCalls;
@@ -90,10 +91,10 @@ final class MariaDbSession {
      * is as it was, and can go on.
      */
     @Nullable
-    Witness prepare() throws SQLException {
+    Witness prepare(DeciderTag decider) throws SQLException {
         answers.set();
-        String statements = table.insert(branch, owner, CommitKind.TWO_PHASES) + noted() + "; XA END " + xid
-                + "; XA PREPARE " + xid;
+        String statements =
+                table.insertVote(branch, owner, decider) + noted() + "; XA END " + xid + "; XA PREPARE " + xid;
         return leaveWitness("", statements, "XA PREPARE").map(Witness::new).orElse(null);
     }
 

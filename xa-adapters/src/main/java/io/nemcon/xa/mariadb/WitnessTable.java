@@ -1,6 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.util.HexFormat;
@@ -18,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * resource. It is a row of the same table, under a key that no branch can have (a sequence counts from 1). If a branch
  * has no row and is at or below the horizon, nothing is known of it. No clock has to be right for this: a wrong one
  * delays removals or leaves more outcomes unknown, but makes no answer false.
+ *
+ * A branch that another database may decide inserts a second row, with the DeciderTag in connection_id. It has the form
+ * of the witness of a one-phase commit, so the table needs no further column, and agents of every release remove it when
+ * it is old.
  *
  * The table is created by the first branch that needs it, not before: migration tools want an empty schema, and whoever
  * cleans a schema drops this table too. So nothing is known of a branch that is older than the table either.
@@ -117,10 +122,31 @@ final class WitnessTable {
 
     /** Inserts the row of a branch, and returns its {@code prepared_at}. */
     String insert(BranchId branch, Owner owner, CommitKind kind) {
-        return "INSERT INTO " + table + " (branch, connection_id, server_started, prepared_at, one_phase) VALUES ("
-                + MariaDbXid.key(branch) + ", " + owner.connectionId() + ", " + owner.serverStarted() + ", " + NOW
-                + ", "
-                + kind.stored() + ") RETURNING prepared_at";
+        return insert(values(branch, owner.connectionId(), owner.serverStarted(), kind));
+    }
+
+    /** Inserts the row of a branch that votes, and one that says who decides. Returns their {@code prepared_at}. */
+    String insertVote(BranchId branch, Owner owner, DeciderTag decider) {
+        String vote = values(branch, owner.connectionId(), owner.serverStarted(), CommitKind.TWO_PHASES);
+        if (!branch.mayBeDecidedElsewhere() || decider.equals(DeciderTag.UNKNOWN)) {
+            return insert(vote);
+        }
+        return insert(vote + ", " + values(deciderKey(branch), decider.value(), 0, CommitKind.ONE_PHASE));
+    }
+
+    /** The key of the row that says who decides this branch: its own, with a bit that no branch's number has. */
+    static BranchId deciderKey(BranchId branch) {
+        return new BranchId(branch.gtrid(), branch.resourceHash(), branch.number() | Integer.MIN_VALUE);
+    }
+
+    private String insert(String values) {
+        return "INSERT INTO " + table + " (branch, connection_id, server_started, prepared_at, one_phase) VALUES "
+                + values + " RETURNING prepared_at";
+    }
+
+    private static String values(BranchId key, long connectionId, long serverStarted, CommitKind kind) {
+        return "(" + MariaDbXid.key(key) + ", " + connectionId + ", " + serverStarted + ", " + NOW + ", "
+                + kind.stored() + ")";
     }
 
     /** Reads how many rows the branch has, and the horizon of its group and resource; both of one moment. */

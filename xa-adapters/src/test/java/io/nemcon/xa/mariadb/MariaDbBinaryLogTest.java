@@ -10,9 +10,12 @@ import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.NamedXa;
 import io.nemcon.client.branch.OnePhaseEnd;
+import io.nemcon.client.jta.NemconTransaction;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Query;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
@@ -22,6 +25,7 @@ import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.MariaDbServer;
 import io.nemcon.xa.testkit.TestBank;
 import io.nemcon.xa.testkit.TestMariaDb;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -37,6 +41,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mariadb.jdbc.MariaDbDataSource;
@@ -144,6 +149,55 @@ class MariaDbBinaryLogTest extends TestBank {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    void theAgentCommitsWhatAnEndedSessionHadCommittedInOnePhase(boolean witness, @TempDir Path folder)
+            throws Exception {
+        BranchId id;
+        try (Nemcon first = Nemcon.open(NemconConfig.embedded(folder))) {
+            first.userTransaction().begin();
+            id = BranchId.of(
+                    ((NemconTransaction) first.transactionManager().getTransaction()).gtrid(),
+                    new ResourceName("orders"),
+                    0);
+            first.userTransaction().rollback();
+        }
+        commitInOnePhaseAndCrash(id, witness);
+
+        try (Nemcon next = Nemcon.open(NemconConfig.embedded(folder));
+                NemconDataSource orders =
+                        NemconDataSource.builder(next, "orders").url(url).build()) {
+            await().atMost(SOON).until(() -> TestMariaDb.prepared(url).isEmpty());
+
+            assertThat(query(orders, BALANCE)).isEqualTo("90");
+            Answer incidents = next.agentPort().query(Query.Incidents.open()).get();
+            assertThat(((Answer.Incidents) incidents).incidents()).isEmpty();
+        }
+        assertCommittedOnBothServers();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void soItDoesWhileTheSessionLives(boolean witness) throws Exception {
+        try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory())) {
+            nemcon.userTransaction().begin();
+            Gtrid gtrid = ((NemconTransaction) nemcon.transactionManager().getTransaction()).gtrid();
+            nemcon.userTransaction().commit();
+            commitInOnePhaseAndCrash(
+                    BranchId.of(gtrid, new ResourceName("orders"), 0).decidedElsewhere(), witness);
+
+            try (NemconDataSource orders =
+                    NemconDataSource.builder(nemcon, "orders").url(url).build()) {
+                await().atMost(SOON).until(() -> query(orders, BALANCE), "90"::equals);
+
+                Answer incidents =
+                        nemcon.agentPort().query(Query.Incidents.open()).get();
+                assertThat(((Answer.Incidents) incidents).incidents()).isEmpty();
+            }
+        }
+        assertCommittedOnBothServers();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     void theAgentRefusesToRollItBack(boolean witness) throws Exception {
         commitInOnePhaseAndCrash(newBranch(), witness);
 
@@ -212,6 +266,7 @@ class MariaDbBinaryLogTest extends TestBank {
 
         try (RecoverableResource misled = new MariaDbRecovery(settings(url), new WitnessTable("mysql"))) {
             Listed listed = misled.prepared().get(0);
+            assertThat(listed.onePhase()).isFalse();
             assertThat(misled.commit(listed)).contains("its row is in `bank`.nemcon_witness", "witnessSchema");
         }
 

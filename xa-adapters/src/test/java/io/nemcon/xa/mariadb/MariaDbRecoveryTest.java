@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
+import io.nemcon.agent.WitnessedBranch;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
@@ -23,6 +25,7 @@ import io.nemcon.xa.testkit.TestMariaDb;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -302,6 +305,36 @@ class MariaDbRecoveryTest extends MariaDbTest {
         assertThat(resource.tidy()).isTrue();
         assertThat(resource.oldWitnesses(FakeTransactions.GROUP, 2)).isEmpty();
         assertThat(resource.tidy()).isFalse();
+    }
+
+    @Test
+    void aBranchRecordsWhoDecidesItInARowThatGoesByItself() throws Exception {
+        TestMariaDb.execute(url, "drop table if exists nemcon_witness", new WitnessTable(DATABASE).create());
+        transactions.databasesDecide = true;
+        NemconDataSource orders = open("orders");
+        var resource = registrar.resource("orders");
+        List<BranchId> branches = new ArrayList<>();
+        for (DeciderTag decider :
+                List.of(DeciderTag.of(new ResourceName("stock")), DeciderTag.GROUP, DeciderTag.UNKNOWN)) {
+            var transaction = withdrawTen(orders);
+            Branch branch = ending(transaction);
+            branch.prepare(decider);
+            branches.add(transaction.id("orders"));
+
+            assertThat(resource.prepared()).singleElement().satisfies(listed -> {
+                assertThat(listed.decider()).isEqualTo(decider);
+                assertThat(listed.onePhase()).isFalse();
+            });
+
+            branch.commit();
+            branch.release();
+        }
+        age(11);
+
+        assertThat(resource.oldWitnesses(FakeTransactions.GROUP, 10))
+                .extracting(WitnessedBranch::branch)
+                .containsExactlyElementsOf(branches);
+        assertThat(ask("select count(*) from nemcon_witness where one_phase")).isEqualTo("0");
     }
 
     @Test

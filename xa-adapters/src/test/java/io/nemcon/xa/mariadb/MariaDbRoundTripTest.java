@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.internal.Overlap;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.testkit.FaultyProxy;
 import io.nemcon.xa.testkit.TestMariaDb;
@@ -51,6 +52,16 @@ class MariaDbRoundTripTest extends MariaDbTest {
             transactions.commit();
             assertThat(proxy.messages() - before)
                     .as("start, update, prepare, commit")
+                    .isEqualTo(4);
+
+            before = proxy.messages();
+            transactions.databasesDecide = true;
+            Branch tagged = ending(withdrawTen(orders));
+            tagged.prepare(DeciderTag.GROUP);
+            tagged.commit();
+            tagged.release();
+            assertThat(proxy.messages() - before)
+                    .as("the same with a record of who decides")
                     .isEqualTo(4);
 
             before = proxy.messages();

@@ -38,14 +38,14 @@ final class Ages {
     /**
      * Returns the time since the branch's decision, not since its vote: while a group elects a leader the two are
      * seconds apart. A commit that is not in the group's list was decided after it, so its time begins when it was
-     * first seen. An abort may have no record.
+     * first seen. An abort may have no record, and a one-phase commit has none.
      */
     long decided(BranchId branch, Listed one, Outcome outcome, long nowMs) {
         Long agoMs = decidedAgoMs.get(branch);
         if (agoMs != null) {
             return agoMs;
         }
-        return outcome == Outcome.COMMITTED
+        return outcome == Outcome.COMMITTED && !one.onePhase()
                 ? nowMs - committedMs.computeIfAbsent(branch, first -> nowMs)
                 : prepared(branch, one, nowMs);
     }

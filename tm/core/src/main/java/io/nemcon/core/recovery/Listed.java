@@ -13,8 +13,21 @@ import org.jspecify.annotations.Nullable;
  * @param atWork whether it is not prepared yet. Such branches are listed by resources that keep them when their
  *     application has died; while that lives they are left alone
  * @param decider who decides its transaction, as the branch recorded it when it was prepared
+ * @param onePhase whether it was sent its commit without a vote, and a crash left it prepared. No decision will come,
+ *     and its application may have been told that it is committed
  */
-public record Listed(@Nullable BranchId branch, String text, long preparedAgoMs, boolean atWork, DeciderTag decider) {
+public record Listed(
+        @Nullable BranchId branch,
+        String text,
+        long preparedAgoMs,
+        boolean atWork,
+        DeciderTag decider,
+        boolean onePhase) {
+
+    /** Creates the entry of a branch that needs a decision. */
+    public Listed(@Nullable BranchId branch, String text, long preparedAgoMs, boolean atWork, DeciderTag decider) {
+        this(branch, text, preparedAgoMs, atWork, decider, false);
+    }
 
     /** Creates the entry of a branch that has not recorded who decides. */
     public Listed(@Nullable BranchId branch, String text, long preparedAgoMs, boolean atWork) {

@@ -248,25 +248,25 @@ public final class RecoveryProtocol {
     }
 
     private void act(Listed one, OutcomeOf outcome, Set<Gtrid> inquiries) {
+        // the group has no record of a one-phase commit, and what it presumes of one does not count
+        Outcome known = one.onePhase() && !open.containsKey(one.known()) ? Outcome.COMMITTED : outcome.outcome();
         boolean ownersTurn = outcome.ownerAlive()
-                && outcome.outcome() != Outcome.PENDING
-                && ages.decided(one.known(), one, outcome.outcome(), nowMs) < settings.lateAfterMs();
-        if (outcome.outcome() != Outcome.FORGOTTEN && !outcome.ownerAlive()) {
+                && known != Outcome.PENDING
+                && ages.decided(one.known(), one, known, nowMs) < settings.lateAfterMs();
+        if (known != Outcome.FORGOTTEN && !outcome.ownerAlive()) {
             ownerless.add(one.known());
         }
         if (endedByItself.containsKey(one.known())) {
             becomesAnothers(one.known());
             return; // the resource would only answer the same again
         }
-        switch (outcome.outcome()) {
-            case COMMITTED -> {
+        switch (known) {
+            case COMMITTED, ABORTED -> {
                 if (!ownersTurn) {
-                    commands.add(new RecoveryStep.Commit(one, outcome.ownerAlive()));
-                }
-            }
-            case ABORTED -> {
-                if (!ownersTurn) {
-                    commands.add(new RecoveryStep.Rollback(one, outcome.ownerAlive()));
+                    commands.add(
+                            known == Outcome.COMMITTED
+                                    ? new RecoveryStep.Commit(one, outcome.ownerAlive())
+                                    : new RecoveryStep.Rollback(one, outcome.ownerAlive()));
                 }
             }
             case PENDING -> {

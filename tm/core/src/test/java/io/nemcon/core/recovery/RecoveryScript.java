@@ -1,6 +1,7 @@
 package io.nemcon.core.recovery;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
@@ -129,7 +130,7 @@ final class RecoveryScript implements Script {
                 words.number("index", 50), words.option("scan", "no").equals("wanted"), branches);
     }
 
-    /** {@code t1:500ms} or {@code t1:at-work} */
+    /** {@code t1:500ms}, {@code t1:500ms:one-phase} or {@code t1:at-work} */
     private Listed listed(String item) {
         String[] parts = item.split(":");
         BranchId branch = branch(parts[0]);
@@ -138,7 +139,9 @@ final class RecoveryScript implements Script {
                 branch,
                 branch == null ? parts[0] : branch.toString(),
                 parts.length > 1 && !atWork ? StoryLine.milliseconds(parts[1]) : 0,
-                atWork);
+                atWork,
+                DeciderTag.UNKNOWN,
+                item.endsWith(":one-phase"));
         seen.put(parts[0], one);
         return one;
     }
