@@ -31,7 +31,8 @@ final class Failovers implements AutoCloseable {
     /** How long the operator takes for each step, while apps keep trying to work. */
     private static final Duration OPERATOR_DELAY = Duration.ofSeconds(4);
 
-    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final BankServer server;
     private final Operator operator;
@@ -61,18 +62,24 @@ final class Failovers implements AutoCloseable {
     Blow blow(PlannedFault fault, List<AppSeat> apps) {
         String victim = fault.victim();
         return switch (fault.kind()) {
-            case STANDBY_AWAY -> new Blow(victim, standby()::cutOff, standby()::reconnect);
-            case STANDBY_AWAY_PROMOTED -> new Blow(victim, standby()::cutOff, () -> promoteSynchronous(apps));
+            case STANDBY_AWAY -> new Blow(victim, this::cutOff, standby()::reconnect);
+            case STANDBY_AWAY_PROMOTED -> new Blow(victim, this::cutOff, () -> promoteSynchronous(apps));
             case STANDBY_AWAY_CRASH_PROMOTED -> new Blow(victim, this::cutOffAndCrash, () -> promoteSynchronous(apps));
-            case LAGGING_STANDBY_PROMOTED -> new Blow(victim, standby()::cutOff, () -> promoteLagging(apps));
+            case LAGGING_STANDBY_PROMOTED -> new Blow(victim, this::cutOff, () -> promoteLagging(apps));
             case BACKUP_RESTORED -> new Blow(victim, () -> backup = BaseBackup.take(server), () -> restore(apps));
             default -> throw new IllegalArgumentException(fault.kind() + " is no failover");
         };
     }
 
+    /** Waits for a moment at which apps are working, so that branches are prepared when the standby is cut off. */
+    private void cutOff() throws IOException, SQLException, InterruptedException {
+        awaitNewTransfer(BUSY_TIMEOUT);
+        standby().cutOff();
+    }
+
     /** After the restart, commits that waited for the standby are visible, although it does not have them. */
     private void cutOffAndCrash() throws IOException, SQLException, InterruptedException {
-        standby().cutOff();
+        cutOff();
         Thread.sleep(PlannedFaultKind.STALL.toMillis());
         server.lives().crash();
         server.startAgain();
@@ -86,7 +93,7 @@ final class Failovers implements AutoCloseable {
     }
 
     private void promoteLagging(List<AppSeat> apps) throws IOException, SQLException, InterruptedException {
-        if (!awaitNewTransfer()) {
+        if (!awaitNewTransfer(TIMEOUT)) {
             standby().reconnect();
             return;
         }
@@ -100,11 +107,11 @@ final class Failovers implements AutoCloseable {
         try (BankServer old = oldFiles.open()) {
             loss = new Loss(atMs, reported, suspended, Banks.contents(old), prepared(old), preparedOnNew);
         }
-        await(this::closeIncidents);
+        await(TIMEOUT, this::closeIncidents);
     }
 
     private void restore(List<AppSeat> apps) throws IOException, SQLException, InterruptedException {
-        if (!awaitNewTransfer()) {
+        if (!awaitNewTransfer(TIMEOUT)) {
             return;
         }
         long atMs = kill(apps);
@@ -114,16 +121,16 @@ final class Failovers implements AutoCloseable {
         loss = Loss.repaired(atMs, reported, Banks.contents(server));
         newest.restore();
         Thread.sleep(OPERATOR_DELAY.toMillis());
-        await(this::closeIncidents);
+        await(TIMEOUT, this::closeIncidents);
     }
 
     /**
      * Waits until a transfer is committed that was not even prepared before. Its loss has to be noticed, which is not
-     * promised for work in one database alone (docs/incidents.md). Returns false if there is none for a long time.
+     * promised for work in one database alone (docs/incidents.md). Returns false if there is none in time.
      */
-    private boolean awaitNewTransfer() throws SQLException, InterruptedException {
+    private boolean awaitNewTransfer(Duration timeout) throws SQLException, InterruptedException {
         int before = server.prepared().size() + Banks.transfers(server);
-        return await(() -> Banks.transfers(server) - server.prepared().size() > before);
+        return await(timeout, () -> Banks.transfers(server) - server.prepared().size() > before);
     }
 
     private static Set<Gtrid> prepared(BankServer on) throws SQLException {
@@ -147,7 +154,7 @@ final class Failovers implements AutoCloseable {
 
     private boolean awaitReport() throws InterruptedException {
         boolean reported =
-                await(() -> !operator.incidentsOfLoss(server.bank().name()).isEmpty());
+                await(TIMEOUT, () -> !operator.incidentsOfLoss(server.bank().name()).isEmpty());
         Thread.sleep(OPERATOR_DELAY.toMillis());
         return reported;
     }
@@ -177,8 +184,8 @@ final class Failovers implements AutoCloseable {
         boolean holds() throws IOException, SQLException, InterruptedException;
     }
 
-    private static boolean await(Condition condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    private static boolean await(Duration timeout, Condition condition) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (System.nanoTime() < deadline) {
             try {
                 if (condition.holds()) {
