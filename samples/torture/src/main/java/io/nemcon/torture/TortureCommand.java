@@ -317,7 +317,9 @@ public final class TortureCommand implements Callable<Integer> {
         return "./nemcon torture --seconds " + round.seconds() + " --seed " + round.seed() + " --setup " + round.setup()
                 + " --decided-by " + setting.decidedBy().name().toLowerCase(Locale.ROOT)
                 + (db == Db.postgres ? "" : " --db " + db)
-                + (setting.mode() == Mode.TWO_PHASE ? "" : " --mode " + setting.mode())
+                + (setting.mode() == Mode.TWO_PHASE
+                        ? ""
+                        : " --mode " + setting.mode().name().toLowerCase(Locale.ROOT))
                 + (round.seconds() > Round.SECONDS_MAX ? " --stay" : "");
     }
 

@@ -153,8 +153,8 @@ final class Failovers implements AutoCloseable {
     }
 
     private boolean awaitReport() throws InterruptedException {
-        boolean reported =
-                await(TIMEOUT, () -> !operator.incidentsOfLoss(server.bank().name()).isEmpty());
+        boolean reported = await(
+                TIMEOUT, () -> !operator.incidentsOfLoss(server.bank().name()).isEmpty());
         Thread.sleep(OPERATOR_DELAY.toMillis());
         return reported;
     }
