@@ -117,6 +117,7 @@ final class Drive {
             case NEW_SESSION -> {
                 seat.start();
                 seat.awaitReady();
+                deadline = System.nanoTime() + PASS_TIMEOUT.toNanos();
                 order(seat);
             }
             case LATE_PREPARE -> prepareLate(seat);
