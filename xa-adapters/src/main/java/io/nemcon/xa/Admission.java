@@ -1,6 +1,7 @@
 package io.nemcon.xa;
 
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.xa.socket.ChangingServer;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Refuses the use of a restarted database until the group has confirmed that it was not set back to an older state.
  * Costs one query for each connection of the pool, and one request to the group for each start of the server.
- * Thread-safe.
+ * Behind a pooler it costs one query for each use of a connection. Thread-safe.
  */
 final class Admission {
 
@@ -55,7 +56,10 @@ final class Admission {
         }
         Connection physical = pooled.unwrap(Connection.class);
         if (admitted.contains(physical)) {
-            return;
+            if (!(database instanceof ChangingServer server && server.hasServerChanged(pooled))) {
+                return;
+            }
+            admitted.remove(physical);
         }
         String life = database.lifeOf(pooled);
         if (life != null && !life.equals(admittedLife)) {

@@ -23,6 +23,11 @@ final class CaptureOption {
 
     private CaptureOption() {}
 
+    /** Returns the statement that turns capture on or off for one transaction, after a semicolon. */
+    static String forTransaction(boolean captured) {
+        return ";SET LOCAL nemcon.capture = '" + (captured ? "on" : "") + "'";
+    }
+
     /** Remembers the sessions whose capture was turned off; all others capture, by their login. Thread-safe. */
     static final class Sessions {
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Finds out, over one connection, how a one-phase commit ended that was not answered. The transaction id proves
  * something only if the server has not crashed since it was told: ids of lost transactions are given out again. While
  * this connection lives the server has not crashed; for the time before that, another backend as old as the branch is
- * the proof.
+ * the proof. A connection to a pooler outlives a crash, so there that proof is asked for after the answer.
  */
 final class LostCommit {
 
@@ -20,8 +20,8 @@ final class LostCommit {
     LostCommit(PostgresInspection inspection, Backend backend, @Nullable String toldXid) throws SQLException {
         this.inspection = inspection;
         this.backend = backend;
-        this.xid = toldXid != null ? toldXid : inspection.currentXid(backend);
-        this.crashed = toldXid != null && !inspection.outlived(backend);
+        this.xid = toldXid != null ? toldXid : backend.currentXid(inspection.connection());
+        this.crashed = toldXid != null && !backend.isShared() && !backend.isOutlived(inspection.connection());
     }
 
     /** Returns how the commit ended; null if the backend has not quite ended yet. */
@@ -36,7 +36,7 @@ final class LostCommit {
         }
         return switch (inspection.status(xid)) {
             case COMMITTED ->
-                crashed
+                crashed || (backend.isShared() && !backend.isOutlived(inspection.connection()))
                         ? OnePhaseEnd.unknown("the server may have crashed, so its answer about transaction " + xid
                                 + " may be about another one")
                         : replicated();

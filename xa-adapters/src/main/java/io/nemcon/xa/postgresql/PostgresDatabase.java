@@ -13,26 +13,34 @@ import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.redo.LeftReports;
+import io.nemcon.xa.socket.ChangingServer;
 import io.nemcon.xa.socket.OverlappingSockets;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
+import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
+import org.postgresql.PGConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A PostgreSQL database whose branches are prepared, or decide their transactions. Thread-safe. */
-final class PostgresDatabase implements AdaptedDatabase {
+final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresDatabase.class);
 
     private static final String OR_DECIDE =
             "; or leave it as it is and let databases decide: NemconConfig.decidedBy(DecidedBy.AUTO)";
+
+    private static final String READ_COMMITTED = "READ COMMITTED";
 
     private final AdapterSettings settings;
     private final PostgresTimelines timelines = new PostgresTimelines();
@@ -44,6 +52,9 @@ final class PostgresDatabase implements AdaptedDatabase {
 
     /** Whether the group's ledger accepts witnesses with a timeline. */
     private volatile boolean timelinesTaken;
+
+    /** Behind a pooler, the pool's isolation level, which is set for each transaction; null for the server's default. */
+    private volatile @Nullable String isolation;
 
     private PostgresDatabase(AdapterSettings settings, boolean preparable) {
         this.settings = settings;
@@ -75,7 +86,35 @@ final class PostgresDatabase implements AdaptedDatabase {
                 LOG.warn("resource {}: {}", settings.name(), one.sentence());
             }
         }
-        return new PostgresDatabase(settings, preparable);
+        PostgresDatabase database = new PostgresDatabase(settings, preparable);
+        if (facts.findings().stream().anyMatch(one -> one.check().equals(PostgresFacts.POOLER))) {
+            database.timelines.foundPooler();
+        }
+        return database;
+    }
+
+    /** Asks whether there is a pooler. If the server does not answer, the pool's first connection reports that. */
+    boolean detectPooler() {
+        try (Connection connection = Connecting.connect(
+                settings.url(),
+                settings.driverProperties(),
+                settings.verifyTimeout().toMillis())) {
+            connection.setNetworkTimeout(null, millis(settings.verifyTimeout()));
+            if (Pooler.detect(connection)) {
+                timelines.foundPooler();
+            }
+        } catch (SQLException e) {
+            LOG.debug("resource {}: it is not known yet whether there is a pooler", settings.name(), e);
+        }
+        return isBehindPooler();
+    }
+
+    boolean isBehindPooler() {
+        return timelines.isBehindPooler();
+    }
+
+    private static int millis(Duration limit) {
+        return (int) Math.min(limit.toMillis(), Integer.MAX_VALUE);
     }
 
     /** Sets up connections without auto-commit, whose BEGIN goes with the first statement. */
@@ -92,6 +131,75 @@ final class PostgresDatabase implements AdaptedDatabase {
         settings.optionsOfDriver().forEach(pool::addDataSourceProperty);
         OverlappingSockets.useIn(pool, Driver.class);
         pool.setExceptionOverride(new KeepOnUnsupported());
+        if (isBehindPooler()) {
+            avoidSessionState(pool);
+        }
+    }
+
+    /** Keeps pool and driver from setting anything for a session. */
+    private void avoidSessionState(HikariConfig pool) {
+        if (pool.getSchema() != null) {
+            throw new IllegalStateException("resource " + settings.name() + ": behind a pooler the pool's schema would"
+                    + " be set for other clients; remove it, and use ALTER ROLE ... SET search_path");
+        }
+        pool.addDataSourceProperty(Pooler.PREPARE_THRESHOLD, "0");
+        String level = pool.getTransactionIsolation();
+        if (level != null) {
+            isolation = isolationInSql(level);
+            pool.setTransactionIsolation(null);
+            LOG.warn(
+                    "resource {}: behind a pooler its isolation level holds only in Nemcon's transactions; for other"
+                            + " work use ALTER ROLE ... SET default_transaction_isolation",
+                    settings.name());
+        }
+    }
+
+    /** @param level the name or the value of a constant of {@link Connection}, as the pool accepts it */
+    private String isolationInSql(String level) {
+        return switch (level.toUpperCase(Locale.ROOT)) {
+            case "TRANSACTION_READ_UNCOMMITTED", "1" -> "READ UNCOMMITTED";
+            case "TRANSACTION_READ_COMMITTED", "2" -> READ_COMMITTED;
+            case "TRANSACTION_REPEATABLE_READ", "4" -> "REPEATABLE READ";
+            case "TRANSACTION_SERIALIZABLE", "8" -> "SERIALIZABLE";
+            default ->
+                throw new IllegalArgumentException(
+                        "resource " + settings.name() + ": PostgreSQL has no isolation level " + level);
+        };
+    }
+
+    /** Whether transactions get another isolation level than READ COMMITTED, although their sessions do not show it. */
+    boolean setsOtherIsolation() {
+        String level = isolation;
+        return level != null && !level.equals(READ_COMMITTED);
+    }
+
+    /**
+     * Opens the session of a branch. Behind a pooler that begins its transaction.
+     *
+     * @param localSettings what to set for the transaction behind a pooler: see {@link Pooler.Start}
+     */
+    PostgresSession session(Connection connection, String localSettings) throws SQLException {
+        if (!isBehindPooler()) {
+            return new PostgresSession(connection, settings.answerTimeout(), null);
+        }
+        connection.unwrap(PGConnection.class).setPrepareThreshold(0); // the URL may say otherwise
+        String level = isolation;
+        String all = level == null ? localSettings : ";SET TRANSACTION ISOLATION LEVEL " + level + localSettings;
+        return new PostgresSession(
+                connection, settings.answerTimeout(), new Pooler.Start(timelines.runOf(connection), all));
+    }
+
+    @Override
+    public boolean hasServerChanged(Connection connection) throws SQLException {
+        if (!isBehindPooler()) {
+            return false;
+        }
+        int before = connection.getNetworkTimeout();
+        connection.setNetworkTimeout(
+                null, millis(settings.answerTimeout())); // a pooler waits for a server that is away
+        String run = PostgresTimelines.ask(connection, "select " + Pooler.RUN, 1)[0];
+        connection.setNetworkTimeout(null, before); // after an exception the connection leaves the pool
+        return !String.valueOf(run).equals(timelines.runOf(connection));
     }
 
     /** Keeps a connection that answered "feature not supported", which the pool would take for broken. */
@@ -107,7 +215,7 @@ final class PostgresDatabase implements AdaptedDatabase {
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection connection) throws SQLException {
         try {
-            PostgresSession session = new PostgresSession(connection.connection(), settings.answerTimeout());
+            PostgresSession session = session(connection.connection(), "");
             PostgresWork work = new PostgresWork(session);
             PostgresVerifier verifier =
                     new PostgresVerifier(settings, timelines.of(connection.connection()), timelinesTaken);

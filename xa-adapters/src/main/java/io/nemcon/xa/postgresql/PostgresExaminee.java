@@ -57,14 +57,17 @@ final class PostgresExaminee implements Examinee {
         }
     }
 
-    /** Waits first for the session to end by itself: ending it by force leaves a line in the server's log. */
+    /**
+     * Waits first for the session to end by itself: ending it by force leaves a line in the server's log. Behind a pooler
+     * the session has ended with the client's connection, and its backend serves others.
+     */
     @Override
     public void endSession(String session) throws SQLException {
         int pid = Integer.parseInt(session);
         Duration patience = settings.verifyTimeout().dividedBy(2);
         try (PostgresInspection server =
                 PostgresInspection.open(settings, settings.verifyTimeout().toMillis())) {
-            if (isGone(server, pid, patience)) {
+            if (server.isPooled() || isGone(server, pid, patience)) {
                 return;
             }
             server.text("select pg_terminate_backend(" + pid + ")");

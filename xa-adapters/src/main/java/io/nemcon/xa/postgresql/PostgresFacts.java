@@ -7,6 +7,7 @@ import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,9 @@ final class PostgresFacts {
     private static final int IN_USE_PERCENT_MAX = 80;
 
     static final String PREPARED = "max_prepared_transactions";
+
+    /** Name of the check that is made only behind a pooler. */
+    static final String POOLER = "pooler";
 
     private static final int OLD_SECONDS = 300;
 
@@ -83,7 +87,7 @@ final class PostgresFacts {
                                 "driver version",
                                 driver + " needs a message more for a commit",
                                 "use org.postgresql:postgresql 42.7.2 or newer"));
-        facts.directConnection();
+        facts.pooler(settings);
         facts.preparedTransactions(settings.maySkipPrepare());
         if (forOthers) {
             facts.findings.add(new PostgresRights(server).finding());
@@ -138,15 +142,26 @@ final class PostgresFacts {
         }
     }
 
-    private void directConnection() throws SQLException {
-        long seen = number("select pg_backend_pid()");
-        if (seen != server.backendPid()) {
-            findings.add(Finding.problem(
-                    "direct connection",
-                    "a proxy sits between this process and the server (backend " + seen + " calls itself "
-                            + server.backendPid() + "), so a lost connection could not be told from a slow one",
-                    "connect to the server itself"));
+    /** Behind a pooler, tries whether a transaction can be recognized on the server, as it must be to be ended. */
+    private void pooler(AdapterSettings settings) throws SQLException {
+        if (!server.isPooled()) {
+            return;
         }
+        Connection connection = server.connection();
+        connection.setAutoCommit(false);
+        PostgresSession trial = new PostgresSession(connection, settings.verifyTimeout(), new Pooler.Start(null, ""));
+        boolean visible = trial.backend().isVisible(connection);
+        trial.reset();
+        connection.setAutoCommit(true);
+        findings.add(
+                visible
+                        ? Finding.ok(POOLER, "the server is reached through a pooler, and nothing is set for a session")
+                        : Finding.problem(
+                                POOLER,
+                                "the server is reached through a pooler or proxy and does not show which backend runs a"
+                                        + " transaction, so a lost connection could not be told from a slow one",
+                                "set track_activities = on and use org.postgresql:postgresql 42.7.2 or newer, or connect"
+                                        + " to the server itself"));
     }
 
     private void preparedTransactions(boolean maySkip) throws SQLException {

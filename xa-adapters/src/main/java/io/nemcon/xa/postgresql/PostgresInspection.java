@@ -11,7 +11,6 @@ import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Deadline;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -24,6 +23,7 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
 
 /**
  * A connection outside the pool, over which the database is asked about branches and told to end them. Every answer has
@@ -36,6 +36,10 @@ final class PostgresInspection implements AutoCloseable {
     private static final long TIDYING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Connection connection;
+
+    /** Behind a pooler, the value of {@link Pooler#RUN} when the connection was opened; otherwise null. */
+    private @Nullable String run;
+
     private boolean positionTold;
     private @Nullable Boolean workKept;
     private long timeline = PostgresTimelines.UNKNOWN;
@@ -80,12 +84,34 @@ final class PostgresInspection implements AutoCloseable {
 
     /**
      * Refuses a standby. Also goes back to the role that logged in: one that the server sets for it may not see the
-     * login's own sessions, nor end them.
+     * login's own sessions, nor end them. Behind a pooler the role is left as it is.
      */
     private void requirePrimary() throws SQLException {
-        if (isTrue("select pg_is_in_recovery() from set_config('role', 'none', false)")) {
-            throw new SQLException(
-                    "the server is a standby; name the primary in the URL, or add targetServerType=primary", "57P03");
+        int pid = connection.unwrap(PGConnection.class).getBackendPID();
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("select pg_is_in_recovery(), " + Pooler.PID + ", " + Pooler.RUN
+                        + ", case when " + Pooler.PID + " = " + pid + " then set_config('role', 'none', false) end")) {
+            row.next();
+            if (row.getBoolean(1)) {
+                throw new SQLException(
+                        "the server is a standby; name the primary in the URL, or add targetServerType=primary",
+                        "57P03");
+            }
+            run = Pooler.detect(connection, row.getInt(2)) ? row.getString(3) : null;
+        }
+    }
+
+    boolean isPooled() {
+        return run != null;
+    }
+
+    /**
+     * Throws if a pooler has connected to another run of the server since this connection was opened. A direct connection
+     * would have been lost, so nothing is sent over one.
+     */
+    void requireSameServer() throws SQLException {
+        if (run != null && !run.equals(Pooler.runOf(connection))) {
+            throw Pooler.serverChanged();
         }
     }
 
@@ -262,7 +288,7 @@ final class PostgresInspection implements AutoCloseable {
         };
     }
 
-    /** The server's timeline, which stays the same while the connection lives. */
+    /** The server's timeline, which stays the same while the connection lives: see {@link #requireSameServer}. */
     private long timeline() throws SQLException {
         if (timeline == PostgresTimelines.UNKNOWN) {
             timeline = PostgresTimelines.parse(text(PostgresTimelines.question()));
@@ -270,59 +296,15 @@ final class PostgresInspection implements AutoCloseable {
         return timeline;
     }
 
-    /**
-     * Ends a backend. Returns true once it is gone, and with it anything it might still have done. Returns false if it
-     * has only been told to end, if this role can't see it, or if another one may have got its pid: that one is left
-     * alone.
-     */
+    /** See {@link Backend#end}. */
     boolean end(Backend backend) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(
-                "select case when backend_start <= clock_timestamp() - make_interval(secs => ?)"
-                        + " then pg_terminate_backend(pid) end"
-                        + " from pg_stat_activity where pid = ?")) {
-            statement.setDouble(1, backend.ageSeconds());
-            statement.setInt(2, backend.pid());
-            try (ResultSet rows = statement.executeQuery()) {
-                return !rows.next();
-            }
-        }
-    }
-
-    /** The id of the transaction that a backend is in, as 64 bits; null if there is none, or the backend is gone. */
-    @Nullable
-    String currentXid(Backend backend) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(
-                "select backend_xid::text, pg_snapshot_xmax(pg_current_snapshot())::text from pg_stat_activity"
-                        + " where pid = ? and backend_start <= clock_timestamp() - make_interval(secs => ?)")) {
-            statement.setInt(1, backend.pid());
-            statement.setDouble(2, backend.ageSeconds());
-            try (ResultSet rows = statement.executeQuery()) {
-                if (!rows.next() || rows.getString(1) == null) {
-                    return null;
-                }
-                return withEpoch(Long.parseLong(rows.getString(1)), Long.parseLong(rows.getString(2)));
-            }
-        }
+        return backend.end(connection);
     }
 
     /** Extends the low half of an id to 64 bits: the highest such id that is not above the next one to be given out. */
     static String withEpoch(long low, long next) {
         long full = (next & ~0xFFFFFFFFL) | low;
         return Long.toString(full > next ? full - (1L << 32) : full);
-    }
-
-    /**
-     * Whether some backend has existed since before this one was first seen, which proves that the server has not
-     * crashed since.
-     */
-    boolean outlived(Backend backend) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement("select exists (select from pg_stat_activity"
-                + " where backend_start <= clock_timestamp() - make_interval(secs => ?))")) {
-            statement.setDouble(1, backend.ageSeconds());
-            try (ResultSet rows = statement.executeQuery()) {
-                return rows.next() && rows.getBoolean(1);
-            }
-        }
     }
 
     @Nullable
@@ -335,11 +317,6 @@ final class PostgresInspection implements AutoCloseable {
 
     private boolean isTrue(String query) throws SQLException {
         return "t".equals(text(query));
-    }
-
-    /** The pid as the driver knows it; differs from the server's own where a proxy sits between. */
-    int backendPid() throws SQLException {
-        return connection.unwrap(org.postgresql.PGConnection.class).getBackendPID();
     }
 
     private void closeAfter(SQLException trouble) {

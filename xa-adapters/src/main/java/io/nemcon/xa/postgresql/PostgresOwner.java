@@ -10,11 +10,19 @@ import org.jspecify.annotations.Nullable;
  * The role that prepared a branch. Only that role and superusers may end the branch. It is the role that was set at
  * that time, which need not be the one that the session has now, or that another session logs in with.
  *
- * @param taken whether the session may take this role
+ * @param taken whether the session may take this role; behind a pooler, whether it has no need to
  * @param session the user that the session logged in with
  * @param before the role that the session has at present; {@code none} if it took none
+ * @param pooled whether the session is behind a pooler. It takes no role then: the commands that end a branch can't run
+ *     in a transaction, so the role would be set for the backend, which other clients get.
  */
-record PostgresOwner(String role, boolean taken, String session, String before) {
+record PostgresOwner(String role, boolean taken, String session, String before, boolean pooled) {
+
+    /**
+     * Statements that precede PREPARE behind a pooler, so that the branch belongs to the role that the login begins with
+     * on every backend. Deferred triggers run first, in the role that the application has chosen.
+     */
+    static final String BACK_TO_DEFAULT = "SET CONSTRAINTS ALL IMMEDIATE;SET LOCAL role TO DEFAULT;";
 
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
@@ -23,7 +31,8 @@ record PostgresOwner(String role, boolean taken, String session, String before) 
             + " case when current_setting('server_version_num')::int < 160000 then 'MEMBER' else 'SET' end)";
 
     private static final String OWNERS =
-            "select r.rolname, " + MAY_TAKE + ", session_user, current_setting('role') from pg_roles r";
+            "select r.rolname, " + MAY_TAKE + ", session_user, current_setting('role'), " + Pooler.PID
+                    + ", r.rolname = current_user or (select rolsuper from pg_roles where rolname = current_user) from pg_roles r";
 
     /** Returns no row if the present role may end the branch itself. */
     private static final String OF_BRANCH = OWNERS + " join pg_prepared_xacts p on p.owner = r.rolname"
@@ -62,6 +71,10 @@ record PostgresOwner(String role, boolean taken, String session, String before) 
         if (!owner.taken) {
             throw new NotTakenException(owner);
         }
+        if (owner.pooled) {
+            execute(connection, whole);
+            return;
+        }
         take(connection, owner.role);
         try {
             execute(connection, whole);
@@ -88,18 +101,26 @@ record PostgresOwner(String role, boolean taken, String session, String before) 
     private static @Nullable PostgresOwner first(Connection connection, String question) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(question)) {
-            return rows.next()
-                    ? new PostgresOwner(rows.getString(1), rows.getBoolean(2), rows.getString(3), rows.getString(4))
-                    : null;
+            if (!rows.next()) {
+                return null;
+            }
+            boolean pooled = Pooler.detect(connection, rows.getInt(5));
+            return new PostgresOwner(
+                    rows.getString(1), rows.getBoolean(pooled ? 6 : 2), rows.getString(3), rows.getString(4), pooled);
         }
     }
 
     /** What keeps the session from ending this role's branches, and what to do about it; empty if nothing does. */
     String hindrance() {
-        return taken
-                ? ""
-                : "role " + role + " prepared them, and only it or a superuser may end them: GRANT " + quoted(role)
-                        + " TO " + quoted(session);
+        return taken ? "" : "role " + role + " prepared them, and only it or a superuser may end them: " + remedy();
+    }
+
+    /** What lets an agent end this role's branches. */
+    String remedy() {
+        return pooled
+                ? "no role can be taken behind a pooler, so let an agent log in as " + quoted(role)
+                        + ", or connect it to the server itself"
+                : "GRANT " + quoted(role) + " TO " + quoted(session);
     }
 
     private static String quoted(String role) {

@@ -173,7 +173,10 @@ final class PostgresRecovery implements RecoverableResource {
                         settings, settings.verifyTimeout().toMillis());
                 inspection = open;
             }
-            return question.ask(open);
+            open.requireSameServer();
+            T answer = question.ask(open);
+            open.requireSameServer();
+            return answer;
         } catch (SQLException e) {
             close();
             throw new ResourceUnreachableException(

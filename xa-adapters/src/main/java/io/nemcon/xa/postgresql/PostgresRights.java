@@ -4,7 +4,6 @@ import io.nemcon.xa.diagnosis.Finding;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Checks whether a user could end branches that other roles prepared, the way an agent does. A standing agent has to;
@@ -75,13 +74,14 @@ final class PostgresRights {
         return (roles.size() == 1 ? "role " : "roles ") + String.join(", ", roles);
     }
 
-    private String grants(List<String> roles) {
-        return roles.stream()
-                .map(role -> "GRANT " + quoted(role) + " TO " + quoted(user))
-                .collect(Collectors.joining("; "));
-    }
-
-    private static String quoted(String role) {
-        return '"' + role.replace("\"", "\"\"") + '"';
+    private String grants(List<String> roles) throws SQLException {
+        List<String> remedies = new ArrayList<>();
+        for (String role : roles) {
+            PostgresOwner owner = PostgresOwner.named(server.connection(), role);
+            if (owner != null) {
+                remedies.add(owner.remedy());
+            }
+        }
+        return String.join("; ", remedies);
     }
 }

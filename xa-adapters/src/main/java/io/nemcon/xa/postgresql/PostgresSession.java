@@ -43,19 +43,32 @@ final class PostgresSession implements Decisions.Work {
     private static final Map<String, String> DECIDE = new ConcurrentHashMap<>();
 
     private final BaseConnection connection;
-    private final Backend backend;
+    private final Pooler.@Nullable Start pooled;
+    private volatile Backend backend;
     private final int answerTimeoutMs;
     private final PreferQueryMode modeOfWork;
     private final AutoSave savepointsOfWork;
     private int networkTimeoutBefore = -1;
 
-    PostgresSession(Connection pooled, Duration answerTimeout) throws SQLException {
+    /** @param pooled null for a direct connection, whose transaction begins with its first statement */
+    PostgresSession(Connection borrowed, Duration answerTimeout, Pooler.@Nullable Start pooled) throws SQLException {
         long sinceNanos = System.nanoTime();
-        this.connection = pooled.unwrap(BaseConnection.class);
+        this.connection = borrowed.unwrap(BaseConnection.class);
+        this.pooled = pooled;
         this.backend = new Backend(connection.getBackendPID(), sinceNanos);
         this.answerTimeoutMs = (int) Math.min(answerTimeout.toMillis(), Integer.MAX_VALUE);
         this.modeOfWork = connection.getPreferQueryMode();
         this.savepointsOfWork = connection.getAutosave();
+        beginIfPooled();
+        restoreSettings();
+    }
+
+    private void beginIfPooled() throws SQLException {
+        Pooler.Start start = pooled;
+        if (start != null) {
+            limitAnswers();
+            backend = DriverCalls.answer(() -> start.begin(connection));
+        }
     }
 
     Backend backend() {
@@ -101,7 +114,8 @@ final class PostgresSession implements Decisions.Work {
         limitAnswers();
         String end = "PREPARE TRANSACTION " + PostgresGid.quoted(gid);
         try (Statement statement = connection.createStatement()) {
-            statement.execute("select " + number + ", " + SynchronousCommit.WARNED + ";" + end);
+            statement.execute("select " + number + ", " + SynchronousCommit.WARNED + ";"
+                    + (pooled == null ? "" : PostgresOwner.BACK_TO_DEFAULT) + end);
             return answeredAndEnded(statement, end);
         }
     }
@@ -175,21 +189,6 @@ final class PostgresSession implements Decisions.Work {
         return connection.createArrayOf("bytea", ids);
     }
 
-    /**
-     * Answer to a vote that may have committed others.
-     *
-     * @param number the transaction's id
-     * @param hasWaited whether a statement of the transaction had to wait for a branch
-     * @param others number of others that are committed
-     */
-    record Voted(long number, boolean hasWaited, int others) {
-
-        private static Voted of(String answer) {
-            long bits = Long.parseLong(answer);
-            return new Voted(bits >> 5, (bits & 1) != 0, (int) (bits >> 1 & 15));
-        }
-    }
-
     /** Like {@link #vote}, for a branch whose commit decides its transaction: also inserts the row that says so. */
     String voteAndDecide(Decision decision, BranchId branch) throws SQLException {
         limitAnswers();
@@ -231,6 +230,7 @@ final class PostgresSession implements Decisions.Work {
         rollback();
         connection.setReadOnly(false);
         try {
+            beginIfPooled();
             return vote(branch, decided);
         } finally {
             connection.setReadOnly(true);
@@ -409,20 +409,9 @@ final class PostgresSession implements Decisions.Work {
                 if (!PostgresErrors.is(e, PostgresErrors.INSUFFICIENT_PRIVILEGE)) {
                     throw e;
                 }
-                endAsItsOwner(command, gid);
+                PostgresOwner.end(connection, command, gid); // it had taken another role than its session has
             }
         });
-    }
-
-    /**
-     * Ends the branch in the name of its owner, because the transaction had taken another role than its session has.
-     */
-    private void endAsItsOwner(String command, String gid) throws SQLException {
-        String role = String.valueOf(answer("show role"));
-        PostgresOwner.end(connection, command, gid);
-        if (!role.equals("none")) {
-            execute("SET ROLE \"" + role.replace("\"", "\"\"") + '"');
-        }
     }
 
     private void execute(String command) throws SQLException {
@@ -446,6 +435,10 @@ final class PostgresSession implements Decisions.Work {
     void reset() throws SQLException {
         rollback();
         connection.setAutoCommit(false);
+        restoreSettings();
+    }
+
+    private void restoreSettings() throws SQLException {
         switchTo(modeOfWork);
         connection.setAutosave(savepointsOfWork);
         if (networkTimeoutBefore >= 0) {

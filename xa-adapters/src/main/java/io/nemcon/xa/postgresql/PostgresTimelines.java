@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Remembers the timeline of the server behind each connection of a pool. A standby that takes over without the last
  * transactions begins a new timeline and gives their ids out again, so an id proves something in its own timeline only.
- * Read together with the server's start time, once for each connection. Thread-safe.
+ * Read together with the server's start time, once for each connection. Behind a pooler it holds for as long as
+ * {@link Pooler#RUN} stays the same. Thread-safe.
  */
 final class PostgresTimelines {
 
@@ -33,6 +34,11 @@ final class PostgresTimelines {
                     + " (select n.oid from pg_catalog.pg_namespace n where n.nspname = 'nemcon' and has_schema_privilege(n.oid, 'usage')))";
 
     private final Map<Connection, Long> byConnection = Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** The value of {@link Pooler#RUN} that was read together with each connection's timeline. */
+    private final Map<Connection, String> runs = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private volatile boolean behindPooler;
 
     /** False once the server has refused to tell, as some do that have no such log. */
     private volatile boolean told = true;
@@ -57,8 +63,10 @@ final class PostgresTimelines {
             try {
                 String[] answer = ask(
                         pooled,
-                        "select " + LIFE + ", " + TIMELINE + ", " + KEPT + ", " + PostgresDeciderTags.ALLOWED,
-                        4);
+                        "select " + LIFE + ", " + TIMELINE + ", " + KEPT + ", " + PostgresDeciderTags.ALLOWED + ", "
+                                + Pooler.PID + ", " + Pooler.RUN,
+                        6);
+                noteRun(pooled, answer[4], answer[5]);
                 tagsAllowed = "t".equals(answer[3]);
                 kept = "t".equals(answer[2]);
                 byConnection.put(pooled.unwrap(Connection.class), parse(answer[1]));
@@ -70,7 +78,31 @@ final class PostgresTimelines {
                 told = false;
             }
         }
-        return String.valueOf(ask(pooled, "select " + LIFE, 1)[0]);
+        String[] answer = ask(pooled, "select " + LIFE + ", " + Pooler.PID + ", " + Pooler.RUN, 3);
+        noteRun(pooled, answer[1], answer[2]);
+        return String.valueOf(answer[0]);
+    }
+
+    private void noteRun(Connection pooled, @Nullable String pid, @Nullable String run) throws SQLException {
+        if (Pooler.detect(pooled, Integer.parseInt(String.valueOf(pid)))) {
+            behindPooler = true;
+        }
+        runs.put(pooled.unwrap(Connection.class), String.valueOf(run));
+    }
+
+    /** Whether any connection to this database was found to end at a pooler. */
+    boolean isBehindPooler() {
+        return behindPooler;
+    }
+
+    void foundPooler() {
+        behindPooler = true;
+    }
+
+    /** The value of {@link Pooler#RUN} when {@link #lifeOf} was last called for this connection; null if it never was. */
+    @Nullable
+    String runOf(Connection pooled) throws SQLException {
+        return runs.get(pooled.unwrap(Connection.class));
     }
 
     /**
@@ -80,7 +112,7 @@ final class PostgresTimelines {
     long of(Connection pooled) throws SQLException {
         Connection physical = pooled.unwrap(Connection.class);
         Long known = byConnection.get(physical);
-        if (known != null && known == UNKNOWN) {
+        if (known != null && known == UNKNOWN && !behindPooler) {
             lifeOf(pooled);
             known = byConnection.get(physical);
         }

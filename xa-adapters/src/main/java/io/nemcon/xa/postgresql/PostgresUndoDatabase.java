@@ -8,6 +8,7 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.Decision;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.redo.LeftReports;
+import io.nemcon.xa.socket.ChangingServer;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
@@ -26,7 +27,7 @@ import java.sql.SQLException;
  * A PostgreSQL database in undo mode. It need not be able to prepare. Opening it does not check the installation;
  * {@link #damageOf} does. Thread-safe.
  */
-final class PostgresUndoDatabase implements AdaptedDatabase {
+final class PostgresUndoDatabase implements AdaptedDatabase, ChangingServer {
 
     /**
      * Property that makes the first branch of a transaction its decider, if databases may decide. That branch is not
@@ -64,12 +65,20 @@ final class PostgresUndoDatabase implements AdaptedDatabase {
         this.firstDecides = "true".equals(settings.properties().get(FIRST_DECIDES));
     }
 
-    /** Turns capture on by the login options of each connection, so that RESET ALL does not turn it off. */
+    /** Turns capture on by the login options of each connection, so that RESET ALL does not turn it off. A pooler refuses or drops such options, so there it is turned on for each transaction. */
     @Override
     public void configure(HikariConfig pool) {
+        boolean pooled = plain.detectPooler();
         plain.configure(pool);
         pool.getDataSourceProperties().remove(Mode.PROPERTY); // no driver knows it
-        CaptureOption.add(pool);
+        if (!pooled) {
+            CaptureOption.add(pool);
+        }
+    }
+
+    @Override
+    public boolean hasServerChanged(Connection connection) throws SQLException {
+        return plain.hasServerChanged(connection);
     }
 
     @Override
@@ -80,8 +89,10 @@ final class PostgresUndoDatabase implements AdaptedDatabase {
         try {
             Decision decision = plain.decisions().of(id.gtrid());
             boolean captured = !firstDecides || !mayDecideUncaptured(id, decision, connection.connection());
-            capturing.set(connection.connection(), captured);
-            PostgresSession session = new PostgresSession(connection.connection(), settings.answerTimeout());
+            if (!plain.isBehindPooler()) {
+                capturing.set(connection.connection(), captured);
+            }
+            PostgresSession session = plain.session(connection.connection(), CaptureOption.forTransaction(captured));
             PostgresWork work = new PostgresWork(session, settler::settle);
             WorkGate gate = new WorkGate(id, connection.connection(), context, work);
             if (!captured) {
@@ -160,7 +171,8 @@ final class PostgresUndoDatabase implements AdaptedDatabase {
     public String damageOf(Connection connection) throws SQLException {
         connection.setAutoCommit(true);
         String damage = log.damage(connection); // after an exception the connection is of no more use
-        othersMax = damage.isEmpty() && log.takesOthersAlong(connection) ? OTHERS_MAX : 0;
+        othersMax =
+                damage.isEmpty() && !plain.setsOtherIsolation() && log.takesOthersAlong(connection) ? OTHERS_MAX : 0;
         connection.setAutoCommit(false);
         return damage;
     }

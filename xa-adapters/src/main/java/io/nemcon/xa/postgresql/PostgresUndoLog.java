@@ -91,6 +91,16 @@ final class PostgresUndoLog implements UndoLog {
     }
 
     @Override
+    public boolean setUp(Connection connection) throws SQLException {
+        return Pooler.detect(connection);
+    }
+
+    @Override
+    public String runOf(Connection connection) throws SQLException {
+        return Pooler.runOf(connection);
+    }
+
+    @Override
     public List<Listed> open(Connection connection) throws SQLException {
         try {
             return open(connection, "undecided_branches");

@@ -6,7 +6,6 @@ import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.Trials;
 import io.nemcon.xa.undo.UndoSession;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -148,7 +147,7 @@ final class PostgresUndoSession implements UndoSession {
         return answered(session.vote(branch, decided, others), others);
     }
 
-    private boolean answered(PostgresSession.Voted answer, List<BranchId> others) {
+    private boolean answered(Voted answer, List<BranchId> others) {
         number = answer.number();
         hasWaited = answer.hasWaited();
         return answer.others() == others.size();
@@ -220,13 +219,8 @@ final class PostgresUndoSession implements UndoSession {
 
     @Override
     public void end(Connection other) throws SQLException {
-        Backend backend = session.backend();
-        try (PreparedStatement statement = other.prepareStatement(
-                "select pg_terminate_backend(pid)"
-                        + " from pg_stat_activity where pid = ? and backend_start <= clock_timestamp() - make_interval(secs => ?)")) {
-            statement.setInt(1, backend.pid());
-            statement.setDouble(2, backend.ageSeconds());
-            statement.execute();
+        try {
+            session.backend().end(other);
         } catch (SQLException e) {
             if (!log.refused(e)) {
                 throw e;

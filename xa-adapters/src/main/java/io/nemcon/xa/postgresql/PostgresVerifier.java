@@ -155,6 +155,7 @@ final class PostgresVerifier {
                 do {
                     inspection.limitAnswers(deadline.millisLeft());
                     T result = look.take();
+                    inspection.requireSameServer();
                     if (result != null) {
                         return result;
                     }

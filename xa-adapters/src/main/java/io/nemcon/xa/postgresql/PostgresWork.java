@@ -57,6 +57,7 @@ final class PostgresWork implements WorkListener {
     PostgresWork(PostgresSession session, Runnable settle) {
         this.session = session;
         this.settle = settle;
+        this.opened = session.backend().isShared(); // behind a pooler the transaction has begun already
     }
 
     @Override

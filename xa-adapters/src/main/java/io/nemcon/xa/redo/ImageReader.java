@@ -23,11 +23,17 @@ final class ImageReader implements RedoFolder.Source<SQLException> {
     private final Connection connection;
     private final RedoDialect dialect;
 
+    /** See {@link RedoDialect#setUpBehindPooler}. */
+    private final @Nullable String localSetUp;
+
     ImageReader(Connection connection, RedoDialect dialect) throws SQLException {
         this.connection = connection;
         this.dialect = dialect;
-        for (String statement : dialect.setUp()) {
-            execute(statement);
+        this.localSetUp = dialect.setUpBehindPooler(connection);
+        if (localSetUp == null) {
+            for (String statement : dialect.setUp()) {
+                execute(statement);
+            }
         }
     }
 
@@ -67,6 +73,17 @@ final class ImageReader implements RedoFolder.Source<SQLException> {
 
     /** Returns changes of these branches, in the order in which they were made, from the one after {@code after} on. */
     List<Change> changes(List<Committed> branches, long after, int max) throws SQLException {
+        if (localSetUp == null) {
+            return read(branches, after, max);
+        }
+        connection.setAutoCommit(false);
+        execute(localSetUp);
+        List<Change> changes = read(branches, after, max); // after an exception the connection is closed
+        connection.setAutoCommit(true);
+        return changes;
+    }
+
+    private List<Change> read(List<Committed> branches, long after, int max) throws SQLException {
         List<Change> changes = new ArrayList<>();
         String ofThem =
                 dialect.changedByOneOf(branches.stream().map(Committed::number).toList());

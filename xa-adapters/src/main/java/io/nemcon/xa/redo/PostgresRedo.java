@@ -13,6 +13,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
 
 /**
  * The redo log in PostgreSQL. Each type has a text form that it can read again, once no setting of the session has an
@@ -54,6 +56,20 @@ final class PostgresRedo implements RedoDialect {
                 "set search_path = pg_catalog; set timezone = 'UTC'; set datestyle = 'ISO, YMD'; set intervalstyle = 'postgres';"
                         + " set bytea_output = 'hex'; set extra_float_digits = 3; set lc_monetary = 'C'; set xmloption = 'content';"
                         + " set enable_seqscan = off; set jit = off"); // else it compiles each scan of a small table
+    }
+
+    /** A pooler gives its clients process ids of its own, and may not support named prepared statements. */
+    @Override
+    public @Nullable String setUpBehindPooler(Connection connection) throws SQLException {
+        PGConnection driver = connection.unwrap(PGConnection.class);
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("select pg_catalog.pg_backend_pid()")) {
+            if (row.next() && row.getInt(1) == driver.getBackendPID()) {
+                return null;
+            }
+        }
+        driver.setPrepareThreshold(0);
+        return String.join(";", setUp()).replace("set ", "set local ");
     }
 
     @Override

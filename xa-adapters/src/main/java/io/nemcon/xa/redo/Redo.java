@@ -91,6 +91,12 @@ public final class Redo implements AutoCloseable {
         if (known == null) {
             throw new SQLException("redo logs are not supported for this database");
         }
+        if (known.setUpBehindPooler(connection) != null) {
+            throw new SQLException(
+                    "a redo log is not compared or applied through a pooler, because that needs settings of a"
+                            + " session; name the server itself in the URL",
+                    "0A000");
+        }
         this.dialect = known;
         this.connection = connection;
         for (String statement : known.setUp()) {

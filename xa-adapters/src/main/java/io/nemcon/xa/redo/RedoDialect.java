@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The SQL of a redo log for one kind of database. A value is kept as text from which the same database makes exactly
@@ -18,6 +19,14 @@ interface RedoDialect {
 
     /** Statements to run once over each connection. After them the text of a value depends on nothing but the value. */
     List<String> setUp();
+
+    /**
+     * Returns what takes the place of {@link #setUp} in each transaction, if the connection ends at a pooler: there a
+     * session's settings would reach other clients. Null for a direct connection.
+     */
+    default @Nullable String setUpBehindPooler(Connection connection) throws SQLException {
+        return null;
+    }
 
     /** Query that describes the database in one text; empty if there is none. */
     String database();

@@ -51,8 +51,8 @@ public final class Settler implements AutoCloseable {
     public Settler(AdapterSettings settings, UndoLog log, Duration gathersFor) {
         this.log = log;
         this.reports = new LeftReports(settings.url());
-        this.connection = new SideConnection(settings);
-        this.undos = new SideConnections(settings);
+        this.connection = new SideConnection(settings, log);
+        this.undos = new SideConnections(settings, log);
         this.late = new LateCommits(
                 this,
                 gathersFor,

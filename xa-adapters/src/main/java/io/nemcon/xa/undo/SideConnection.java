@@ -18,9 +18,14 @@ final class SideConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SideConnection.class);
 
     private final AdapterSettings settings;
+    private final UndoLog log;
     private volatile @Nullable Connection connection;
 
-    SideConnection(AdapterSettings settings) {
+    /** Behind a pooler, the run of the server when the connection was opened; otherwise null. */
+    private @Nullable String run;
+
+    SideConnection(AdapterSettings settings, UndoLog log) {
+        this.log = log;
         this.settings = settings;
     }
 
@@ -35,12 +40,29 @@ final class SideConnection implements AutoCloseable {
             if (open == null) {
                 open = open(settings, settings.verifyTimeout().toMillis());
                 connection = open;
+                run = log.setUp(open) ? log.runOf(open) : null;
             }
             Connection lent = open;
             return DriverCalls.answer(() -> question.ask(lent));
         } catch (SQLException e) {
             close();
             throw e;
+        }
+    }
+
+    /** Like {@link #ask}, but behind a pooler it fails as a direct connection would if the server was restarted. */
+    <T> T askSameServer(Question<T> question) throws SQLException {
+        return ask(open -> {
+            requireSameServer(open);
+            T answer = question.ask(open);
+            requireSameServer(open);
+            return answer;
+        });
+    }
+
+    private void requireSameServer(Connection open) throws SQLException {
+        if (run != null && !run.equals(log.runOf(open))) {
+            throw new SQLException("the server behind the pooler was restarted or replaced", "08006");
         }
     }
 

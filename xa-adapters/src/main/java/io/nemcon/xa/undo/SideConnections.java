@@ -17,6 +17,7 @@ final class SideConnections implements AutoCloseable {
     private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final AdapterSettings settings;
+    private final UndoLog log;
 
     /** Idle connections, the last used first. Guards itself and the flag below. */
     private final Deque<Kept> idle = new ArrayDeque<>();
@@ -25,7 +26,8 @@ final class SideConnections implements AutoCloseable {
 
     private record Kept(SideConnection connection, long sinceNanos) {}
 
-    SideConnections(AdapterSettings settings) {
+    SideConnections(AdapterSettings settings, UndoLog log) {
+        this.log = log;
         this.settings = settings;
     }
 
@@ -42,7 +44,7 @@ final class SideConnections implements AutoCloseable {
     private SideConnection take() {
         synchronized (idle) {
             Kept last = idle.pollFirst();
-            return last == null ? new SideConnection(settings) : last.connection();
+            return last == null ? new SideConnection(settings, log) : last.connection();
         }
     }
 

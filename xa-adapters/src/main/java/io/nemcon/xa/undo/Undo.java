@@ -76,9 +76,12 @@ public final class Undo {
      */
     public static Undo in(String url, Properties properties) {
         Opening opening = () -> {
-            schemaFor(url); // before a driver is looked for
+            Properties all = new Properties();
+            all.putAll(schemaFor(url).driverProperties()); // fails before a driver is looked for
+            properties.stringPropertyNames().forEach(name -> all.setProperty(name, properties.getProperty(name)));
+            all.putAll(properties);
             DatabaseAdapter adapter = Adapters.forUrl(url);
-            return Connecting.connect(adapter == null ? url : adapter.urlForDriver(url), properties);
+            return Connecting.connect(adapter == null ? url : adapter.urlForDriver(url), all);
         };
         return new Undo(opening, false, Capture.UNDO, List.of(), step -> {});
     }

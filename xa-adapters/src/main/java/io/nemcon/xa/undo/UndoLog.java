@@ -37,6 +37,20 @@ public interface UndoLog {
         UNDONE
     }
 
+    /**
+     * Sets up a connection that was opened outside the pool.
+     *
+     * @return whether it ends at a pooler, and so may outlive the run of its server: see {@link #runOf}
+     */
+    default boolean setUp(Connection connection) throws SQLException {
+        return false;
+    }
+
+    /** Identifies the run of the server that a connection through a pooler leads to at present. */
+    default String runOf(Connection connection) throws SQLException {
+        return "";
+    }
+
     /** Returns all branches that are VOTED or UNDOING, of every group. */
     List<Listed> open(Connection connection) throws SQLException;
 

@@ -58,7 +58,7 @@ public final class UndoRecovery implements RecoverableResource {
         this.log = log;
         this.undo = new CheckedUndo(log);
         this.reports = new LeftReports(settings.url());
-        this.connection = new SideConnection(settings);
+        this.connection = new SideConnection(settings, log);
         DecisionTable table = log.decisions();
         this.decisions =
                 table == null ? null : new AgentsDecisions(table, this::onConnection, settings.verifyTimeout());
@@ -240,7 +240,7 @@ public final class UndoRecovery implements RecoverableResource {
 
     private <T> T ask(SideConnection.Question<T> question) throws ResourceUnreachableException {
         try {
-            return connection.ask(question);
+            return connection.askSameServer(question);
         } catch (SQLException e) {
             throw new ResourceUnreachableException(
                     "resource " + settings.name() + " did not answer its agent: " + log.words(e), e);

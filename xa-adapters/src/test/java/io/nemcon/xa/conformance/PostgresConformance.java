@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.postgresql.PGConnection;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
 
@@ -55,6 +54,11 @@ class PostgresConformance implements ConformanceDatabase {
         return url(port());
     }
 
+    /** The administrator's own way in. */
+    private static String adminUrl() {
+        return TestPostgres.url(NAME, TestPostgres.port());
+    }
+
     @Override
     public int port() {
         return TestPostgres.port();
@@ -72,7 +76,7 @@ class PostgresConformance implements ConformanceDatabase {
 
     @Override
     public Connection connect() throws SQLException {
-        return DriverManager.getConnection(url());
+        return DriverManager.getConnection(adminUrl());
     }
 
     @Override
@@ -101,12 +105,12 @@ class PostgresConformance implements ConformanceDatabase {
 
     @Override
     public void commitPrepared(String name) throws SQLException {
-        TestPostgres.execute(url(), "commit prepared " + literal(name));
+        TestPostgres.execute(adminUrl(), "commit prepared " + literal(name));
     }
 
     @Override
     public void rollbackPrepared(String name) throws SQLException {
-        TestPostgres.execute(url(), "rollback prepared " + literal(name));
+        TestPostgres.execute(adminUrl(), "rollback prepared " + literal(name));
     }
 
     private static String literal(String text) {
@@ -118,23 +122,23 @@ class PostgresConformance implements ConformanceDatabase {
     public String prepareForeign(int formatId, byte[] gtrid, byte[] bqual, String statement) throws SQLException {
         Base64.Encoder base64 = Base64.getEncoder();
         String gid = formatId + "_" + base64.encodeToString(gtrid) + "_" + base64.encodeToString(bqual);
-        TestPostgres.execute(url(), "begin", statement, "prepare transaction " + literal(gid));
+        TestPostgres.execute(adminUrl(), "begin", statement, "prepare transaction " + literal(gid));
         return gid;
     }
 
     @Override
     public String backendOf(Connection connection) throws SQLException {
-        return Integer.toString(connection.unwrap(PGConnection.class).getBackendPID());
+        return TestPostgres.sessionOf(connection, port());
     }
 
     @Override
     public void kill(String backend) throws SQLException {
-        TestPostgres.ask(url(), "select pg_terminate_backend(" + backend + ", 30000)");
+        TestPostgres.kill(backend);
     }
 
     @Override
     public void crash() throws SQLException {
-        TestPostgres.crash(url());
+        TestPostgres.crash(adminUrl());
     }
 
     @Override
@@ -169,7 +173,7 @@ class PostgresConformance implements ConformanceDatabase {
     @Override
     public boolean runsEndlessQuery() throws SQLException {
         return TestPostgres.ask(
-                        url(),
+                        adminUrl(),
                         "select 1 from pg_stat_activity where query like '%pg_sleep(600)' and state = 'active'"
                                 + " and pid <> pg_backend_pid() and datname = current_database()")
                 != null;

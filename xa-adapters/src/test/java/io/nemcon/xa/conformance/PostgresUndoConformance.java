@@ -22,10 +22,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import javax.sql.DataSource;
-import org.postgresql.PGConnection;
 
 /** The same server with a database in undo mode. All tables that a test makes are guarded at once. */
-final class PostgresUndoConformance implements ConformanceDatabase {
+class PostgresUndoConformance implements ConformanceDatabase {
 
     private static final String NAME = "conformance_of_undo";
 
@@ -76,6 +75,11 @@ final class PostgresUndoConformance implements ConformanceDatabase {
         return url(port());
     }
 
+    /** The administrator's own way in. */
+    private static String adminUrl() {
+        return TestPostgres.url(NAME, TestPostgres.port());
+    }
+
     @Override
     public int port() {
         return TestPostgres.port();
@@ -93,7 +97,7 @@ final class PostgresUndoConformance implements ConformanceDatabase {
 
     @Override
     public Connection connect() throws SQLException {
-        return DriverManager.getConnection(url());
+        return DriverManager.getConnection(adminUrl());
     }
 
     @Override
@@ -128,7 +132,7 @@ final class PostgresUndoConformance implements ConformanceDatabase {
     public void commitPrepared(String name) throws SQLException {
         String[] parts = name.split("-", 2);
         TestPostgres.execute(
-                url(),
+                adminUrl(),
                 "select nemcon.mark_committed(array['\\x" + parts[0] + "'::bytea], array['\\x" + parts[1]
                         + "'::bytea])");
     }
@@ -136,7 +140,7 @@ final class PostgresUndoConformance implements ConformanceDatabase {
     @Override
     public void rollbackPrepared(String name) throws SQLException {
         TestPostgres.execute(
-                url(), "select nemcon.start_undo(" + parts(name) + ")", "select nemcon.undo(" + parts(name) + ")");
+                adminUrl(), "select nemcon.start_undo(" + parts(name) + ")", "select nemcon.undo(" + parts(name) + ")");
     }
 
     /** Whoever else writes rows there. */
@@ -144,7 +148,7 @@ final class PostgresUndoConformance implements ConformanceDatabase {
     public String prepareForeign(int formatId, byte[] gtrid, byte[] bqual, String statement) throws SQLException {
         String name = HexFormat.of().formatHex(gtrid) + "-" + HexFormat.of().formatHex(bqual);
         TestPostgres.execute(
-                url(),
+                adminUrl(),
                 "set nemcon.capture = 'on'",
                 "begin",
                 statement,
@@ -155,17 +159,17 @@ final class PostgresUndoConformance implements ConformanceDatabase {
 
     @Override
     public String backendOf(Connection connection) throws SQLException {
-        return Integer.toString(connection.unwrap(PGConnection.class).getBackendPID());
+        return TestPostgres.sessionOf(connection, port());
     }
 
     @Override
     public void kill(String backend) throws SQLException {
-        TestPostgres.ask(url(), "select pg_terminate_backend(" + backend + ", 30000)");
+        TestPostgres.kill(backend);
     }
 
     @Override
     public void crash() throws SQLException {
-        TestPostgres.crash(url());
+        TestPostgres.crash(adminUrl());
     }
 
     @Override
@@ -191,7 +195,7 @@ final class PostgresUndoConformance implements ConformanceDatabase {
     @Override
     public boolean runsEndlessQuery() throws SQLException {
         return TestPostgres.ask(
-                        url(),
+                        adminUrl(),
                         "select 1 from pg_stat_activity where query like '%pg_sleep(600)' and state = 'active'"
                                 + " and pid <> pg_backend_pid() and datname = current_database()")
                 != null;

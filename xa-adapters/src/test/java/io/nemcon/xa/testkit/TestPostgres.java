@@ -8,6 +8,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.postgresql.PGConnection;
@@ -16,6 +17,7 @@ import org.postgresql.PGConnection;
 public final class TestPostgres {
 
     private static final Set<String> DATABASES = ConcurrentHashMap.newKeySet();
+    private static final Map<String, String> BACKENDS = new ConcurrentHashMap<>();
     private static final EmbeddedPostgres SERVER = start();
 
     private TestPostgres() {}
@@ -64,6 +66,29 @@ public final class TestPostgres {
                 ResultSet rows = statement.executeQuery(query)) {
             return rows.next() ? rows.getString(1) : null;
         }
+    }
+
+    /**
+     * Identifies the session of a connection to this port by the pid that its driver was given. A pooler makes that up,
+     * so the backend that serves the session now is noted for {@link #kill}.
+     */
+    public static String sessionOf(Connection connection, int port) throws SQLException {
+        String session = Integer.toString(connection.unwrap(PGConnection.class).getBackendPID());
+        if (port != port()) {
+            try (Statement statement = connection.createStatement();
+                    ResultSet row = statement.executeQuery("select pg_backend_pid()")) {
+                row.next();
+                BACKENDS.put(session, row.getString(1));
+            }
+        }
+        return session;
+    }
+
+    /** Terminates the backend of a session that {@link #sessionOf} has named. */
+    public static void kill(String session) throws SQLException {
+        ask(
+                url("postgres", port()),
+                "select pg_terminate_backend(" + BACKENDS.getOrDefault(session, session) + ", 30000)");
     }
 
     /** Crashes the server: one backend dies by SIGKILL, the rest with it, and then it recovers from its log. */

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,12 @@ public final class PostgresUndoSchema implements UndoSchema {
               or %1$s in (n.nspname || '.' || c.relname, format('%%I.%%I', n.nspname, c.relname))
               or pg_table_is_visible(c.oid) and lower(%1$s) = c.relname)
             order by c.relname = %1$s desc limit 1""";
+
+    /** Keeps the driver from naming statements, which a pooler would leave on backends that other clients get. */
+    @Override
+    public Map<String, String> driverProperties() {
+        return Map.of("prepareThreshold", "0");
+    }
 
     @Override
     public Script install(Connection connection, Choice choice) throws SQLException {

@@ -3,6 +3,7 @@ package io.nemcon.xa.undo.install;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Generates the SQL that installs, updates and removes the undo log in one kind of database. Reads the catalog, and
@@ -10,6 +11,11 @@ import java.util.List;
  * Thread-safe.
  */
 public interface UndoSchema {
+
+    /** Returns the driver's properties for a connection that is opened to install, check or remove the undo log. */
+    default Map<String, String> driverProperties() {
+        return Map.of();
+    }
 
     /**
      * Returns the script that captures and guards these tables, in addition to those already captured; empty if nothing

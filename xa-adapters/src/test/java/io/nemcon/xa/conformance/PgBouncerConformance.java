@@ -1,0 +1,164 @@
+package io.nemcon.xa.conformance;
+
+import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.testkit.TestPgBouncer;
+import io.nemcon.xa.testkit.TestPgBouncer.PoolMode;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+
+/** The suites of PostgreSQL's three modes, with data sources and agents behind PgBouncer. */
+abstract class PgBouncerConformance {
+
+    private final ConformanceDatabase twoPhase;
+    private final ConformanceDatabase local;
+    private final ConformanceDatabase undo;
+
+    PgBouncerConformance(PoolMode pooling) {
+        twoPhase = new PostgresConformance() {
+            @Override
+            public int port() {
+                return TestPgBouncer.shared(pooling).port();
+            }
+        };
+        local = new PostgresConformance() {
+            @Override
+            public int port() {
+                return TestPgBouncer.shared(pooling).port();
+            }
+
+            @Override
+            public Mode mode() {
+                return Mode.LOCAL;
+            }
+
+            @Override
+            public NemconDataSourceBuilder connectTo(NemconDataSourceBuilder source, String url) {
+                return source.url(url).mode(Mode.LOCAL);
+            }
+        };
+        undo = new PostgresUndoConformance() {
+            @Override
+            public int port() {
+                return TestPgBouncer.shared(pooling).port();
+            }
+        };
+    }
+
+    @BeforeAll
+    static void needsPgBouncer() {
+        TestPgBouncer.assumeInstalled();
+    }
+
+    /** Only a database that can't prepare decides behind a pooler. */
+    @Nested
+    class LocalDecision extends DecisionConformance {
+        LocalDecision() {
+            super(local);
+        }
+    }
+
+    @Nested
+    class Votes extends VotesConformance {
+        Votes() {
+            super(twoPhase);
+        }
+    }
+
+    @Nested
+    class Work extends WorkConformance {
+        Work() {
+            super(twoPhase);
+        }
+    }
+
+    @Nested
+    class Ambiguity extends AmbiguityConformance {
+        Ambiguity() {
+            super(twoPhase);
+        }
+    }
+
+    @Nested
+    class Recovery extends RecoveryConformance {
+        Recovery() {
+            super(twoPhase);
+        }
+    }
+
+    @Nested
+    class Client extends ClientConformance {
+        Client() {
+            super(twoPhase);
+        }
+    }
+
+    @Nested
+    class Pool extends PoolConformance {
+        Pool() {
+            super(twoPhase);
+        }
+    }
+
+    @Nested
+    class UndoVotes extends VotesConformance {
+        UndoVotes() {
+            super(undo);
+        }
+    }
+
+    @Nested
+    class UndoWork extends WorkConformance {
+        UndoWork() {
+            super(undo);
+        }
+    }
+
+    @Nested
+    class UndoAmbiguity extends AmbiguityConformance {
+        UndoAmbiguity() {
+            super(undo);
+        }
+
+        /** There is always a witness. */
+        @Override
+        void aOnePhaseCommitWithoutAWitnessAndWithoutItsServersSideIsUnknownAndNeverGuessed() {}
+    }
+
+    @Nested
+    class UndoRecovery extends RecoveryConformance {
+        UndoRecovery() {
+            super(undo);
+        }
+
+        /** A second command is acknowledged too, where the branch is as that wants it: its row proves it. */
+        @Override
+        void anAgentCommitsWhatItsOwnerLeftAndTellsSoOnlyOnce() {}
+
+        /** As above. */
+        @Override
+        void anAgentRollsBackWhatItsOwnerLeft() {}
+
+        /** A rollback of it is acknowledged, for it can't vote from then on. */
+        @Override
+        void anUnknownBranchIsNeverAcknowledged() {}
+    }
+
+    @Nested
+    class UndoClient extends ClientConformance {
+        UndoClient() {
+            super(undo);
+        }
+
+        /** Uses a table without a key, which can't be guarded. */
+        @Override
+        void aBranchLostAfterTheDecisionIsNeverSilentlyDone() {}
+    }
+
+    @Nested
+    class UndoPool extends PoolConformance {
+        UndoPool() {
+            super(undo);
+        }
+    }
+}
