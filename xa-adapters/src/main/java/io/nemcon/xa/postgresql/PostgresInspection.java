@@ -229,9 +229,10 @@ final class PostgresInspection implements AutoCloseable {
         }
     }
 
-    /** Ends the branch in the name of the role that prepared it. */
+    /** Commits the branch in the name of the role that prepared it, and waits for the synchronous standby. */
     void commitPrepared(String gid) throws SQLException {
         end("COMMIT PREPARED", gid);
+        SynchronousCommit.awaitStandby(connection); // the command succeeds even if its own wait is cancelled
     }
 
     /** Ends the branch in the name of the role that prepared it. */
@@ -259,6 +260,10 @@ final class PostgresInspection implements AutoCloseable {
      * What became of a transaction. UNKNOWN for an id that is too old to be known, that this server never gave out, or
      * that is of another timeline.
      *
+     * <p>COMMITTED is returned only once the synchronous standby has the commit. A standby that is promoted without it has
+     * the branch as prepared, when its locks were handed on and its decision may be removed. A rollback needs no such
+     * wait: the work of a prepared branch is invisible, and an agent rolls it back again.
+     *
      * @param evidence the transaction's id, and behind a slash the timeline of its server, if that is known
      */
     Testimony status(String evidence) throws SQLException {
@@ -281,7 +286,10 @@ final class PostgresInspection implements AutoCloseable {
             return Testimony.UNKNOWN;
         }
         return switch (status) {
-            case "committed" -> Testimony.COMMITTED;
+            case "committed" -> {
+                SynchronousCommit.awaitStandby(connection);
+                yield Testimony.COMMITTED;
+            }
             case "aborted" -> Testimony.ROLLED_BACK;
             case "in progress" -> Testimony.IN_PROGRESS;
             default -> Testimony.UNKNOWN;

@@ -130,6 +130,7 @@ record PostgresOwner(String role, boolean taken, String session, String before, 
     private static void execute(Connection connection, String command) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(command);
+            SynchronousCommit.requireAcknowledged(statement.getWarnings());
         }
     }
 }

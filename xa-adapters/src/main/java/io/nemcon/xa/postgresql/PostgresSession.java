@@ -417,6 +417,7 @@ final class PostgresSession implements Decisions.Work {
     private void execute(String command) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(command);
+            SynchronousCommit.requireAcknowledged(statement.getWarnings());
         }
     }
 

@@ -101,6 +101,11 @@ final class PostgresUndoLog implements UndoLog {
     }
 
     @Override
+    public void awaitStandby(Connection connection) throws SQLException {
+        SynchronousCommit.awaitStandby(connection);
+    }
+
+    @Override
     public List<Listed> open(Connection connection) throws SQLException {
         try {
             return open(connection, "undecided_branches");

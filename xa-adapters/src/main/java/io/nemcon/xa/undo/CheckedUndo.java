@@ -20,13 +20,20 @@ final class CheckedUndo {
         this.log = log;
     }
 
-    /** Like {@link UndoLog#undo}, after a check of the undo log. */
+    /**
+     * Like {@link UndoLog#undo}, after a check of the undo log. Returns an end only once the synchronous standby has it:
+     * otherwise a failover would bring undone work back, or lose a one-phase commit that was found here.
+     */
     State undo(Connection connection, BranchId branch) throws SQLException {
         String damage = log.damage(connection);
         if (!damage.isEmpty() && log.stateOf(connection, branch) != State.ABSENT) {
             throw new SQLException("it can't be undone while the undo log is damaged: " + damage, DAMAGED);
         }
-        return log.undo(connection, branch);
+        State state = log.undo(connection, branch);
+        if (state == State.UNDONE || state == State.COMMITTED) {
+            log.awaitStandby(connection);
+        }
+        return state;
     }
 
     /** Whether a retry is useless until a person has done something. */

@@ -51,6 +51,14 @@ public interface UndoLog {
         return "";
     }
 
+    /**
+     * Returns when the states that branches show now would outlast a failover to a synchronous standby. A state may be
+     * visible before that, if the session that wrote it was ended while it waited for the standby.
+     *
+     * @throws SQLException if the standby does not answer in time
+     */
+    default void awaitStandby(Connection connection) throws SQLException {}
+
     /** Returns all branches that are VOTED or UNDOING, of every group. */
     List<Listed> open(Connection connection) throws SQLException;
 

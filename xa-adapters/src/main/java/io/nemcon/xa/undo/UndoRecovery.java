@@ -148,11 +148,17 @@ public final class UndoRecovery implements RecoverableResource {
         return ask(open -> testimony(open, branch));
     }
 
-    /** A committed branch counts as in progress until an agent that keeps a redo log has copied its changes. */
+    /**
+     * A committed branch counts as in progress until an agent that keeps a redo log has copied its changes. Only an undo
+     * has to be on the synchronous standby: the work of a committed branch has been there since its vote.
+     */
     private Testimony testimony(Connection open, BranchId branch) throws SQLException {
         return switch (log.stateOf(open, branch)) {
             case COMMITTED -> reports.isHeldBack(open, branch) ? Testimony.IN_PROGRESS : Testimony.COMMITTED;
-            case UNDONE -> Testimony.ROLLED_BACK;
+            case UNDONE -> {
+                log.awaitStandby(open);
+                yield Testimony.ROLLED_BACK;
+            }
             case VOTED, UNDOING -> Testimony.IN_PROGRESS;
             case ABSENT -> Testimony.UNKNOWN;
         };
