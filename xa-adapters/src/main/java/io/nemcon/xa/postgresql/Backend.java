@@ -64,12 +64,15 @@ record Backend(int pid, long sinceNanos, @Nullable String transactionStart) {
     }
 
     /**
-     * Whether some backend has existed since before this one was first seen, which proves that the server has not
-     * crashed since.
+     * Whether it is proven that the server has not crashed since this backend was first seen. Another backend that is as
+     * old proves it, but an ordinary role sees only its own. So do statistics that are as old, in the same run of the
+     * server: crash recovery resets them.
      */
-    boolean isOutlived(Connection other) throws SQLException {
-        return ask(other, "select pid from pg_stat_activity where backend_start <= " + firstSeen() + " limit 1")
-                != null;
+    boolean isCrashRuledOut(Connection other) throws SQLException {
+        String proof = "select 1 where least((select min(backend_start) from pg_stat_activity),"
+                + " (select greatest(stats_reset, pg_postmaster_start_time()) from pg_stat_bgwriter"
+                + " where stats_reset is not null)) <= ";
+        return ask(other, proof + firstSeen()) != null;
     }
 
     /** SQL condition on the row of {@code pg_stat_activity} that has this pid. */

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds out, over one connection, how a one-phase commit ended that was not answered. The transaction id proves
  * something only if the server has not crashed since it was told: ids of lost transactions are given out again. While
- * this connection lives the server has not crashed; for the time before that, another backend as old as the branch is
+ * this connection lives the server has not crashed; for the time before that, {@link Backend#isCrashRuledOut} is
  * the proof. A connection to a pooler outlives a crash, so there that proof is asked for after the answer.
  */
 final class LostCommit {
@@ -21,7 +21,7 @@ final class LostCommit {
         this.inspection = inspection;
         this.backend = backend;
         this.xid = toldXid != null ? toldXid : backend.currentXid(inspection.connection());
-        this.crashed = toldXid != null && !backend.isShared() && !backend.isOutlived(inspection.connection());
+        this.crashed = toldXid != null && !backend.isShared() && !backend.isCrashRuledOut(inspection.connection());
     }
 
     /** Returns how the commit ended; null if the backend has not quite ended yet. */
@@ -36,19 +36,13 @@ final class LostCommit {
         }
         return switch (inspection.status(xid)) {
             case COMMITTED ->
-                crashed || (backend.isShared() && !backend.isOutlived(inspection.connection()))
+                crashed || (backend.isShared() && !backend.isCrashRuledOut(inspection.connection()))
                         ? OnePhaseEnd.unknown("the server may have crashed, so its answer about transaction " + xid
                                 + " may be about another one")
-                        : replicated();
+                        : OnePhaseEnd.COMMITTED;
             case ROLLED_BACK -> OnePhaseEnd.rolledBack("the connection was lost; transaction " + xid + " is aborted");
             case IN_PROGRESS -> null;
             case UNKNOWN -> OnePhaseEnd.unknown("the server does not know transaction " + xid);
         };
-    }
-
-    /** The backend may have been ended while it waited for the synchronous standby. */
-    private OnePhaseEnd replicated() throws SQLException {
-        SynchronousCommit.awaitStandby(inspection.connection());
-        return OnePhaseEnd.COMMITTED;
     }
 }

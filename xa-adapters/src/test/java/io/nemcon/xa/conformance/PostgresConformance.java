@@ -66,7 +66,7 @@ class PostgresConformance implements ConformanceDatabase {
 
     @Override
     public String url(int proxyPort) {
-        return TestPostgres.url(NAME, proxyPort);
+        return TestPostgres.ownerUrl(NAME, proxyPort);
     }
 
     @Override
@@ -76,7 +76,7 @@ class PostgresConformance implements ConformanceDatabase {
 
     @Override
     public Connection connect() throws SQLException {
-        return DriverManager.getConnection(adminUrl());
+        return DriverManager.getConnection(TestPostgres.asOwner(adminUrl()));
     }
 
     @Override
@@ -122,7 +122,8 @@ class PostgresConformance implements ConformanceDatabase {
     public String prepareForeign(int formatId, byte[] gtrid, byte[] bqual, String statement) throws SQLException {
         Base64.Encoder base64 = Base64.getEncoder();
         String gid = formatId + "_" + base64.encodeToString(gtrid) + "_" + base64.encodeToString(bqual);
-        TestPostgres.execute(adminUrl(), "begin", statement, "prepare transaction " + literal(gid));
+        TestPostgres.execute(
+                TestPostgres.asOwner(adminUrl()), "begin", statement, "prepare transaction " + literal(gid));
         return gid;
     }
 

@@ -56,10 +56,10 @@ class PostgresUndoConformance implements ConformanceDatabase {
             return;
         }
         TestPostgres.empty(NAME);
-        try (Connection owner = connect();
+        try (Connection owner = DriverManager.getConnection(adminUrl()); // only a superuser gets event triggers
                 Statement statement = owner.createStatement()) {
             List<Step> steps = new PostgresUndoSchema()
-                    .install(owner, new Choice(List.of(), Capture.UNDO, List.of()))
+                    .install(owner, new Choice(List.of(), Capture.UNDO, List.of(TestPostgres.OWNER)))
                     .steps();
             owner.setAutoCommit(false);
             for (Step step : steps) {
@@ -87,7 +87,7 @@ class PostgresUndoConformance implements ConformanceDatabase {
 
     @Override
     public String url(int proxyPort) {
-        return TestPostgres.url(NAME, proxyPort);
+        return TestPostgres.ownerUrl(NAME, proxyPort);
     }
 
     @Override
@@ -97,7 +97,7 @@ class PostgresUndoConformance implements ConformanceDatabase {
 
     @Override
     public Connection connect() throws SQLException {
-        return DriverManager.getConnection(adminUrl());
+        return DriverManager.getConnection(TestPostgres.asOwner(adminUrl()));
     }
 
     @Override

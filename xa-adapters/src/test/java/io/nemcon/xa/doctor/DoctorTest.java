@@ -117,7 +117,7 @@ class DoctorTest {
                 url,
                 "drop role if exists clerk",
                 "drop role if exists seller",
-                "create role clerk login",
+                "create role clerk login in role " + TestPostgres.OWNER,
                 "create role seller login",
                 "create table sale (id int)",
                 "grant insert on sale to seller");

@@ -48,7 +48,7 @@ class TrialTest {
     @BeforeEach
     void open() throws SQLException {
         TestPostgres.empty(DATABASE);
-        String url = TestPostgres.url(DATABASE, TestPostgres.port());
+        String url = TestPostgres.ownerUrl(DATABASE, TestPostgres.port());
         Duration patience = Duration.ofSeconds(5);
         settings =
                 new AdapterSettings(new ResourceName("orders"), url, null, null, Map.of(), patience, patience, false);

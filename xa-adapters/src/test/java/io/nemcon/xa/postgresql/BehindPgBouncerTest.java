@@ -64,11 +64,12 @@ class BehindPgBouncerTest extends PostgresTest {
     }
 
     private String pooled() {
-        return TestPostgres.url(DATABASE, pooler.port());
+        return TestPostgres.ownerUrl(DATABASE, pooler.port());
     }
 
     private NemconDataSourceBuilder behindPooler(Mode mode) throws SQLException {
         if (mode == Mode.UNDO) {
+            TestPostgres.execute(url, "alter table account owner to " + TestPostgres.OWNER);
             Undo.in(pooled(), new Properties()).install("account");
         }
         return builder("orders").url(pooled()).mode(mode);
@@ -126,7 +127,7 @@ class BehindPgBouncerTest extends PostgresTest {
                 Connection other = DriverManager.getConnection(pooled() + "&prepareThreshold=0");
                 Statement statement = other.createStatement()) {
             NemconDataSource orders = open(behindPooler(mode)
-                    .url(TestPostgres.url(DATABASE, proxy.port()))
+                    .url(TestPostgres.ownerUrl(DATABASE, proxy.port()))
                     .maximumPoolSize(1)
                     .answerTimeout(Duration.ofSeconds(3)));
             var transaction = withdrawTen(orders);
@@ -178,7 +179,7 @@ class BehindPgBouncerTest extends PostgresTest {
     }
 
     private String pooledAsApp() {
-        return pooled().replace("user=postgres", "user=app");
+        return pooled().replace("user=" + TestPostgres.OWNER, "user=app");
     }
 
     @Test

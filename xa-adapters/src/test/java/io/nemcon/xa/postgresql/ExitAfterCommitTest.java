@@ -24,7 +24,7 @@ class ExitAfterCommitTest {
     private static final String[] DATABASES = {"exit_orders", "exit_stock"};
 
     private static String url(String database) {
-        return TestPostgres.url(database, TestPostgres.port());
+        return TestPostgres.ownerUrl(database, TestPostgres.port());
     }
 
     @Test

@@ -83,9 +83,9 @@ class FailOverBehindPgBouncerTest extends TestBank {
         try (PostgresPair servers = PostgresPair.startPrimary(folder);
                 TestPgBouncer pooler = new TestPgBouncer(portOf(servers.primaryUrl()), PoolMode.TRANSACTION)) {
             servers.onPrimary(ACCOUNTS.toArray(String[]::new));
-            new UndoInstallation(servers.primaryUrl()).install("account");
+            new UndoInstallation(TestPostgres.asAdmin(servers.primaryUrl())).install("account");
             servers.startStandby();
-            url = TestPostgres.url("postgres", pooler.port());
+            url = TestPostgres.ownerUrl("postgres", pooler.port());
             List<NemconDataSource> sources =
                     List.of(open("orders"), open(builder("stock").mode(Mode.UNDO)), open("audit"));
             List<RecoverableResource> agents = List.of(registrar.resource("orders"), registrar.resource("stock"));

@@ -22,7 +22,7 @@ class PostgresCrashTest extends PostgresTest {
         try (FaultyProxy proxy = new FaultyProxy(TestPostgres.port())) {
             NemconDataSource orders = open(builder("orders")
                     .examine(false)
-                    .url(TestPostgres.url(DATABASE, proxy.port()))
+                    .url(TestPostgres.ownerUrl(DATABASE, proxy.port()))
                     .onePhaseWitness(true)
                     .verifyTimeout(Duration.ofSeconds(30)));
             var transaction = transactions.begin();

@@ -23,7 +23,7 @@ class PostgresLostAnswerTest extends PostgresTest {
         try (FaultyProxy proxy = new FaultyProxy(TestPostgres.port())) {
             NemconDataSource orders = open(builder("orders")
                     .examine(false) // the fault strikes the first of its kind, and that is to be the test's
-                    .url(TestPostgres.url(DATABASE, proxy.port()))
+                    .url(TestPostgres.ownerUrl(DATABASE, proxy.port()))
                     .pool(pool -> pool.setMinimumIdle(0))
                     .maximumPoolSize(1)
                     .answerTimeout(Duration.ofMillis(300)));

@@ -63,7 +63,7 @@ class PostgresOwnerTest extends PostgresTest {
         return url.replace("user=postgres", "user=" + role);
     }
 
-    private NemconDataSource open(String role, String... first) throws SQLException {
+    private NemconDataSource openAs(String role, String... first) throws SQLException {
         return NemconDataSource.builder(transactions, agents, "orders")
                 .url(as(role))
                 .examine(false)
@@ -110,7 +110,7 @@ class PostgresOwnerTest extends PostgresTest {
     /** As row-level security by tenant has it. */
     @Test
     void aTransactionThatTookAnotherRoleIsCommitted() throws Exception {
-        try (NemconDataSource orders = open("shop_app")) {
+        try (NemconDataSource orders = openAs("shop_app")) {
             withdrawOne(orders, "set local role \"Tenant 42\"");
             transactions.commit();
 
@@ -123,7 +123,7 @@ class PostgresOwnerTest extends PostgresTest {
 
     @Test
     void aPoolWhoseConnectionsTakeAnotherRoleAtTheBeginningIsRecovered() throws Exception {
-        try (NemconDataSource orders = open("shop_app", "set role \"Tenant 42\"")) {
+        try (NemconDataSource orders = openAs("shop_app", "set role \"Tenant 42\"")) {
             withdrawOne(orders, "select 1");
             transactions.suspend().branch("orders").prepare();
             RecoverableResource agent = agents.resource("orders");

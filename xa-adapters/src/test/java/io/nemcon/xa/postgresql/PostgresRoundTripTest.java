@@ -15,7 +15,7 @@ class PostgresRoundTripTest extends PostgresTest {
     void aBranchCostsItsStatementsAndOneRoundTripAPhase() throws Exception {
         try (FaultyProxy proxy = new FaultyProxy(TestPostgres.port())) {
             NemconDataSource orders = open(builder("orders")
-                    .url(TestPostgres.url(DATABASE, proxy.port()))
+                    .url(TestPostgres.ownerUrl(DATABASE, proxy.port()))
                     .maximumPoolSize(1)
                     .pool(pool -> pool.setKeepaliveTime(0)));
             withdrawTen(orders);

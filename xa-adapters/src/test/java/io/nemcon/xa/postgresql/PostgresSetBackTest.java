@@ -53,7 +53,7 @@ class PostgresSetBackTest extends PostgresTest {
     }
 
     private NemconDataSource open() throws SQLException {
-        return openAt(url);
+        return openAt(TestPostgres.asOwner(url));
     }
 
     private NemconDataSource openAt(String as) throws SQLException {

@@ -36,7 +36,9 @@ abstract class PostgresTest extends TestBank {
 
     @Override
     protected NemconDataSourceBuilder builder(String name) {
-        return NemconDataSource.builder(transactions, registrar, name).url(url).maximumPoolSize(4);
+        return NemconDataSource.builder(transactions, registrar, name)
+                .url(TestPostgres.asOwner(url))
+                .maximumPoolSize(4);
     }
 
     String ask(String query) throws SQLException {

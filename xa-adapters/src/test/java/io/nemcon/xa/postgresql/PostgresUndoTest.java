@@ -40,7 +40,7 @@ abstract class PostgresUndoTest extends TestBank {
     static NemconDataSourceBuilder builder(
             Enlister transactions, RecoveryRegistrar registrar, String name, String url) {
         return NemconDataSource.builder(transactions, registrar, name)
-                .url(url)
+                .url(TestPostgres.asOwner(url))
                 .mode(Mode.UNDO)
                 .examine(false)
                 .maximumPoolSize(4);

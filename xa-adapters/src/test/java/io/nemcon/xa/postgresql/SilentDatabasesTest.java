@@ -61,7 +61,7 @@ class SilentDatabasesTest extends PostgresTest {
 
     private NemconDataSource source(String name, FaultyProxy proxy) throws SQLException {
         return NemconDataSource.builder(nemcon, name)
-                .url(TestPostgres.url(DATABASE, proxy.port()))
+                .url(TestPostgres.ownerUrl(DATABASE, proxy.port()))
                 .answerTimeout(Duration.ofMillis(300))
                 .examine(false) // the fault strikes the first of its kind, and that is to be the test's
                 .build();

@@ -45,7 +45,7 @@ class UndoDecidesTest {
                     "drop schema if exists nemcon, nemcon_settled, nemcon_locked, nemcon_tx cascade",
                     "create table account (id int primary key, balance int check (balance >= 0))",
                     "insert into account values (1, 100)");
-            Undo.in(url(name), null, null).install("account");
+            Undo.in(url(name), null, null).grantTo(TestPostgres.OWNER).install("account");
         }
         nemcon = Nemcon.open(NemconConfig.embedded(folder).decidedBy(DecidedBy.AUTO));
         orders = open("orders");
@@ -58,7 +58,7 @@ class UndoDecidesTest {
 
     private NemconDataSource open(String name, String url) throws SQLException {
         return NemconDataSource.builder(nemcon, name)
-                .url(url)
+                .url(TestPostgres.asOwner(url))
                 .mode(Mode.UNDO)
                 .property("nemcon.undo.firstDecides", "true")
                 .build();

@@ -1,6 +1,7 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.xa.postgresql.undo.PostgresUndoSchema;
+import io.nemcon.xa.testkit.TestPostgres;
 import io.nemcon.xa.undo.install.UndoSchema.Capture;
 import io.nemcon.xa.undo.install.UndoSchema.Choice;
 import io.nemcon.xa.undo.install.UndoSchema.Script;
@@ -26,7 +27,7 @@ final class UndoInstallation {
     }
 
     Script script(String... tables) throws SQLException {
-        return script(new Choice(List.of(tables), Capture.UNDO, List.of()));
+        return script(new Choice(List.of(tables), Capture.UNDO, List.of(TestPostgres.OWNER)));
     }
 
     Script script(Choice choice) throws SQLException {

@@ -33,9 +33,14 @@ public final class PostgresPair implements AutoCloseable {
         this.folder = folder;
     }
 
-    public static PostgresPair startPrimary(Path folder) throws IOException {
+    public static PostgresPair startPrimary(Path folder) throws IOException, SQLException {
         PostgresPair pair = new PostgresPair(folder);
         pair.primary = server(folder.resolve("primary"));
+        pair.onPrimary(
+                "create role " + TestPostgres.OWNER + " login",
+                "alter database postgres owner to " + TestPostgres.OWNER,
+                "alter default privileges grant usage on schemas to " + TestPostgres.OWNER,
+                "alter default privileges grant all on tables to " + TestPostgres.OWNER);
         return pair;
     }
 
@@ -48,12 +53,13 @@ public final class PostgresPair implements AutoCloseable {
                 .start();
     }
 
+    /** The URL for data sources and agents, whose role owns the database and is no superuser. */
     public String primaryUrl() {
-        return url(primary);
+        return TestPostgres.asOwner(url(primary));
     }
 
     public String standbyUrl() {
-        return url(standby);
+        return TestPostgres.asOwner(url(standby));
     }
 
     private static String url(EmbeddedPostgres server) {
@@ -61,15 +67,15 @@ public final class PostgresPair implements AutoCloseable {
     }
 
     public void onPrimary(String... statements) throws SQLException {
-        TestPostgres.execute(primaryUrl(), statements);
+        TestPostgres.execute(url(primary), statements);
     }
 
     public String askPrimary(String query) throws SQLException {
-        return TestPostgres.ask(primaryUrl(), query);
+        return TestPostgres.ask(url(primary), query);
     }
 
     public String askStandby(String query) throws SQLException {
-        return TestPostgres.ask(standbyUrl(), query);
+        return TestPostgres.ask(url(standby), query);
     }
 
     /** From now on the server answers to no commit before the standby has it, be there one or not. */
@@ -104,7 +110,7 @@ public final class PostgresPair implements AutoCloseable {
     }
 
     private void commitWithoutPatience() throws SQLException {
-        try (Connection connection = DriverManager.getConnection(primaryUrl());
+        try (Connection connection = DriverManager.getConnection(url(primary));
                 Statement statement = connection.createStatement()) {
             connection.setNetworkTimeout(Runnable::run, COMMIT_PATIENCE_MS);
             statement.execute("select pg_logical_emit_message(true, 'nemcon', 'does this commit wait?')");
@@ -121,7 +127,7 @@ public final class PostgresPair implements AutoCloseable {
     /** From a copy of the server's files, taken while it runs. */
     public void startStandby() throws IOException, SQLException {
         Path data = folder.resolve(STANDBY);
-        try (Connection connection = DriverManager.getConnection(primaryUrl());
+        try (Connection connection = DriverManager.getConnection(url(primary));
                 Statement statement = connection.createStatement()) {
             statement.execute("select pg_backup_start('" + STANDBY + "', true)");
             copy(folder.resolve("primary"), data);

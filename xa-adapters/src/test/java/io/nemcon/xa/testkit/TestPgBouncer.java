@@ -36,7 +36,9 @@ public final class TestPgBouncer implements AutoCloseable {
     public TestPgBouncer(int serverPort, PoolMode mode, String... settings) throws IOException {
         assumeInstalled();
         folder = Files.createTempDirectory("nemcon-pgbouncer-");
-        Path users = Files.write(folder.resolve("users.txt"), List.of("\"postgres\" \"\"", "\"app\" \"\""));
+        Path users = Files.write(
+                folder.resolve("users.txt"),
+                List.of("\"postgres\" \"\"", "\"app\" \"\"", '"' + TestPostgres.OWNER + "\" \"\""));
         List<String> lines = new ArrayList<>(List.of(
                 "[databases]",
                 "* = host=127.0.0.1 port=" + serverPort,
@@ -47,7 +49,7 @@ public final class TestPgBouncer implements AutoCloseable {
                 "auth_type = trust",
                 "auth_file = " + users,
                 "pool_mode = " + mode.name().toLowerCase(Locale.ROOT),
-                "default_pool_size = 30",
+                "default_pool_size = 80",
                 "ignore_startup_parameters = extra_float_digits",
                 "server_login_retry = 0",
                 "log_connections = 0",

@@ -13,8 +13,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.postgresql.PGConnection;
 
-/** One real PostgreSQL for all tests of this JVM, set up to survive crashes. */
+/**
+ * One real PostgreSQL for all tests of this JVM, set up to survive crashes. Data sources and agents log in as
+ * {@link #OWNER}; the superuser is for the tests' own administration.
+ */
 public final class TestPostgres {
+
+    /** The role that owns the tests' databases. It is no superuser. */
+    public static final String OWNER = "bank_owner";
 
     private static final Set<String> DATABASES = ConcurrentHashMap.newKeySet();
     private static final Map<String, String> BACKENDS = new ConcurrentHashMap<>();
@@ -24,13 +30,17 @@ public final class TestPostgres {
 
     private static EmbeddedPostgres start() {
         try {
-            return EmbeddedPostgres.builder()
+            EmbeddedPostgres server = EmbeddedPostgres.builder()
                     .setServerConfig("max_prepared_transactions", "64")
                     .setServerConfig("fsync", "on")
                     .setServerConfig("synchronous_commit", "on")
                     .start();
+            execute(url("postgres", server.getPort()), "create role " + OWNER + " login");
+            return server;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } catch (SQLException e) {
+            throw new IllegalStateException("the owner's role was not created", e);
         }
     }
 
@@ -41,11 +51,30 @@ public final class TestPostgres {
     /** Makes a database empty, and makes it if there is none. */
     public static void empty(String database) throws SQLException {
         if (DATABASES.add(database)) {
-            execute(url("postgres", port()), "create database " + database);
+            execute(url("postgres", port()), "create database " + database + " owner " + OWNER);
         }
-        execute(url(database, port()), "drop schema public cascade", "create schema public");
+        execute(
+                url(database, port()),
+                "drop schema public cascade",
+                "create schema public authorization " + OWNER,
+                "alter default privileges in schema public grant all on tables to " + OWNER,
+                "alter default privileges in schema public grant all on sequences to " + OWNER);
     }
 
+    /** The URL for data sources and agents. */
+    public static String ownerUrl(String database, int port) {
+        return asOwner(url(database, port));
+    }
+
+    public static String asOwner(String url) {
+        return url.replace("user=postgres", "user=" + OWNER);
+    }
+
+    public static String asAdmin(String url) {
+        return url.replace("user=" + OWNER, "user=postgres");
+    }
+
+    /** The superuser's URL. */
     public static String url(String database, int port) {
         return "jdbc:postgresql://localhost:" + port + "/" + database + "?user=postgres";
     }
