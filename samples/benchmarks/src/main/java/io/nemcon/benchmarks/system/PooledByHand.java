@@ -23,12 +23,19 @@ final class PooledByHand implements TransactionLoop {
     private static final int ROWS_KEPT = 1_000;
 
     private static final String XID = "pg_catalog.pg_current_xact_id()";
-    private static final String DECIDE = "INSERT INTO " + TABLE + " (gtrid, outcome, decided_at) VALUES (?, 'C', ?)"
-            + " returning " + XID + ", case when pg_catalog.current_setting('synchronous_commit') = 'off'"
-            + " then pg_catalog.set_config('synchronous_commit', 'on', true) end;COMMIT";
-
+    private static final String WARNED = "case when pg_catalog.current_setting('synchronous_standby_names') <> ''"
+            + " then pg_catalog.set_config('client_min_messages', 'warning', true) end";
+    private static final String DECIDE =
+            "INSERT INTO " + TABLE + " (gtrid, decided_at, details, outcome) VALUES (?, ?, ?,"
+                    + " case when pg_catalog.concat(case when pg_catalog.current_setting('synchronous_commit') in ('off', 'local')"
+                    + " then pg_catalog.set_config('synchronous_commit', 'on', true) end, " + WARNED
+                    + ") is not null then 'C' end)"
+                    + " returning " + XID + ";COMMIT";
     private static final String FORGET =
             "SET LOCAL enable_seqscan = off;DELETE FROM " + TABLE + " WHERE gtrid = any (?)";
+
+    /** As long as what Nemcon stores of the prepared branch. */
+    private static final String OTHER_BRANCH = "second,1073741825,1000000/1";
 
     /** Makes ids as long as Nemcon's. */
     private static final String PADDING = "0".repeat(40);
@@ -60,7 +67,8 @@ final class PooledByHand implements TransactionLoop {
             try (AccountWork work = AccountWork.inSecond(prepared, bank)) {
                 work.run(amount);
             }
-            ending.execute("select " + XID + ";PREPARE TRANSACTION " + branch);
+            ending.execute("select " + XID + ", pg_catalog.pg_try_advisory_xact_lock_shared(1, 2), " + WARNED
+                    + ";PREPARE TRANSACTION " + branch);
             decide(deciding, id);
             prepared.setAutoCommit(true);
             ending.execute("COMMIT PREPARED " + branch);
@@ -74,6 +82,7 @@ final class PooledByHand implements TransactionLoop {
         try (PreparedStatement insert = connection.prepareStatement(DECIDE)) {
             insert.setString(1, id);
             insert.setLong(2, System.currentTimeMillis());
+            insert.setString(3, OTHER_BRANCH);
             insert.execute();
         }
         decided.add(id);

@@ -51,8 +51,9 @@ final class PooledByHandSystem implements SystemUnderTest {
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE SCHEMA IF NOT EXISTS by_hand");
             statement.execute("DROP TABLE IF EXISTS " + PooledByHand.TABLE);
-            statement.execute("CREATE TABLE " + PooledByHand.TABLE
-                    + " (gtrid text COLLATE \"C\" PRIMARY KEY, outcome char(1) NOT NULL, decided_at bigint NOT NULL)");
+            statement.execute(
+                    "CREATE TABLE " + PooledByHand.TABLE
+                            + " (gtrid text COLLATE \"C\" PRIMARY KEY, outcome char(1) NOT NULL, decided_at bigint NOT NULL, details text)");
             connection.commit();
         }
     }

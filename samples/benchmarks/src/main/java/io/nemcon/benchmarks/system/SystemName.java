@@ -45,6 +45,8 @@ public enum SystemName {
         return List.of(
                 NEMCON_EMBEDDED,
                 NEMCON_3NODES,
+                NEMCON_EMBEDDED_GROUP,
+                NEMCON_3NODES_GROUP,
                 NARAYANA,
                 NARAYANA_ARTEMIS,
                 ATOMIKOS,
