@@ -95,15 +95,17 @@ final class AskedDecisions {
 
     /** Compares the database with what the group knows of it. */
     interface SetBackCheck {
-        /** Whether the database is in an older state, or another one. Then a newer state may have commits that it lacks. */
+        /**
+         * Whether the database is in an older state, or another one. Then a newer state may have commits that it lacks.
+         */
         boolean isSetBack() throws ResourceUnreachableException, GroupUnreachableException, InterruptedException;
     }
 
     /**
      * Answers the group's open questions. Returns 1 if more of them can be answered at once, else 0.
      *
-     * @param check runs before the first question, and again after each failure: a new connection, or a pooler, may lead
-     *     to a restored database
+     * @param check runs before the first question, and again after each failure: a new connection, or a pooler, may
+     *     lead to a restored database
      */
     int answer(SetBackCheck check) throws GroupUnreachableException, InterruptedException {
         if (host.nanoTime() - unknownUntilNanos < 0) {

@@ -19,8 +19,8 @@ public interface DecisionRecords {
      * The database committed the transaction, as durably as it commits anything.
      *
      * @param branches the other branches with their witnesses; empty if the record does not have them
-     * @param position a transaction number that this database has reached since that commit, by which a later restore is
-     *     noticed; {@link Witness#NONE} if it has no such numbers
+     * @param position a transaction number that this database has reached since that commit, by which a later restore
+     *     is noticed; {@link Witness#NONE} if it has no such numbers
      */
     record Committed(Gtrid gtrid, List<DecidedBranch> branches, Witness position) implements Answer {
         public Committed {
@@ -63,8 +63,8 @@ public interface DecisionRecords {
     }
 
     /**
-     * Lists the commits of a session from this transaction of it on, in order, {@code max} at most. Each is as durable as
-     * an answer of {@link #ask}.
+     * Lists the commits of a session from this transaction of it on, in order, {@code max} at most. Each is as durable
+     * as an answer of {@link #ask}.
      */
     default List<Committed> commitsFrom(Gtrid first, int max) throws ResourceUnreachableException {
         return List.of();

@@ -88,8 +88,8 @@ final class EndedSessions {
     }
 
     /**
-     * Hands those of these commits to the group that it does not know yet, with their branches. Records without branches
-     * are left out, because the group would take such a transaction for finished.
+     * Hands those of these commits to the group that it does not know yet, with their branches. Records without
+     * branches are left out, because the group would take such a transaction for finished.
      */
     void report(List<Committed> commits) throws GroupUnreachableException, InterruptedException {
         Set<Gtrid> unknown = new HashSet<>();

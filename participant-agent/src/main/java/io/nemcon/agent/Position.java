@@ -15,6 +15,14 @@ public interface Position<X extends Exception> {
         return true;
     }
 
+    /**
+     * Returns a number for the present run of the database's server, which is higher for each later start; 0 if it does
+     * not tell. Called right before {@link #take}.
+     */
+    default long run() throws X {
+        return 0;
+    }
+
     /** Draws a new transaction number from the database. */
     long take() throws X;
 

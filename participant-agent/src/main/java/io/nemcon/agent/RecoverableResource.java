@@ -159,6 +159,11 @@ public interface RecoverableResource extends AutoCloseable {
         throw new UnsupportedOperationException("resource " + name() + " has no numbers that tell where it stands");
     }
 
+    /** Identifies the run of its server: see {@link Position#run}. */
+    default long run() throws ResourceUnreachableException {
+        return 0;
+    }
+
     /** Whether it has transaction numbers, and so a {@link #position}; otherwise it may have a {@link #place}. */
     default boolean isNumbered() {
         return true;

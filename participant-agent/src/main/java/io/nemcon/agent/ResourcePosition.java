@@ -4,6 +4,11 @@ package io.nemcon.agent;
 record ResourcePosition(RecoverableResource resource) implements Position<ResourceUnreachableException> {
 
     @Override
+    public long run() throws ResourceUnreachableException {
+        return resource.run();
+    }
+
+    @Override
     public long take() throws ResourceUnreachableException {
         return resource.position();
     }

@@ -3,6 +3,7 @@ package io.nemcon.agent;
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
@@ -65,11 +66,15 @@ final class SetBack {
         }
         group.reportCommits(); // they raise the mark
         Answer.Standing standing = group.query(new Query.Standing(resource), Answer.Standing.class);
+        long run = position.run();
         long number = position.take();
         boolean goesOn = number > standing.mark();
         String stranger = stranger(resource, position, goesOn);
         if (!stranger.isEmpty()) {
             return new Finding(stranger, "");
+        }
+        if (run != 0) { // refused by a group before version 7, which then does without
+            group.requestIfKnown(new DeciderCommand.Admitted(resource, run, number));
         }
         if (standing.incident() != 0) {
             return new Finding("", suspended(resource, standing.incident()));

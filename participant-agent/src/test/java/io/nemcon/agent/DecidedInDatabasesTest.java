@@ -4,15 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Answer.IncidentInfo;
+import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.Decision;
+import io.nemcon.core.protocol.IncidentKind;
+import io.nemcon.core.protocol.OperatorCommand;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.core.protocol.Witness;
+import io.nemcon.core.recovery.Testimony;
 import io.nemcon.node.LedgerNode;
 import io.nemcon.node.LedgerNodeConfig;
 import io.nemcon.node.host.Host;
@@ -100,6 +109,156 @@ class DecidedInDatabasesTest {
         assertThat(orders.commands).containsExactlyInAnyOrder("commit " + committed, "rollback " + undecided);
         assertThat(stock.decisions).as("it can't commit that any more").containsEntry(owner.gtrid(2), false);
         assertThat(outcome(owner.gtrid(1))).isEqualTo(Outcome.COMMITTED);
+        assertThat(ofOrders.incidents()).isEmpty();
+    }
+
+    private SimulatedDecisions recordsOfStock() {
+        SimulatedDecisions records = new SimulatedDecisions();
+        stock.records = records;
+        return records;
+    }
+
+    private void commit(SimulatedDecisions records, BranchId other) {
+        DecidedBranch branch = new DecidedBranch(orders.name(), other.number(), new Witness("7"));
+        records.commits.put(other.gtrid(), new DecisionRecords.Committed(other.gtrid(), List.of(branch), Witness.NONE));
+    }
+
+    private void markActive(SimulatedDecisions records, String suspicion) {
+        Gtrid key = owner.gtrid(Long.MAX_VALUE - 1);
+        records.sessions.put(key, new DecisionRecords.ActiveSession(key, suspicion));
+    }
+
+    private IncidentInfo awaitIncident() throws Exception {
+        eventually().until(() -> !ofOrders.incidents().isEmpty());
+        assertThat(ofOrders.incidents()).hasSize(1);
+        return ofOrders.incidents().get(0);
+    }
+
+    private void asOperator(OperatorCommand command) throws Exception {
+        Process.get(ofOrders.channel.propose(new Command.FromOperator("ann", "looked it up", command)));
+    }
+
+    @Test
+    void aBranchThatNamesWhoDecidesWaitsForNoOtherDatabase() throws Exception {
+        Process.get(owner.request(new DeciderCommand.DecidesIn(List.of(new ResourceName("dropped-tenant")))));
+        BranchId byStock = BranchId.of(owner.gtrid(1), orders.name(), 0).decidedElsewhere();
+        BranchId byGroup = BranchId.of(owner.gtrid(2), orders.name(), 0).decidedElsewhere();
+        orders.prepare(byStock, DeciderTag.of(stock.name()));
+        orders.prepare(byGroup, DeciderTag.GROUP);
+        BranchId untagged = prepared(3);
+        ordersAgent.register(orders);
+        stockAgent.register(stock);
+        owner.kill();
+
+        eventually().until(() -> orders.commands.size() == 2 && stock.decisions.containsKey(untagged.gtrid()));
+        assertThat(orders.commands).containsExactlyInAnyOrder("rollback " + byStock, "rollback " + byGroup);
+        assertThat(stock.decisions).containsOnlyKeys(byStock.gtrid(), untagged.gtrid());
+        assertThat(outcome(untagged.gtrid())).isEqualTo(Outcome.PENDING);
+    }
+
+    @Test
+    void aBranchThatWasRolledBackByHandAfterItsOwnerDiedIsAnIncident() throws Exception {
+        SimulatedDecisions records = recordsOfStock();
+        markActive(records, "");
+        BranchId byHand = prepared(1);
+        commit(records, byHand);
+        orders.settle(byHand, Testimony.ROLLED_BACK);
+        for (long sequence = 2; sequence < 2 + DeciderCommand.Settle.GTRIDS_MAX; sequence++) {
+            BranchId finished = prepared(sequence);
+            commit(records, finished);
+            orders.settle(finished, Testimony.COMMITTED);
+        }
+        ordersAgent.register(orders);
+        stockAgent.register(stock);
+        owner.kill();
+
+        IncidentInfo incident = awaitIncident();
+        assertThat(incident.kind()).isEqualTo(IncidentKind.HEURISTIC_ROLLBACK);
+        assertThat(incident.branch()).isEqualTo(byHand.toString());
+        eventually().until(records.sessions::isEmpty);
+        assertThat(outcome(owner.gtrid(1 + DeciderCommand.Settle.GTRIDS_MAX))).isEqualTo(Outcome.COMMITTED);
+        eventually().until(() -> ofOrders.unfinished(orders.name()).size() == 1);
+    }
+
+    /**
+     * Returns the incidents after a dead owner's branch with number 7 is reported, when its server began anew with
+     * this.
+     */
+    private List<IncidentInfo> incidentsAfterRestartAt(long firstNumber) throws Exception {
+        Process.get(owner.request(new DeciderCommand.Admitted(orders.name(), 1, 3)));
+        SimulatedDecisions records = recordsOfStock();
+        markActive(records, "");
+        BranchId branch = prepared(1);
+        commit(records, branch);
+        orders.settle(branch, Testimony.COMMITTED); // or new work has taken its number
+        owner.kill();
+        Process.get(ofOrders.request(new DeciderCommand.Admitted(orders.name(), 2, firstNumber)));
+
+        ordersAgent.register(orders);
+        stockAgent.register(stock);
+        eventually().until(records.sessions::isEmpty);
+        return ofOrders.incidents();
+    }
+
+    @Test
+    void aCommitThatIsReportedAfterAnotherDatabaseWasRestoredAndCheckedStillShowsTheLoss() throws Exception {
+        assertThat(incidentsAfterRestartAt(7)).singleElement().satisfies(incident -> {
+            assertThat(incident.kind()).isEqualTo(IncidentKind.RESOURCE_SET_BACK);
+            assertThat(incident.resource()).isEqualTo(orders.name());
+        });
+    }
+
+    @Test
+    void aCommitThatIsReportedAfterAMereRestartIsNoIncident() throws Exception {
+        assertThat(incidentsAfterRestartAt(8)).isEmpty();
+    }
+
+    @Test
+    void aDatabaseThatIsSetBackSaysCommittedButNotTheOppositeUntilTheIncidentIsClosed() throws Exception {
+        SimulatedDecisions records = recordsOfStock();
+        markActive(records, "the server has changed from timeline 1 to 2");
+        BranchId committed = prepared(1);
+        BranchId missing = prepared(2);
+        commit(records, committed);
+        owner.kill();
+        eventually().until(() -> !((Answer.Outcomes)
+                        Process.get(ofOrders.query(new Query.Outcomes(List.of(missing.gtrid())))))
+                .outcomes()
+                .get(0)
+                .ownerAlive());
+        ordersAgent.register(orders);
+        stockAgent.register(stock);
+
+        IncidentInfo incident = awaitIncident();
+        assertThat(incident.kind()).isEqualTo(IncidentKind.RESOURCE_SET_BACK);
+        eventually().until(() -> records.questions.get() > 0 && !orders.commands.isEmpty());
+        Process.get(ofOrders.request(new DeciderCommand.Settled(stock.name(), List.of(), List.of(missing.gtrid()))));
+        assertThat(outcome(missing.gtrid()))
+                .as("also if an older agent says no")
+                .isEqualTo(Outcome.PENDING);
+        assertThat(records.ruledOut).isEmpty();
+
+        commit(records, missing); // the newest state is back
+        asOperator(new OperatorCommand.CloseIncident(incident.incident()));
+        eventually().until(() -> orders.commands.size() == 2);
+        assertThat(orders.commands).containsExactly("commit " + committed, "commit " + missing);
+    }
+
+    @Test
+    void aTransactionThatItsDatabaseCannotAnswerForIsAnIncidentUntilAnOperatorDecides() throws Exception {
+        recordsOfStock().mayHaveLostRows = true;
+        BranchId branch = prepared(1);
+        ordersAgent.register(orders);
+        stockAgent.register(stock);
+        owner.kill();
+
+        IncidentInfo incident = awaitIncident();
+        assertThat(incident.isUnanswered()).isTrue();
+        assertThat(incident.branch()).isEqualTo(branch.gtrid().toString());
+        assertThat(orders.commands).isEmpty();
+
+        asOperator(new OperatorCommand.Resolve(branch.gtrid(), Decision.COMMIT));
+        eventually().until(() -> orders.commands.equals(List.of("commit " + branch)));
         assertThat(ofOrders.incidents()).isEmpty();
     }
 

@@ -1,6 +1,7 @@
 package io.nemcon.agent;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
@@ -45,6 +46,12 @@ final class SimulatedDatabase implements RecoverableResource {
 
     synchronized void prepare(BranchId branch, long agoMs) {
         prepared.put(branch.toString(), new Listed(branch, branch.toString(), agoMs));
+        witnesses.put(branch, Testimony.IN_PROGRESS);
+    }
+
+    /** Prepares a branch that records who decides. */
+    synchronized void prepare(BranchId branch, DeciderTag decider) {
+        prepared.put(branch.toString(), new Listed(branch, branch.toString(), 0, false, decider));
         witnesses.put(branch, Testimony.IN_PROGRESS);
     }
 
@@ -133,6 +140,15 @@ final class SimulatedDatabase implements RecoverableResource {
 
     volatile boolean notesAreSecret;
     volatile boolean notesAreOld;
+
+    /** Takes the place of the simple decisions below, if it is set before the database is registered. */
+    volatile @Nullable DecisionRecords records;
+
+    @Override
+    public DecisionRecords decisions() {
+        DecisionRecords own = records;
+        return own != null ? own : RecoverableResource.super.decisions();
+    }
 
     @Override
     public boolean decidedToCommit(Gtrid gtrid) throws ResourceUnreachableException {

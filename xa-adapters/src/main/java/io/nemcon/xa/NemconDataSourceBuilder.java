@@ -75,8 +75,8 @@ public final class NemconDataSourceBuilder {
      * database's own commit decides the transaction. So a transaction can have one such database at most, beside others
      * that are given by their URL and prepare.
      *
-     * @param given returns plain connections; it is not closed with the data source that is built. One of its connections
-     *     is kept for decisions and recovery, so a pool needs at least two
+     * @param given returns plain connections; it is not closed with the data source that is built. One of its
+     *     connections is kept for decisions and recovery, so a pool needs at least two
      */
     public NemconDataSourceBuilder dataSource(DataSource given) {
         this.source = given;

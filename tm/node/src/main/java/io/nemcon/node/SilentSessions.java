@@ -127,7 +127,8 @@ final class SilentSessions {
             Unheard one = unheard.get(session);
             if (one != null && !one.withdrawing && one.inheritedNs + servedNs > 0) {
                 one.noted = true;
-                propose.apply(note(session, TimeUnit.NANOSECONDS.toMillis(one.inheritedNs + servedNs)));
+                CompletableFuture<Result> unused =
+                        propose.apply(note(session, TimeUnit.NANOSECONDS.toMillis(one.inheritedNs + servedNs)));
             }
         }
     }

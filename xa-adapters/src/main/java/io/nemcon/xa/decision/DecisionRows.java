@@ -31,6 +31,9 @@ final class DecisionRows {
     /** Timeout of a write that waits for another one of the same key, or for a standby. */
     private static final int TIMEOUT_SECONDS = 1;
 
+    /** Timeout of a read, which in some databases waits for rows that are being written. */
+    private static final int READ_TIMEOUT_SECONDS = 5;
+
     /** @param details of a decision the other branches, of a session a {@link SessionRecord}; null if there are none */
     record Row(
             String key,
@@ -81,6 +84,7 @@ final class DecisionRows {
                 + (detailed ? ", " + DecisionTable.DETAILS : "") + " FROM " + table.name() + " WHERE " + condition
                 + " ORDER BY gtrid")) {
             select.setMaxRows(max);
+            select.setQueryTimeout(READ_TIMEOUT_SECONDS);
             for (int i = 0; i < parameters.length; i++) {
                 select.setObject(i + 1, parameters[i]);
             }
@@ -116,8 +120,8 @@ final class DecisionRows {
     }
 
     /**
-     * Writes a row of a session, in place of the one that it has. Needs no right to UPDATE. If the second step fails the
-     * session has no row, which keeps the database from saying "not committed", and so is safe.
+     * Writes a row of a session, in place of the one that it has. Needs no right to UPDATE. If the second step fails
+     * the session has no row, which keeps the database from saying "not committed", and so is safe.
      */
     void put(Gtrid key, String outcome, String details, @Nullable Row before) throws SQLException {
         if (before != null) {

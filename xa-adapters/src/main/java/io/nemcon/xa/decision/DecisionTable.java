@@ -83,8 +83,8 @@ public class DecisionTable {
 
     /**
      * Whether the session's row is in the table, asked inside a branch's transaction and without harming that. A false
-     * answer only leads to a closer look. Where reading a table keeps it from being dropped, the decision then goes into
-     * the same table.
+     * answer only leads to a closer look. Where reading a table keeps it from being dropped, the decision then goes
+     * into the same table.
      */
     protected boolean isUnchanged(Connection inTransaction, Gtrid sessionKey, ServerState state) {
         try {

@@ -145,7 +145,8 @@ public final class Decisions implements AutoCloseable {
         }
     }
 
-    private void log(Finding decidedBy) {
+    /** Logs who decides and why, unless that was the last line about it. */
+    public void log(Finding decidedBy) {
         if (decidedBy.words().equals(logged)) {
             return;
         }
@@ -258,9 +259,7 @@ public final class Decisions implements AutoCloseable {
             changesChecked = changesBefore;
             return found;
         }
-        boolean rightsKnown = before != null
-                && before.generation() == now.generation()
-                && before.key().equals(now.key());
+        boolean rightsKnown = before != null && before.key().equals(now.key());
         String role = rightsKnown && refused == null ? "" : roleWithoutRights(work);
         entry = now;
         if (!role.isEmpty()) {
@@ -389,8 +388,8 @@ public final class Decisions implements AutoCloseable {
     }
 
     /**
-     * Removes the row that marks the session as active, so that a later failover is not taken for a loss of its commits.
-     * The row stays while the session has commits that the group may not know: its agent reports those.
+     * Removes the row that marks the session as active, so that a later failover is not taken for a loss of its
+     * commits. The row stays while the session has commits that the group may not know: its agent reports those.
      */
     private void becomeIdle() throws SQLException {
         checking.lock();

@@ -16,7 +16,10 @@ record SessionRecord(long after, String timeline, boolean synchronous) {
 
     private static final Pattern TEXT = Pattern.compile("after=(\\d{1,18}) timeline=(\\S*) synchronous=(true|false)");
 
-    /** Rows of earlier releases, and rows of a table that lacks the column, have no text and cover every transaction. A text that is not understood covers none. */
+    /**
+     * Rows of earlier releases, and rows of a table that lacks the column, have no text and cover every transaction. A
+     * text that is not understood covers none.
+     */
     static SessionRecord parse(@Nullable String text) {
         if (text == null) {
             return new SessionRecord(0, "", false);

@@ -18,7 +18,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * An H2 database in undo mode. A killed application leaves it consistent, since voted work is committed. It never decides a transaction by its own commit: a restored file could not be told from one that never committed. Thread-safe.
+ * An H2 database in undo mode. A killed application leaves it consistent, since voted work is committed. It never
+ * decides a transaction by its own commit: a restored file could not be told from one that never committed.
+ * Thread-safe.
  */
 final class H2UndoDatabase implements AdaptedDatabase {
 

@@ -53,6 +53,7 @@ public final class LocalDatabase implements AdaptedDatabase {
     private final SharedConnection connection;
     private final DecisionTable table;
     private final boolean definitionsCommit;
+    private final Finding decidedBy;
     private final LocalVerifier verifier;
     private final Decisions decisions;
 
@@ -61,7 +62,9 @@ public final class LocalDatabase implements AdaptedDatabase {
             @Nullable ReservingDataSource source,
             SharedConnection connection,
             DecisionTable table,
-            boolean definitionsCommit) {
+            boolean definitionsCommit,
+            Finding decidedBy) {
+        this.decidedBy = decidedBy;
         this.settings = settings;
         this.source = source;
         this.connection = connection;
@@ -89,12 +92,14 @@ public final class LocalDatabase implements AdaptedDatabase {
                 if (!facts.supportsTransactions()) {
                     throw new SQLException(facts.getDatabaseProductName() + " has no transactions", "0A000");
                 }
+                DecisionTable table = LocalTables.of(connection);
                 return new LocalDatabase(
                         settings,
                         reserving,
                         shared,
-                        LocalTables.of(connection),
-                        facts.dataDefinitionCausesTransactionCommit());
+                        table,
+                        facts.dataDefinitionCausesTransactionCommit(),
+                        DecisionCheck.decidedBy(table, connection, true));
             });
             if (reserving != null
                     && !reserving.hasAnother(settings.verifyTimeout().toMillis())) {
@@ -105,6 +110,7 @@ public final class LocalDatabase implements AdaptedDatabase {
                 reserving.stopReserving();
                 shared.close();
             }
+            shared.release();
             return database;
         } catch (SQLException e) {
             shared.close();
@@ -169,8 +175,8 @@ public final class LocalDatabase implements AdaptedDatabase {
     }
 
     @Override
-    public boolean logWhoDecides() throws SQLException {
-        decisions.announce();
+    public boolean logWhoDecides() {
+        decisions.log(decidedBy);
         return true;
     }
 

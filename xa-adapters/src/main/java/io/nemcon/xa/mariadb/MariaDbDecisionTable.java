@@ -43,8 +43,9 @@ public class MariaDbDecisionTable extends DecisionTable {
     }
 
     /**
-     * Refuses at once while semi-synchronous replication waits for a replica that is away: the write would keep a thread
-     * of the server until that gives up. Once it has given up, it promises no replica, and commits count as they are.
+     * Refuses at once while semi-synchronous replication waits for a replica that is away: the write would keep a
+     * thread of the server until that gives up. Once it has given up, it promises no replica, and commits count as they
+     * are.
      */
     @Override
     protected Witness awaitDurability(Connection connection) throws SQLException {
@@ -139,13 +140,16 @@ public class MariaDbDecisionTable extends DecisionTable {
         }
     }
 
+    /** Leaves a row from before the start of the server alone: its connection id may be a stranger's by now. */
     @Override
     protected void endHolder(Connection connection, Gtrid gtrid) throws SQLException {
         execute(connection, "SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED");
         String holder = text(
                 connection,
                 "SELECT connection_id FROM " + name() + " WHERE gtrid = '" + gtrid
-                        + "' AND connection_id IN (SELECT ID FROM information_schema.PROCESSLIST)");
+                        + "' AND connection_id IN (SELECT ID FROM information_schema.PROCESSLIST)"
+                        + " AND decided_at / 1000 > UNIX_TIMESTAMP() - (SELECT VARIABLE_VALUE"
+                        + " FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME = 'UPTIME') - 1");
         if (holder != null) {
             execute(connection, "KILL HARD CONNECTION " + holder);
         }

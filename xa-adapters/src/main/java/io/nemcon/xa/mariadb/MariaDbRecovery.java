@@ -154,7 +154,9 @@ final class MariaDbRecovery implements RecoverableResource {
         return finish(branch, ownerAlive, true);
     }
 
-    /** Leaves a branch to its owner for a while, as {@link #commit(Listed, boolean)} does. Refuses a one-phase commit. */
+    /**
+     * Leaves a branch to its owner for a while, as {@link #commit(Listed, boolean)} does. Refuses a one-phase commit.
+     */
     @Override
     public String rollback(Listed branch, boolean ownerAlive) throws ResourceUnreachableException {
         return finish(branch, ownerAlive, false);

@@ -142,8 +142,8 @@ final class MariaDbSession {
 
     /**
      * Commits without waiting for a decision, with a row by which the outcome can be found out if the commit is not
-     * answered. A READ ONLY transaction can have no row, and needs none. Returns false if the table is missing: the branch
-     * is as it was, and can go on.
+     * answered. A READ ONLY transaction can have no row, and needs none. Returns false if the table is missing: the
+     * branch is as it was, and can go on.
      */
     boolean commitWitnessed(CommitKind kind) throws SQLException {
         answers.set();

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * delays removals or leaves more outcomes unknown, but makes no answer false.
  *
  * A branch that another database may decide inserts a second row, with the DeciderTag in connection_id. It has the form
- * of the witness of a one-phase commit, so the table needs no further column, and agents of every release remove it when
- * it is old.
+ * of the witness of a one-phase commit, so the table needs no further column, and agents of every release remove it
+ * when it is old.
  *
  * The table is created by the first branch that needs it, not before: migration tools want an empty schema, and whoever
  * cleans a schema drops this table too. So nothing is known of a branch that is older than the table either.
@@ -175,7 +175,8 @@ final class WitnessTable {
     }
 
     /**
-     * Reads key, owner, kind of commit and age of these branches. Only a dirty read finds a branch while it is prepared.
+     * Reads key, owner, kind of commit and age of these branches. Only a dirty read finds a branch while it is
+     * prepared.
      */
     String rows(List<BranchId> branches) {
         return "SELECT branch, connection_id, server_started, one_phase + 0, " + NOW + " - prepared_at FROM " + table

@@ -29,8 +29,8 @@ record Backend(int pid, long sinceNanos, @Nullable String transactionStart) {
     }
 
     /**
-     * Terminates the backend if it still belongs to the branch. Returns true once it can do nothing more for the branch.
-     * Returns false if it has only been told to end, or if that can't be told: then it is left alone.
+     * Terminates the backend if it still belongs to the branch. Returns true once it can do nothing more for the
+     * branch. Returns false if it has only been told to end, or if that can't be told: then it is left alone.
      *
      * @param other in auto-commit mode
      */

@@ -152,8 +152,10 @@ final class PostgresCommands implements BranchCommands {
         ending = true;
         boolean records = tagged && !decider.equals(DeciderTag.UNKNOWN);
         try {
-            return verifier.witness(
-                    session.prepare(gid(), records ? number + ", " + PostgresDeciderTags.record(decider) : number));
+            PostgresSession.Prepared prepared =
+                    session.prepare(gid(), records ? number + ", " + PostgresDeciderTags.record(decider) : number);
+            // A synchronous standby has the id, so it proves the same on the timeline that a failover begins.
+            return prepared.replicated() ? new Witness(prepared.xid()) : verifier.witness(prepared.xid());
         } catch (SQLException e) {
             prepareFailed = !PostgresErrors.is(e, PostgresErrors.DUPLICATE_OBJECT);
             throw e;

@@ -53,7 +53,9 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
     /** Whether the group's ledger accepts witnesses with a timeline. */
     private volatile boolean timelinesTaken;
 
-    /** Behind a pooler, the pool's isolation level, which is set for each transaction; null for the server's default. */
+    /**
+     * Behind a pooler, the pool's isolation level, which is set for each transaction; null for the server's default.
+     */
     private volatile @Nullable String isolation;
 
     private PostgresDatabase(AdapterSettings settings, boolean preparable) {
@@ -276,6 +278,11 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
     public Position<SQLException> whereaboutsOf(Connection connection) {
         PostgresIdentity.Answers server = question -> PostgresTimelines.ask(connection, question, 1)[0];
         return new Position<>() {
+            @Override
+            public long run() throws SQLException {
+                return PostgresIdentity.runOf(server);
+            }
+
             @Override
             public long take() throws SQLException {
                 return positionOf(connection);

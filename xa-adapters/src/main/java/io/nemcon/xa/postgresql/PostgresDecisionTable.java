@@ -23,13 +23,15 @@ public final class PostgresDecisionTable extends DecisionTable {
 
     /**
      * Query for the role that a connection works in, if that lacks a right to the table; empty if it has all. Fails
-     * neither without the schema nor without rights, since the transaction in which it is asked has to go on.
+     * neither without the schema nor without rights, since the transaction in which it is asked has to go on. It reads
+     * a catalog table only because that makes an open transaction see a schema that was just created.
      */
     static final String ROLE_WITHOUT_RIGHTS =
             "select case when case when pg_catalog.has_schema_privilege(pg_catalog.to_regnamespace('" + SCHEMA
                     + "')::pg_catalog.oid, 'usage') then pg_catalog.has_table_privilege('" + TABLE
                     + "', 'select') and pg_catalog.has_table_privilege('" + TABLE
-                    + "', 'insert') else false end then '' else pg_catalog.quote_ident(current_user) end";
+                    + "', 'insert') else false end then '' else pg_catalog.quote_ident(current_user) end"
+                    + " from pg_catalog.pg_namespace limit 1";
 
     /**
      * Removes rows by their keys, with settings that end with its transaction. The index has to be used: after a vacuum
@@ -71,8 +73,8 @@ public final class PostgresDecisionTable extends DecisionTable {
     }
 
     /**
-     * Also forces the commit, and fails with a null in a NOT NULL column if the table was dropped and created again: the
-     * new one lacks the rows that keep commits out.
+     * Also forces the commit, and fails with a null in a NOT NULL column if the table was dropped and created again:
+     * the new one lacks the rows that keep commits out.
      */
     @Override
     protected String insertCommitted(boolean detailed, ServerState state) {

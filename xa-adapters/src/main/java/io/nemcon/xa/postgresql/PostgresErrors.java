@@ -53,14 +53,18 @@ final class PostgresErrors {
         return state.equals(error.getSQLState());
     }
 
-    /** Whether the table of decisions can't be written, because it is gone, is another one, or this role has no right to it. */
+    /**
+     * Whether the table of decisions can't be written, because it is gone, is another one, or this role has no right to
+     * it.
+     */
     private static boolean isAboutDecisions(SQLException error) {
         return TABLE_REFUSED.contains(String.valueOf(error.getSQLState()))
                 && String.valueOf(error.getMessage()).contains("nemcon_");
     }
 
     /**
-     * Tells the decision if its table has refused the row. Returns whether it has, which proves that COMMIT was not run.
+     * Tells the decision if its table has refused the row. Returns whether it has, which proves that COMMIT was not
+     * run.
      */
     static boolean refusedByTable(SQLException error, Decision decision) {
         if (!isRefusal(error) || !isAboutDecisions(error)) {

@@ -58,8 +58,8 @@ final class PostgresExaminee implements Examinee {
     }
 
     /**
-     * Waits first for the session to end by itself: ending it by force leaves a line in the server's log. Behind a pooler
-     * the session has ended with the client's connection, and its backend serves others.
+     * Waits first for the session to end by itself: ending it by force leaves a line in the server's log. Behind a
+     * pooler the session has ended with the client's connection, and its backend serves others.
      */
     @Override
     public void endSession(String session) throws SQLException {

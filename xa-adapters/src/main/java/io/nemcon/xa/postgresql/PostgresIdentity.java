@@ -40,6 +40,23 @@ record PostgresIdentity(int major, String cluster, String oid, String name) {
         }
     }
 
+    /**
+     * See {@link io.nemcon.agent.Position#run}: the timeline, and then the server's start time in milliseconds. The
+     * timeline comes first because a standby that takes over may have been started before its primary.
+     */
+    static long runOf(Answers server) throws SQLException {
+        try {
+            String run = server.to("select (('x' || " + PostgresTimelines.TIMELINE + ")::bit(32)::int8 << 42)"
+                    + " + (extract(epoch from pg_postmaster_start_time()) * 1000)::int8");
+            return run == null ? 0 : Long.parseLong(run);
+        } catch (SQLException e) {
+            if (PostgresErrors.isRefusal(e)) {
+                return 0;
+            }
+            throw e;
+        }
+    }
+
     static @Nullable PostgresIdentity parse(String words) {
         Matcher matcher = WORDS.matcher(words);
         return matcher.matches()

@@ -106,8 +106,8 @@ final class PostgresInspection implements AutoCloseable {
     }
 
     /**
-     * Throws if a pooler has connected to another run of the server since this connection was opened. A direct connection
-     * would have been lost, so nothing is sent over one.
+     * Throws if a pooler has connected to another run of the server since this connection was opened. A direct
+     * connection would have been lost, so nothing is sent over one.
      */
     void requireSameServer() throws SQLException {
         if (run != null && !run.equals(Pooler.runOf(connection))) {

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 record PostgresOwner(String role, boolean taken, String session, String before, boolean pooled) {
 
     /**
-     * Statements that precede PREPARE behind a pooler, so that the branch belongs to the role that the login begins with
-     * on every backend. Deferred triggers run first, in the role that the application has chosen.
+     * Statements that precede PREPARE behind a pooler, so that the branch belongs to the role that the login begins
+     * with on every backend. Deferred triggers run first, in the role that the application has chosen.
      */
     static final String BACK_TO_DEFAULT = "SET CONSTRAINTS ALL IMMEDIATE;SET LOCAL role TO DEFAULT;";
 

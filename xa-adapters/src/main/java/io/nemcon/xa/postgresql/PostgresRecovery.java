@@ -138,6 +138,11 @@ final class PostgresRecovery implements RecoverableResource {
     }
 
     @Override
+    public long run() throws ResourceUnreachableException {
+        return ask(inspection -> PostgresIdentity.runOf(inspection::text));
+    }
+
+    @Override
     public String database() throws ResourceUnreachableException {
         return ask(inspection -> PostgresIdentity.wordsOf(inspection::text));
     }

@@ -11,9 +11,9 @@ import java.util.Objects;
 import org.postgresql.PGConnection;
 
 /**
- * The allow-list for last resource commit: a single PostgreSQL server that is reached directly and forces its commits to
- * disk. Wherever a copy of the server can take over, the decision would depend on that copy, so the group decides. Every
- * role may run the queries.
+ * The allow-list for last resource commit: a single PostgreSQL server that is reached directly and forces its commits
+ * to disk. Wherever a copy of the server can take over, the decision would depend on that copy, so the group decides.
+ * Every role may run the queries.
  */
 final class PostgresServerState {
 

@@ -106,23 +106,31 @@ final class PostgresSession implements Decisions.Work {
      *
      * @param number SQL expression that returns the id; further expressions may follow it
      */
-    String prepare(String gid, String number) throws SQLException {
+    Prepared prepare(String gid, String number) throws SQLException {
         return DriverCalls.answer(() -> prepareAcknowledged(gid, number));
     }
 
-    private String prepareAcknowledged(String gid, String number) throws SQLException {
+    /** @param replicated whether PREPARE has waited for a synchronous standby */
+    record Prepared(String xid, boolean replicated) {}
+
+    private Prepared prepareAcknowledged(String gid, String number) throws SQLException {
         limitAnswers();
         String end = "PREPARE TRANSACTION " + PostgresGid.quoted(gid);
         try (Statement statement = connection.createStatement()) {
-            statement.execute("select " + number + ", " + SynchronousCommit.WARNED + ";"
+            statement.execute("select " + SynchronousCommit.WAITS + ", " + number + ";"
                     + (pooled == null ? "" : PostgresOwner.BACK_TO_DEFAULT) + end);
-            return answeredAndEnded(statement, end);
+            ResultSet row = statement.getResultSet();
+            boolean replicated = row.next() && row.getBoolean(1);
+            return new Prepared(ended(statement, end, Long.toString(row.getLong(2))), replicated);
         }
     }
 
     private String answeredAndEnded(Statement statement, String end) throws SQLException {
+        return ended(statement, end, singleNumber(statement));
+    }
+
+    private String ended(Statement statement, String end, @Nullable String answer) throws SQLException {
         SQLWarning warnings = statement.getWarnings();
-        String answer = singleNumber(statement);
         boolean acknowledged = !statement.getMoreResults() && statement.getUpdateCount() >= 0;
         if (answer == null || !acknowledged || state() != TransactionState.IDLE) {
             throw new SQLException(end + " was answered in an unknown way, state " + state(), "08P01");

@@ -99,7 +99,9 @@ final class PostgresTimelines {
         behindPooler = true;
     }
 
-    /** The value of {@link Pooler#RUN} when {@link #lifeOf} was last called for this connection; null if it never was. */
+    /**
+     * The value of {@link Pooler#RUN} when {@link #lifeOf} was last called for this connection; null if it never was.
+     */
     @Nullable
     String runOf(Connection pooled) throws SQLException {
         return runs.get(pooled.unwrap(Connection.class));

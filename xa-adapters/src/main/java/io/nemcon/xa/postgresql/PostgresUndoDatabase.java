@@ -65,7 +65,10 @@ final class PostgresUndoDatabase implements AdaptedDatabase, ChangingServer {
         this.firstDecides = "true".equals(settings.properties().get(FIRST_DECIDES));
     }
 
-    /** Turns capture on by the login options of each connection, so that RESET ALL does not turn it off. A pooler refuses or drops such options, so there it is turned on for each transaction. */
+    /**
+     * Turns capture on by the login options of each connection, so that RESET ALL does not turn it off. A pooler
+     * refuses or drops such options, so there it is turned on for each transaction.
+     */
     @Override
     public void configure(HikariConfig pool) {
         boolean pooled = plain.detectPooler();

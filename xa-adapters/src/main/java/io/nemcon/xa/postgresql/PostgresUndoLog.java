@@ -257,6 +257,11 @@ final class PostgresUndoLog implements UndoLog {
         PostgresIdentity.Answers server = question -> text(connection, question);
         return new Position<>() {
             @Override
+            public long run() throws SQLException {
+                return PostgresIdentity.runOf(server);
+            }
+
+            @Override
             public long take() throws SQLException {
                 return Long.parseLong(String.valueOf(server.to("select pg_current_xact_id()::text")));
             }

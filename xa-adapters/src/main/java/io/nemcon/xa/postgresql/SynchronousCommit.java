@@ -9,9 +9,9 @@ import org.postgresql.util.PSQLWarning;
 import org.postgresql.util.ServerErrorMessage;
 
 /**
- * Makes sure that a commit is on disk and on the synchronous standby. PostgreSQL commits locally before it waits for the
- * standby. If that wait is cancelled it answers with a warning and success; if the backend is terminated or the server
- * restarts, the commit is simply visible. In each case a standby may take over without it.
+ * Makes sure that a commit is on disk and on the synchronous standby. PostgreSQL commits locally before it waits for
+ * the standby. If that wait is cancelled it answers with a warning and success; if the backend is terminated or the
+ * server restarts, the commit is simply visible. In each case a standby may take over without it.
  */
 final class SynchronousCommit {
 
@@ -23,6 +23,10 @@ final class SynchronousCommit {
     static final String FORCED =
             "pg_catalog.concat(case when pg_catalog.current_setting('synchronous_commit') in ('off', 'local')"
                     + " then pg_catalog.set_config('synchronous_commit', 'on', true) end, " + WARNED + ")";
+
+    /** SQL expression like {@link #WARNED}, which is true if the commit is going to wait for a standby. */
+    static final String WAITS =
+            WARNED + " is not null and pg_catalog.current_setting('synchronous_commit') not in ('off', 'local')";
 
     /** SQLSTATE "transaction resolution unknown". */
     static final String UNRESOLVED = "08007";

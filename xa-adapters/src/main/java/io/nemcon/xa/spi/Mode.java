@@ -13,10 +13,9 @@ public enum Mode {
      * back. For databases that can't prepare, and for transactions that last long.
      *
      * <p>With the property {@code nemcon.undo.firstDecides=true} on all data sources the first database of a
-     * transaction decides it and keeps no old rows, on PostgreSQL and MariaDB. So a transaction in it alone costs
-     * little more than a plain one. The price: with locks or other services the commit is refused, and a routine of
-     * MariaDB that commits by itself is not undone. If a MariaDB database loses only what it committed in its last
-     * seconds, that may go unnoticed. A redo log makes this option useless, for it needs the rows.
+     * transaction decides it and keeps no old rows, if it is a PostgreSQL that may decide. So a transaction in it alone
+     * costs little more than a plain one. The price: with locks or other services the commit is refused. With a redo
+     * log, and in other databases, the option has no effect.
      */
     UNDO,
 

@@ -170,6 +170,11 @@ public final class UndoRecovery implements RecoverableResource {
     }
 
     @Override
+    public long run() throws ResourceUnreachableException {
+        return log.hasPositions() ? ask(open -> log.whereabouts(open).run()) : 0;
+    }
+
+    @Override
     public long position() throws ResourceUnreachableException {
         return ask(open -> {
             long position = log.whereabouts(open).take();

@@ -71,6 +71,7 @@ class DoctorTest {
                         "max_prepared_transactions",
                         "rights",
                         DecisionCheck.CHECK,
+                        DecisionCheck.DECIDED_BY,
                         Trial.PREPARE,
                         Trial.OWN_SESSION_KILLED,
                         Trial.RESOLVE,

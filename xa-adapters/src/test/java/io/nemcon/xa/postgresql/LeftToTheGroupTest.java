@@ -55,7 +55,8 @@ class LeftToTheGroupTest extends PostgresTest {
                 .contains("GRANT USAGE ON SCHEMA nemcon_tx TO till");
         assertPreparedAndCommitted(refused);
         assertThat(TestPostgres.ask(
-                        url.replace("user=postgres", "user=till"), "select count(*) from nemcon_tx.nemcon_decision"))
+                        url.replace("user=postgres", "user=till"),
+                        "select count(*) from nemcon_tx.nemcon_decision where outcome = 'S'"))
                 .as("a backup by any user has to read it")
                 .isEqualTo("1");
 

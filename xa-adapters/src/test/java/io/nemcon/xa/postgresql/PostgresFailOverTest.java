@@ -2,15 +2,18 @@ package io.nemcon.xa.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.core.commit.Ended;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.RecoveryRegistrar;
 import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
@@ -45,8 +48,23 @@ class PostgresFailOverTest {
         }
     }
 
+    /** Stands for a group that accepts witnesses with a timeline, which a failover would otherwise invalidate. */
+    private static final class TakesTimelines implements RecoveryRegistrar {
+        @Override
+        public void register(RecoverableResource resource) {}
+
+        @Override
+        public void unregister(ResourceName name) {}
+
+        @Override
+        public String refusal(ResourceName name, Position<SQLException> position) {
+            position.timelinesTaken();
+            return "";
+        }
+    }
+
     private Witness failOverAfterTheVote(PostgresPair servers, Transaction transaction) throws Exception {
-        try (NemconDataSource orders = NemconDataSource.builder(transactions, new FakeRegistrar(), "orders")
+        try (NemconDataSource orders = NemconDataSource.builder(transactions, new TakesTimelines(), "orders")
                 .url(servers.primaryUrl())
                 .verifyTimeout(SHORT)
                 .build()) {

@@ -15,7 +15,10 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** A MariaDB server, whose binaries come with the tests. As in production it has a binary log, unless its options have {@code --skip-log-bin}. */
+/**
+ * A MariaDB server, whose binaries come with the tests. As in production it has a binary log, unless its options have
+ * {@code --skip-log-bin}.
+ */
 public final class MariaDbServer extends ServerProcess {
 
     private static final String VERSION = "mariadb-11.4.5";

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A MariaDB server with a binary log, and with its data in a folder of the demo. Isolation is READ COMMITTED by default, as in PostgreSQL. The
- * performance schema is on, since only there the server tells which app a connection belongs to; its measurements are
- * off, as they are in a server with MariaDB's defaults.
+ * A MariaDB server with a binary log, and with its data in a folder of the demo. Isolation is READ COMMITTED by
+ * default, as in PostgreSQL. The performance schema is on, since only there the server tells which app a connection
+ * belongs to; its measurements are off, as they are in a server with MariaDB's defaults.
  */
 final class MariaDbBankServer extends StartedServer {
 

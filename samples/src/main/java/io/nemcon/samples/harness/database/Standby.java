@@ -99,7 +99,9 @@ public final class Standby implements AutoCloseable {
                 () -> PlainSql.number(primary.admin(), query, NAME) > 0);
     }
 
-    /** Kills the primary and promotes the standby, which stays at its own port and has no standby itself. Idempotent. */
+    /**
+     * Kills the primary and promotes the standby, which stays at its own port and has no standby itself. Idempotent.
+     */
     public void promote() throws IOException, SQLException {
         primary.lives().crash();
         cutOff();

@@ -23,7 +23,8 @@ public record Round(long seed, int seconds, Setup setup, boolean groupDecides) {
 
     /**
      * Divides a run into rounds of equal length. The set-ups take turns in an order that the seed determines, and each
-     * has the other way of deciding when its turn comes again. A database that cannot prepare always decides. The first round has the seed of the run.
+     * has the other way of deciding when its turn comes again. A database that cannot prepare always decides. The first
+     * round has the seed of the run.
      */
     public static List<Round> draw(long seed, int seconds, int secondsMax, List<Setup> setups) {
         Random random = new Random(new SplittableRandom(seed).nextLong());

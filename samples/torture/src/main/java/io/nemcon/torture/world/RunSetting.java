@@ -43,7 +43,9 @@ public record RunSetting(
         return round.plan(subject());
     }
 
-    /** Whether apps give Nemcon a pool of their own for the subject. That database has to decide, and has no undo mode. */
+    /**
+     * Whether apps give Nemcon a pool of their own for the subject. That database has to decide, and has no undo mode.
+     */
     public boolean hasOwnDataSource() {
         return round.hasOwnDataSource() && mode != Mode.UNDO && decidedBy == DecidedBy.AUTO;
     }

@@ -67,6 +67,9 @@ final class TxShowCommand extends GroupTask {
         Resolution resolution = detail.resolution();
         out.line("tx", info.gtrid().toString());
         out.line("outcome", outcome(info, deciders));
+        if (isPresumed(detail)) {
+            out.line("", "presumed; if it changed only one database, it may have been committed there in one phase");
+        }
         if (!deciders.resources().isEmpty()) {
             out.line("decided by", inWords(deciders, info));
         }
@@ -107,6 +110,15 @@ final class TxShowCommand extends GroupTask {
             return info.ownerAlive() ? "PENDING, or rolled back" : "UNKNOWN: no commit was reported to the group";
         }
         return info.outcome() + (info.reason() == Reason.NONE ? "" : " (" + info.reason() + ")");
+    }
+
+    /** Whether the group has only never heard of a commit, as it does not of those in one phase. */
+    private static boolean isPresumed(TransactionDetail detail) {
+        TransactionInfo info = detail.info();
+        boolean undecided = info.reason() == Reason.NONE
+                || info.reason() == Reason.BELOW_WATERMARK
+                || info.reason() == Reason.SESSION_ENDED;
+        return info.outcome() == Outcome.ABORTED && undecided && info.branches() == 0 && detail.resolution() == null;
     }
 
     private static String owner(TransactionInfo info) {

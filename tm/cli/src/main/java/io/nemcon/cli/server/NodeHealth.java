@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
 /**
  * Says whether a node has to be restarted, and whether it can be sent work. Thread-safe.
  *
- * <p>A restart helps if the ledger's thread hangs, or the node has stopped itself. It does not help if a majority is missing, and all nodes would be
- * restarted together; so that counts for work only.
+ * <p>A restart helps if the ledger's thread hangs, or the node has stopped itself. It does not help if a majority is
+ * missing, and all nodes would be restarted together; so that counts for work only.
  */
 final class NodeHealth {
 

@@ -145,8 +145,8 @@ public class ServerCommand implements Callable<Integer> {
     }
 
     /**
-     * Exits with 0, and not with the signal's code as the JVM would: the node stopped as it was told to. Exits with 1 if
-     * it does not stop in time.
+     * Exits with 0, and not with the signal's code as the JVM would: the node stopped as it was told to. Exits with 1
+     * if it does not stop in time.
      */
     private static void stopOnSignal(TmServer server) {
         if (!server.stopped().isDone()) {

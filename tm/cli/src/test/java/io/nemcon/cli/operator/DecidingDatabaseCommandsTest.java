@@ -57,7 +57,7 @@ class DecidingDatabaseCommandsTest {
             assertThat(terminal.type(node.endpoint(), "tx", "show", tx.toString()))
                     .isZero();
             assertThat(terminal.out)
-                    .contains("outcome     PENDING")
+                    .contains("outcome     UNKNOWN until a database answers")
                     .contains("decided by  one of stock, by its own commit; no answer yet from stock");
             assertThat(terminal.type(node.endpoint(), "resource", "show", "orders", "--output", "json"))
                     .isZero();

@@ -44,7 +44,8 @@ final class XaBranch implements Branch {
 
     /**
      * Packages of drivers whose servers, if they have a binary log, may come back from a crash with an acknowledged
-     * one-phase commit as a prepared branch. An agent could not tell that from an undecided one, and would roll it back.
+     * one-phase commit as a prepared branch. An agent could not tell that from an undecided one, and would roll it
+     * back.
      */
     private static final List<String> PREPARED_FIRST = List.of("org.mariadb.", "com.mysql.");
 

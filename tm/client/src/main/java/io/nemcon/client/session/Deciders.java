@@ -287,7 +287,9 @@ public final class Deciders {
         }
     }
 
-    /** Like {@link #report}, for a transaction that relied on locks of its own: at once, for others may wait for them. */
+    /**
+     * Like {@link #report}, for a transaction that relied on locks of its own: at once, for others may wait for them.
+     */
     public void reportUnderLocks(
             Gtrid gtrid, List<DecidedBranch> left, List<DecidedBranch> marks, Consumer<Boolean> told) {
         reportsUnderLocks.add(List.of(new Reported(new DeciderCommand.CommittedThere(gtrid, left), marks, told)));

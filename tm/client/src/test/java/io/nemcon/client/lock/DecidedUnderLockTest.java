@@ -74,9 +74,9 @@ class DecidedUnderLockTest {
 
         FakeBranch orders = commit(new FakeBranch("orders").decides());
 
-        assertThat(orders.heard())
+        await().untilAsserted(() -> assertThat(orders.heard())
                 .containsSubsequence("decide", "decisionCarriedOut")
-                .doesNotContain("prepare", "commitOnePhase");
+                .doesNotContain("prepare", "commitOnePhase"));
         await().untilAsserted(() -> assertThat(group.locks()).isEmpty());
     }
 

@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * transaction, it is committed, whatever the ledger said before. Agents are told PENDING until the abort is final:
  * those of an older release would take any abort as final.
  *
- * <p>A branch can't name the deciding database in its id, because MariaDB fixes the id before anybody knows who decides.
- * It records a {@link DeciderTag} when it is prepared, where its database allows that, and then only that database is
- * asked.
+ * <p>A branch can't name the deciding database in its id, because MariaDB fixes the id before anybody knows who
+ * decides. It records a {@link DeciderTag} when it is prepared, where its database allows that, and then only that
+ * database is asked.
  *
  * <p>Not chosen: agents that ask the database themselves, because each would need a login there; an abort by the group
  * that the database has to respect, because its commit would have to ask the group first.
@@ -90,6 +90,44 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         }
         alive.deciders.remove(command.resource());
         return new Result.Done();
+    }
+
+    @Override
+    public Result admitted(DeciderCommand.Admitted command) {
+        if (alive == null) {
+            return new Result.SessionEnded(sender);
+        }
+        if (alive.runs.enter(command.resource(), command.run())) {
+            for (Session other : ledger.sessions.all()) {
+                other.runs.seen(command.resource(), command.run(), command.number());
+            }
+        }
+        return new Result.Done();
+    }
+
+    /** Opens an incident for each resource that was started again without one of these branches of the session. */
+    private void noticeLosses(@Nullable Session owner, List<DecidedBranch> branches) {
+        for (DecidedBranch branch : branches) {
+            long first = owner == null ? 0 : owner.runs.lostSince(branch);
+            if (first > 0 && ledger.incidents.setBack(branch.resource()) == null) {
+                open(new SessionCommand.OpenIncident(
+                        IncidentKind.RESOURCE_SET_BACK,
+                        branch.resource(),
+                        "",
+                        "its server started again with transaction number " + first + ", but a branch that was"
+                                + " committed before had number "
+                                + branch.witness().withoutTimeline().number()
+                                + ": the changes of its transactions from " + first + " on are missing. It may have"
+                                + " taken new work since"));
+            }
+        }
+    }
+
+    private void open(SessionCommand.OpenIncident incident) {
+        if (ledger.incidents.seenAgain(incident, ledger.timeMs) == null
+                && ledger.incidents.size() < Limits.INCIDENTS_OPEN_MAX) {
+            RequestRunner.open(ledger, incident);
+        }
     }
 
     @Override
@@ -220,6 +258,11 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         List<ResourceName> wanted = new ArrayList<>();
         for (DeciderCommand.CommittedThere one : command.transactions()) {
             wanted.addAll(committed(one.gtrid(), one.left(), null, true));
+            noticeLosses(ledger.ownerOf(one.gtrid()), one.left());
+        }
+        if (command.transactions().stream()
+                .allMatch(one -> one.gtrid().session().equals(sender))) {
+            noticeLosses(alive, command.marks()); // else it is not known in which session's run they were drawn
         }
         wake(wanted);
         Result result = new Result.Done();
@@ -299,10 +342,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
                 deciders.get(0),
                 gtrid.toString(),
                 "an operator decided ABORT, and " + which + " had committed its part by its own decision");
-        if (ledger.incidents.seenAgain(incident, ledger.timeMs) == null
-                && ledger.incidents.size() < Limits.INCIDENTS_OPEN_MAX) {
-            RequestRunner.open(ledger, incident);
-        }
+        open(incident);
     }
 
     @Override

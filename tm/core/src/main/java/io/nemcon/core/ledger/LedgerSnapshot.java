@@ -28,7 +28,10 @@ import java.util.zip.CRC32C;
  */
 public final class LedgerSnapshot {
 
-    public static final int FORMAT_VERSION = 13;
+    public static final int FORMAT_VERSION = 14;
+
+    /** Format without {@link ServerRuns}; still written where no session has any. */
+    private static final int WITHOUT_RUNS = 13;
 
     /** Format without {@link IndexRanges}; still written while each incarnation has used a single range. */
     private static final int WITHOUT_RANGES = 12;
@@ -69,7 +72,8 @@ public final class LedgerSnapshot {
 
     public static byte[] write(Ledger ledger) {
         ByteWriter out = new ByteWriter(4_096);
-        boolean ranges = !ledger.ranges.isEmpty();
+        boolean runs = ledger.sessions.all().stream().anyMatch(session -> !session.runs.isEmpty());
+        boolean ranges = runs || !ledger.ranges.isEmpty();
         boolean keptLocks = ranges || KeptLocksSnapshot.isNeeded(ledger);
         boolean audit = keptLocks || !ledger.audit.isEmpty();
         boolean deciders = audit || ledger.sessions.all().stream().anyMatch(Session::decidesElsewhere);
@@ -80,7 +84,8 @@ public final class LedgerSnapshot {
         boolean locks = registry || !ledger.locks.isUntouched();
         boolean marks = locks || ledger.resources.anyMark();
         boolean joins = marks || hasJoins(ledger);
-        int withKeptLocks = ranges ? FORMAT_VERSION : WITHOUT_RANGES;
+        int withRanges = runs ? FORMAT_VERSION : WITHOUT_RUNS;
+        int withKeptLocks = ranges ? withRanges : WITHOUT_RANGES;
         int withAudit = keptLocks ? withKeptLocks : WITHOUT_KEPT_LOCKS;
         int withDeciders = audit ? withAudit : WITHOUT_AUDIT;
         int withAnnouncements = deciders ? withDeciders : WITHOUT_DECIDERS;
@@ -147,6 +152,9 @@ public final class LedgerSnapshot {
         }
         if (ranges) {
             ledger.ranges.writeTo(out);
+        }
+        if (runs) {
+            ledger.sessions.all().forEach(session -> session.runs.writeTo(out));
         }
         out.writeLong(ledger.hash());
         return out.writeInt(checksum(out.toByteArray(), out.length())).toByteArray();
@@ -224,6 +232,9 @@ public final class LedgerSnapshot {
             }
             if (version > WITHOUT_RANGES) {
                 ledger.ranges.readFrom(in);
+            }
+            if (version > WITHOUT_RUNS) {
+                ledger.sessions.all().forEach(session -> session.runs.readFrom(in));
             }
         } catch (IllegalArgumentException badValue) {
             throw new MalformedBytesException("a snapshot with a bad value: " + badValue.getMessage());

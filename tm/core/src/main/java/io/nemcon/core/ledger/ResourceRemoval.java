@@ -72,6 +72,7 @@ final class ResourceRemoval {
             }
         }
         ledger.resources.remove(name);
+        ledger.sessions.all().forEach(session -> session.runs.forget(name));
         ledger.emit(new Effect.ResourceRemoved(name, who, why, unfinished.size()));
     }
 

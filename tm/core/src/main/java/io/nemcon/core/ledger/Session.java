@@ -54,6 +54,8 @@ final class Session {
     /** Resources whose databases may decide its transactions. Each is named before the first decision there. */
     final TreeSet<ResourceName> deciders = new TreeSet<>();
 
+    final ServerRuns runs = new ServerRuns();
+
     /** Whether databases may decide its transactions under locks of their own: see {@link KeptLocks}. */
     boolean keepsLocks;
 
@@ -184,6 +186,7 @@ final class Session {
             hash.add(participants.size());
             participants.forEach(resource -> hash.add(resource.value()));
         }
+        runs.hashInto(hash);
         results.forEach(
                 (number, kept) -> hash.add(number).add(kept.requestHash()).add(ResultCodec.encode(kept.result())));
     }

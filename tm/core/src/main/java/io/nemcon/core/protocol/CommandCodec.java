@@ -126,6 +126,7 @@ public final class CommandCodec {
                 new Command.FromSession(readHeader(in), RegistryCodec.read(tag, in));
             case DeciderCodec.DECIDES_IN,
                     DeciderCodec.DECIDES_NO_MORE,
+                    DeciderCodec.ADMITTED,
                     DeciderCodec.SETTLE,
                     DeciderCodec.SETTLE_WITH_TAGS,
                     DeciderCodec.SETTLED,

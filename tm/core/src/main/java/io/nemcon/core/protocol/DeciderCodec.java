@@ -21,6 +21,7 @@ final class DeciderCodec {
     static final int LOOKED_THROUGH = 65;
     static final int SETTLE_WITH_TAGS = 66;
     static final int DECIDES_NO_MORE = 67;
+    static final int ADMITTED = 68;
 
     /** Tags of queries. */
     static final int TO_SETTLE = 14;
@@ -34,6 +35,8 @@ final class DeciderCodec {
             return DECIDES_IN;
         } else if (command instanceof DeciderCommand.DecidesNoMore) {
             return DECIDES_NO_MORE;
+        } else if (command instanceof DeciderCommand.Admitted) {
+            return ADMITTED;
         } else if (command instanceof DeciderCommand.Settle settle) {
             return settle.deciders().isEmpty() ? SETTLE : SETTLE_WITH_TAGS;
         }
@@ -53,6 +56,8 @@ final class DeciderCodec {
         return switch (tag) {
             case DECIDES_IN -> new DeciderCommand.DecidesIn(readResources(in), in.readVar());
             case SETTLE -> new DeciderCommand.Settle(new ResourceName(in.readString()), readGtrids(in));
+            case ADMITTED ->
+                new DeciderCommand.Admitted(new ResourceName(in.readString()), in.readLong(), in.readLong());
             case SETTLE_WITH_TAGS -> readSettleWithTags(in);
             case DECIDES_NO_MORE -> new DeciderCommand.DecidesNoMore(new ResourceName(in.readString()));
             case SETTLED ->
@@ -125,6 +130,13 @@ final class DeciderCodec {
         public ByteWriter decidesIn(DeciderCommand.DecidesIn command) {
             writeResources(out, command.resources());
             return out.writeVar(command.sequence());
+        }
+
+        @Override
+        public ByteWriter admitted(DeciderCommand.Admitted command) {
+            return out.writeString(command.resource().value())
+                    .writeLong(command.run())
+                    .writeLong(command.number());
         }
 
         @Override

@@ -62,6 +62,21 @@ public sealed interface DeciderCommand extends SessionCommand {
     }
 
     /**
+     * Says that the session is about to work in this run of a resource's server, and which transaction number it drew
+     * there. Commits that databases decide are reported late, so a report from an earlier run may come after the
+     * resource was checked. With this number the ledger can still tell whether the resource has lost them.
+     *
+     * @param run is higher for each later start of the server
+     */
+    record Admitted(ResourceName resource, long run, long number) implements DeciderCommand {
+
+        @Override
+        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
+            return visitor.admitted(this);
+        }
+    }
+
+    /**
      * Asks whether a database has committed these transactions. Sent by the agent of a resource in which branches of
      * them are prepared, and whose session has ended or does nothing about them. Answered with {@link Result.Outcomes}:
      * COMMITTED and ABORTED are final; PENDING means that the databases are being asked, or that the owner may still
@@ -205,6 +220,8 @@ public sealed interface DeciderCommand extends SessionCommand {
         R decidesIn(DecidesIn command);
 
         R decidesNoMore(DecidesNoMore command);
+
+        R admitted(Admitted command);
 
         R settle(Settle command);
 

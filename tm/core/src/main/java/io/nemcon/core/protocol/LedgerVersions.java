@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
  * 5   the audit: what operators said is kept, and what they did outside of the ledger ({@link OperatorCommand.Note})
  * 6   transactions that a database decides under locks of their own ({@link DeciderCommand.KeepsLocks})
  * 7   only databases that could have decided a transaction are asked about it; a session decides in any number of
- *     them, and withdraws one that it has closed; a database that was set back is not believed when it says no
+ *     them, and withdraws one that it has closed; a database that was set back is not believed when it says no;
+ *     commits that are reported after a restore still show it ({@link DeciderCommand.Admitted})
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -82,6 +83,7 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
             return FIRST;
         }
         if (request.body() instanceof DeciderCommand.DecidesNoMore
+                || request.body() instanceof DeciderCommand.Admitted
                 || request.body() instanceof DeciderCommand.Settle settle
                         && !settle.deciders().isEmpty()) {
             return WITH_DECIDER_TAGS;

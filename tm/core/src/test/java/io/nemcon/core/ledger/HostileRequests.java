@@ -1,6 +1,7 @@
 package io.nemcon.core.ledger;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
@@ -164,12 +165,23 @@ final class HostileRequests {
     }
 
     private DeciderCommand deciderCommand() {
-        return switch (random.nextInt(4)) {
+        return switch (random.nextInt(7)) {
             case 0 ->
                 new DeciderCommand.DecidesIn(
                         list(3, () -> any(RESOURCES)), random.nextBoolean() ? 0 : any(1L, 7L, 40L, Long.MAX_VALUE));
             case 1 -> new DeciderCommand.Settle(any(RESOURCES), list(4, this::gtrid));
             case 2 -> new DeciderCommand.Settled(any(RESOURCES), list(3, this::gtrid), list(3, this::gtrid));
+            case 5 -> new DeciderCommand.Admitted(any(RESOURCES), any(-1L, 1L, 2L, 3L), any(-1L, 0L, 1L, 7L));
+            case 3 -> new DeciderCommand.DecidesNoMore(any(RESOURCES));
+            case 4 -> {
+                List<Gtrid> gtrids = list(5, this::gtrid);
+                yield new DeciderCommand.Settle(
+                        any(RESOURCES),
+                        gtrids,
+                        gtrids.stream()
+                                .map(gtrid -> any(DeciderTag.UNKNOWN, DeciderTag.GROUP, DeciderTag.of(any(RESOURCES))))
+                                .toList());
+            }
             default ->
                 new DeciderCommand.Committed(
                         list(3, () -> new DeciderCommand.CommittedThere(gtrid(), list(3, this::branch))),

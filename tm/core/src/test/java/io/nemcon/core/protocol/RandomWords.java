@@ -1,6 +1,7 @@
 package io.nemcon.core.protocol;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
@@ -89,10 +90,21 @@ final class RandomWords {
     }
 
     private DeciderCommand deciderCommand() {
-        return switch (random.nextInt(4)) {
+        return switch (random.nextInt(7)) {
             case 0 -> new DeciderCommand.DecidesIn(list(5, this::resource), number());
             case 1 -> new DeciderCommand.Settle(resource(), list(5, this::gtrid));
             case 2 -> new DeciderCommand.Settled(resource(), list(5, this::gtrid), list(5, this::gtrid));
+            case 5 -> new DeciderCommand.Admitted(resource(), number(), number());
+            case 3 -> new DeciderCommand.DecidesNoMore(resource());
+            case 4 -> {
+                List<Gtrid> gtrids = list(5, this::gtrid);
+                yield new DeciderCommand.Settle(
+                        resource(),
+                        gtrids,
+                        gtrids.stream()
+                                .map(gtrid -> new DeciderTag(random.nextInt()))
+                                .toList());
+            }
             default ->
                 new DeciderCommand.Committed(
                         list(5, () -> new DeciderCommand.CommittedThere(gtrid(), list(3, this::decided))),
