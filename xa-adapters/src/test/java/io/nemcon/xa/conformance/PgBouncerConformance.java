@@ -1,20 +1,26 @@
 package io.nemcon.xa.conformance;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.TestPgBouncer;
 import io.nemcon.xa.testkit.TestPgBouncer.PoolMode;
+import java.sql.SQLException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 
 /** The suites of PostgreSQL's three modes, with data sources and agents behind PgBouncer. */
 abstract class PgBouncerConformance {
 
+    private final PoolMode pooling;
     private final ConformanceDatabase twoPhase;
     private final ConformanceDatabase local;
     private final ConformanceDatabase undo;
 
     PgBouncerConformance(PoolMode pooling) {
+        this.pooling = pooling;
         twoPhase = new PostgresConformance() {
             @Override
             public int port() {
@@ -48,6 +54,10 @@ abstract class PgBouncerConformance {
     @BeforeAll
     static void needsPgBouncer() {
         TestPgBouncer.assumeInstalled();
+    }
+
+    private void assumeBackendIsKept() {
+        assumeTrue(pooling == PoolMode.SESSION, "in transaction mode a connection does not die with its last backend");
     }
 
     /** Only a database that can't prepare decides behind a pooler. */
@@ -97,6 +107,13 @@ abstract class PgBouncerConformance {
     class Pool extends PoolConformance {
         Pool() {
             super(twoPhase);
+        }
+
+        @Test
+        @Override
+        void aConnectionThatDiedInPhaseTwoDoesNotComeBack() throws SQLException {
+            assumeBackendIsKept();
+            super.aConnectionThatDiedInPhaseTwoDoesNotComeBack();
         }
     }
 
@@ -159,6 +176,13 @@ abstract class PgBouncerConformance {
     class UndoPool extends PoolConformance {
         UndoPool() {
             super(undo);
+        }
+
+        @Test
+        @Override
+        void aConnectionThatDiedInPhaseTwoDoesNotComeBack() throws SQLException {
+            assumeBackendIsKept();
+            super.aConnectionThatDiedInPhaseTwoDoesNotComeBack();
         }
     }
 }
