@@ -88,7 +88,7 @@ class SemiSynchronousDecisionTest extends TestBank {
                 .verifyTimeout(Duration.ofSeconds(1));
     }
 
-    /** @param waitIsKilled whether an administrator ends the waiting session, so that the server shows no wait at all */
+    /** @param waitIsKilled whether an administrator ends the waiting session, so that the server shows no wait */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aVisibleDecisionIsBelievedNeitherByItsOwnerNorByAnAgentUntilTheReplicaHasIt(boolean waitIsKilled)

@@ -50,7 +50,7 @@ public final class Instance implements AutoCloseable {
                 .transactionTimeout(Run.PATIENCE.multipliedBy(2)));
     }
 
-    /** Answers each line of standard input with one line. Arguments: name, node, who decides, session's time to live. */
+    /** Answers each line of standard input with one line. Arguments: name, node, who decides, time to live. */
     public static void main(String[] arguments) throws InterruptedException {
         BlockingQueue<String> commands = new LinkedBlockingQueue<>();
         ParentPipe.listen(line -> Parent.hear(line, commands::add), () -> Runtime.getRuntime()
