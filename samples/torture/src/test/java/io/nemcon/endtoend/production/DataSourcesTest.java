@@ -125,6 +125,29 @@ class DataSourcesTest extends Comparison {
         });
     }
 
+    /** Under AUTO the transaction that is about to write its decision is rolled back. GROUP needs no such table. */
+    @Test
+    void aDecisionTableThatIsDroppedInPostgresCostsOneTransactionAndIsCreatedAgain() throws Exception {
+        compare(run -> {
+            Database orders = run.postgres("orders");
+            Database stock = run.postgres("stock");
+            Application app = run.application().open(orders, stock);
+            app.begin().insert(1, orders, stock).commitUntilVoted();
+            orders.execute("DROP SCHEMA IF EXISTS nemcon_tx CASCADE");
+            app.finishCommit();
+            run.expect(
+                    Observation.of("orders[1] stock[1]", COMMITTED).withTold(COMMITTED),
+                    Observation.of("orders[] stock[]", "PENDING, or rolled back")
+                            .withTold("ROLLED_BACK (VOTED_NO)"));
+
+            orders.execute("DELETE FROM transfer");
+            stock.execute("DELETE FROM transfer");
+            commitOneAndDieInTheNext(app, orders, stock);
+            run.survivor().open(orders, stock);
+            run.expect(Observation.of("orders[2] stock[2]", ABORTED));
+        });
+    }
+
     @Test
     void aDecisionTableThatIsDroppedInMariaDbBehindAnOwnPoolIsCreatedAgain() throws Exception {
         runUnderAuto(run -> {

@@ -63,6 +63,26 @@ class FailoverAndRestoreTest extends Comparison {
     }
 
     @Test
+    void aBranchThatALaggingStandbyLacksIsAnIncidentAlthoughTheApplicationDiesToo() throws Exception {
+        compare(NOT_ORDERS, run -> {
+            Database orders = run.postgres("orders");
+            Database stock = run.postgres("stock");
+            Standby standby = run.closeLater(Standby.asynchronous(orders.server()));
+            Application app = run.application().open(orders, stock);
+            app.transfer(1, orders, stock);
+            run.expect(FIRST_COMMITTED);
+            standby.awaitCaughtUp();
+            standby.cutOff();
+            app.begin().insert(2, orders, stock).commitUntilDecided();
+            app.kill();
+            standby.failOver();
+
+            run.survivor().open(orders, stock);
+            run.expect(Observation.of("orders[1] stock[1, 2]", COMMITTED).withIncidents(SET_BACK + " orders"));
+        });
+    }
+
+    @Test
     void aDecisionThatALaggingStandbyLacksIsAnIncidentAlthoughTheApplicationDiesToo() throws Exception {
         runUnderAuto(run -> {
             Database orders = run.postgres("orders");

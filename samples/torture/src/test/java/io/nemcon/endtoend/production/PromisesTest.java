@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rows of the table "When something goes wrong" in docs/correctness.md, on single PostgreSQL servers. */
 @Tag("long")
@@ -82,6 +84,30 @@ class PromisesTest extends Comparison {
             orders.start();
             run.survivor().open(orders);
             run.expect(Observation.of("orders[1] stock[1]", COMMITTED));
+        });
+    }
+
+    /** New work in the restored database uses the lost branch's transaction id again, so the order may matter. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBranchThatItsDatabaseLostIsAnIncident(boolean restoredOneIsOpenedFirst) throws Exception {
+        compare(run -> {
+            Database orders = run.postgres("orders");
+            Database stock = run.postgres("stock");
+            Application app = run.application().open(orders, stock);
+            app.transfer(1, orders, stock);
+            run.expect(Observation.of("orders[1] stock[1]", COMMITTED).withTold(COMMITTED));
+            BaseBackup backup = BaseBackup.take(stock.server());
+            app.begin().insert(2, orders, stock).commitUntilDecided();
+            app.kill();
+            backup.restore();
+
+            if (restoredOneIsOpenedFirst) {
+                run.survivor().open(stock, orders);
+            } else {
+                run.survivor().open(orders, stock);
+            }
+            run.expect(Observation.of("orders[1, 2] stock[1]", COMMITTED).withIncidents(Run.SET_BACK + " stock"));
         });
     }
 
