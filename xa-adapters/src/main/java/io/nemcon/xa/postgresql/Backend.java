@@ -64,9 +64,9 @@ record Backend(int pid, long sinceNanos, @Nullable String transactionStart) {
     }
 
     /**
-     * Whether it is proven that the server has not crashed since this backend was first seen. Another backend that is as
-     * old proves it, but an ordinary role sees only its own. So do statistics that are as old, in the same run of the
-     * server: crash recovery resets them.
+     * Whether it is proven that the server has not crashed since this backend was first seen. Another backend that is
+     * as old proves it, but an ordinary role sees only its own. So do statistics that are as old, in the same run of
+     * the server: crash recovery resets them.
      */
     boolean isCrashRuledOut(Connection other) throws SQLException {
         String proof = "select 1 where least((select min(backend_start) from pg_stat_activity),"

@@ -260,9 +260,9 @@ final class PostgresInspection implements AutoCloseable {
      * What became of a transaction. UNKNOWN for an id that is too old to be known, that this server never gave out, or
      * that is of another timeline.
      *
-     * <p>COMMITTED is returned only once the synchronous standby has the commit. A standby that is promoted without it has
-     * the branch as prepared, when its locks were handed on and its decision may be removed. A rollback needs no such
-     * wait: the work of a prepared branch is invisible, and an agent rolls it back again.
+     * <p>COMMITTED is returned only once the synchronous standby has the commit. A standby that is promoted without it
+     * has the branch as prepared, when its locks were handed on and its decision may be removed. A rollback needs no
+     * such wait: the work of a prepared branch is invisible, and an agent rolls it back again.
      *
      * @param evidence the transaction's id, and behind a slash the timeline of its server, if that is known
      */

@@ -21,8 +21,8 @@ final class CheckedUndo {
     }
 
     /**
-     * Like {@link UndoLog#undo}, after a check of the undo log. Returns an end only once the synchronous standby has it:
-     * otherwise a failover would bring undone work back, or lose a one-phase commit that was found here.
+     * Like {@link UndoLog#undo}, after a check of the undo log. Returns an end only once the synchronous standby has
+     * it: otherwise a failover would bring undone work back, or lose a one-phase commit that was found here.
      */
     State undo(Connection connection, BranchId branch) throws SQLException {
         String damage = log.damage(connection);

@@ -149,8 +149,8 @@ public final class UndoRecovery implements RecoverableResource {
     }
 
     /**
-     * A committed branch counts as in progress until an agent that keeps a redo log has copied its changes. Only an undo
-     * has to be on the synchronous standby: the work of a committed branch has been there since its vote.
+     * A committed branch counts as in progress until an agent that keeps a redo log has copied its changes. Only an
+     * undo has to be on the synchronous standby: the work of a committed branch has been there since its vote.
      */
     private Testimony testimony(Connection open, BranchId branch) throws SQLException {
         return switch (log.stateOf(open, branch)) {

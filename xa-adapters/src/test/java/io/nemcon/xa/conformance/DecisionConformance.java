@@ -184,7 +184,7 @@ public abstract class DecisionConformance extends Conformance {
         FaultyProxy proxy = proxy();
         NemconDataSource orders = open(throughProxy(proxy).verifyTimeout(SHORT));
         Branch branch = ready(orders);
-        proxy.strikeAndCutOff(database.decisionText(), database.messagesFromTextToDecision(), Fault.CUT_BEFORE_ANSWER);
+        proxy.strikeAndIsolate(database.decisionText(), database.messagesFromTextToDecision(), Fault.CUT_BEFORE_ANSWER);
 
         assertThat(branch.decide().ended()).isEqualTo(Ended.UNSETTLED);
         proxy.awaitAnswered();
@@ -203,7 +203,7 @@ public abstract class DecisionConformance extends Conformance {
         FaultyProxy proxy = proxy();
         NemconDataSource orders = open(throughProxy(proxy).verifyTimeout(SHORT));
         Branch branch = ready(orders);
-        proxy.strikeAndCutOff(database.decisionText(), database.messagesFromTextToDecision(), Fault.CUT_BEFORE_ANSWER);
+        proxy.strikeAndIsolate(database.decisionText(), database.messagesFromTextToDecision(), Fault.CUT_BEFORE_ANSWER);
         assertThat(branch.decide().ended()).isEqualTo(Ended.UNSETTLED);
         proxy.awaitAnswered();
         execute("delete from " + database.decisions() + " where outcome = 'C'");

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,6 +51,7 @@ public final class FaultyProxy implements Closeable {
     private volatile Fault fault;
     private volatile boolean unreachable;
     private volatile boolean unreachableOnceStruck;
+    private volatile boolean cutsOthersOnceStruck;
 
     public FaultyProxy(int targetPort) throws IOException {
         this.targetPort = targetPort;
@@ -91,6 +93,12 @@ public final class FaultyProxy implements Closeable {
     public void strikeAndCutOff(String message, int later, Fault how) {
         unreachableOnceStruck = true;
         strike(message, later, how);
+    }
+
+    /** As {@link #strikeAndCutOff(String, int, Fault)}, and the other connections that are open break too. */
+    public void strikeAndIsolate(String message, int later, Fault how) {
+        cutsOthersOnceStruck = true;
+        strikeAndCutOff(message, later, how);
     }
 
     /** Whether new connections are refused. */
@@ -197,6 +205,11 @@ public final class FaultyProxy implements Closeable {
                 if (strikes) {
                     met = fault;
                     unreachable |= unreachableOnceStruck;
+                    for (Line other : cutsOthersOnceStruck ? List.copyOf(lines) : List.<Line>of()) {
+                        if (other != this) {
+                            other.close();
+                        }
+                    }
                     struck.countDown();
                 }
                 if (strikes && met == Fault.CUT_BEFORE) {
