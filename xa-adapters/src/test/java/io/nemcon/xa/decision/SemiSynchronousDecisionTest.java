@@ -55,7 +55,9 @@ class SemiSynchronousDecisionTest extends TestBank {
         TestMariaDb.execute(
                 replica.url(""),
                 "change master to master_host = '127.0.0.1', master_port = " + primary.port()
-                        + ", master_user = 'root', master_ssl = 0, master_connect_retry = 1",
+                        + ", master_user = 'root', master_ssl = 0, master_connect_retry = 1"
+                        // the primary notices by a failed heartbeat that the replica has gone
+                        + ", master_heartbeat_period = 0.2",
                 "start slave");
     }
 
