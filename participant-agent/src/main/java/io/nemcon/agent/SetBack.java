@@ -141,7 +141,8 @@ final class SetBack {
                 "",
                 "its next transaction has number " + number + ", but a branch that was decided COMMIT had number "
                         + mark + ": the changes of its transactions " + number + " to " + mark
-                        + " are missing, and everything committed in one phase since"));
+                        + " are missing, and all that it committed later. Transactions with slightly lower numbers that"
+                        + " were still open may be missing too"));
         return suspended(resource, result instanceof Result.IncidentOpened opened ? opened.incident() : 0);
     }
 

@@ -257,6 +257,7 @@ public final class Decisions implements AutoCloseable {
         Entry now = found.entry();
         if (now == null) {
             changesChecked = changesBefore;
+            connection.release(); // nothing is decided here for a while
             return found;
         }
         boolean rightsKnown = before != null && before.key().equals(now.key());

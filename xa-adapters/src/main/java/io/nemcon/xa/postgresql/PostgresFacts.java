@@ -98,6 +98,7 @@ final class PostgresFacts {
                     || settings.mode() == Mode.TWO_PHASE && "0".equals(server.text("show " + PREPARED));
             facts.findings.add(DecisionCheck.decidedBy(new PostgresDecisionTable(), server.connection(), mustDecide));
         }
+        facts.standby(forOthers);
         facts.durability();
         return new Facts("PostgreSQL " + server.text("show server_version"), driver, true, facts.findings);
     }
@@ -207,6 +208,17 @@ final class PostgresFacts {
                             + ": more transactions can be at work than prepared, and those above are refused",
                     "ALTER SYSTEM SET max_prepared_transactions = " + connections + " and restart the server"
                             + STANDBYS_FIRST));
+        }
+    }
+
+    /** For the doctor it is a problem, because its trial would hang and stay prepared. An application may start. */
+    private void standby(boolean examined) throws SQLException {
+        if ("t".equals(server.text(SynchronousCommit.STANDBY_AWAY))) {
+            findings.add(new Finding(
+                    "synchronous standby",
+                    examined ? Verdict.PROBLEM : Verdict.NOTE,
+                    "no standby is connected, so every prepare and commit waits",
+                    "start the standby, or ALTER SYSTEM RESET synchronous_standby_names and SELECT pg_reload_conf()"));
         }
     }
 

@@ -19,9 +19,13 @@ final class PostgresRights {
     private static final String OWNERS = "select distinct owner::text as role from pg_prepared_xacts"
             + " where database = current_database() and gid like 'nemcon%:%'";
 
-    /** Roles that log in and may change rows of some table. Superusers are left out: they end their own branches. */
+    /**
+     * Roles that log in and may change rows of some table. Superusers are left out: they end their own branches. So are
+     * members of this user's role, such as its standing agent, because the server refuses a GRANT in both directions.
+     */
     private static final String WRITERS =
             "select r.rolname::text as role from pg_roles r where r.rolcanlogin and not r.rolsuper and"
+                    + " not pg_has_role(r.oid, session_user, 'MEMBER') and"
                     + " has_database_privilege(r.oid, current_database(), 'CONNECT') and exists (select from (select"
                     + " c.relowner as writer, c.relnamespace from pg_class c where c.relkind in ('r', 'p') union select"
                     + " a.grantee, c.relnamespace from pg_class c, aclexplode(c.relacl) a where c.relkind in ('r', 'p')"

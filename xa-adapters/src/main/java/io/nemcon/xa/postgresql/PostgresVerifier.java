@@ -149,8 +149,10 @@ final class PostgresVerifier {
     private <T> T look(Question<T> question, Verdict<T> tooLate) {
         Deadline deadline = new Deadline(settings.verifyTimeout());
         String trouble;
+        boolean standbyAway = false;
         do {
             try (PostgresInspection inspection = PostgresInspection.open(settings, deadline.millisLeft())) {
+                standbyAway = "t".equals(inspection.text(SynchronousCommit.STANDBY_AWAY));
                 Look<T> look = question.over(inspection);
                 do {
                     inspection.limitAnswers(deadline.millisLeft());
@@ -165,7 +167,8 @@ final class PostgresVerifier {
                 trouble = PostgresErrors.words(e);
             }
         } while (deadline.pause());
-        return tooLate.on(trouble + ", after " + settings.verifyTimeout().toMillis() + " ms");
+        return tooLate.on(trouble + ", after " + settings.verifyTimeout().toMillis() + " ms"
+                + (standbyAway ? "; the server waits for its synchronous standby, which is not connected" : ""));
     }
 
     /** A command that ends a prepared branch. */

@@ -16,7 +16,7 @@ import org.postgresql.util.ServerErrorMessage;
 final class SynchronousCommit {
 
     /** SQL expression after which the warning about a cancelled wait reaches the client, whatever the session hides. */
-    static final String WARNED = "case when pg_catalog.current_setting('synchronous_standby_names') <> ''"
+    private static final String WARNED = "case when pg_catalog.current_setting('synchronous_standby_names') <> ''"
             + " then pg_catalog.set_config('client_min_messages', 'warning', true) end";
 
     /** SQL expression that also has the commit wait for disk and standby, where the session does without that. */
@@ -24,9 +24,17 @@ final class SynchronousCommit {
             "pg_catalog.concat(case when pg_catalog.current_setting('synchronous_commit') in ('off', 'local')"
                     + " then pg_catalog.set_config('synchronous_commit', 'on', true) end, " + WARNED + ")";
 
-    /** SQL expression like {@link #WARNED}, which is true if the commit is going to wait for a standby. */
-    static final String WAITS =
-            WARNED + " is not null and pg_catalog.current_setting('synchronous_commit') not in ('off', 'local')";
+    /**
+     * SQL expression for PREPARE, which is always forced to disk: true if there is a synchronous standby, and then it
+     * has the transaction wait for that too. Otherwise a failover would lose a vote on which other databases have
+     * committed.
+     */
+    static final String WAITS = "case when pg_catalog.current_setting('synchronous_standby_names') <> '' then " + FORCED
+            + " is not null else false end";
+
+    /** Query that returns {@code t} if commits wait for a synchronous standby, and no standby is connected. */
+    static final String STANDBY_AWAY = "select pg_catalog.current_setting('synchronous_standby_names') <> ''"
+            + " and not exists (select from pg_catalog.pg_stat_replication)";
 
     /** SQLSTATE "transaction resolution unknown". */
     static final String UNRESOLVED = "08007";

@@ -149,7 +149,8 @@ public interface ConformanceDatabase {
 
     /** Writes the row of a transaction as the branch does that decides it. */
     default String stuckDecision(Gtrid gtrid) {
-        return "INSERT INTO " + decisions() + " (gtrid, outcome, decided_at) VALUES ('" + gtrid + "', 'C', 0)";
+        return "INSERT INTO " + decisions() + " (gtrid, outcome, decided_at) VALUES ('" + gtrid + "', 'C', "
+                + System.currentTimeMillis() + ")";
     }
 
     /** Whether a branch that commits alone leaves a witness even if its data source does not ask for one. */

@@ -144,6 +144,11 @@ class DoctorTest {
             Diagnosis mended = Doctor.examine(clerk);
             assertThat(mended.fit()).as(mended.problems()).isTrue();
             assertThat(checks(mended, Verdict.OK)).contains("rights");
+            assertThat(Doctor.examine(settings(url.replace("user=postgres", "user=seller")))
+                            .with(Verdict.NOTE))
+                    .as("clerk is its agent now, and a GRANT in both directions is refused")
+                    .extracting(Finding::mend)
+                    .noneMatch(remedy -> remedy.contains("GRANT \"clerk\""));
         } finally {
             TestPostgres.execute(
                     url, "rollback prepared '" + gid + "'", "drop owned by seller", "drop role clerk, seller");

@@ -10,9 +10,12 @@ import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.core.commit.Ended;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.doctor.Doctor;
+import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
@@ -23,6 +26,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -115,7 +119,7 @@ class PostgresStandbyTest {
         PrepareAnswer answer = branch.prepare();
 
         assertThat(answer.vote()).isNull();
-        assertThat(answer.why()).contains("could not be verified as rolled back");
+        assertThat(answer.why()).contains("could not be verified as rolled back", "waits for its synchronous standby");
         servers.waitForNobody();
         await().atMost(LONG).until(() -> branch.rollback().equals(BranchEnd.ROLLED_BACK));
         branch.release();
@@ -194,6 +198,33 @@ class PostgresStandbyTest {
             await().atMost(LONG).until(() -> branch.rollback().equals(BranchEnd.ROLLED_BACK));
             branch.release();
         }
+    }
+
+    @Test
+    void aPrepareWaitsForTheStandbyAlthoughItsSessionCommitsLocally() throws Exception {
+        try (NemconDataSource local = patient("local")
+                .url(servers.primaryUrl() + "&options=-c%20synchronous_commit=local")
+                .answerTimeout(SHORT)
+                .build()) {
+            servers.waitForStandby();
+            Branch branch = withdrawTen(local);
+
+            assertThat(branch.prepare().vote()).isNotEqualTo(Vote.YES);
+
+            servers.waitForNobody();
+            await().atMost(LONG).until(() -> branch.rollback().equals(BranchEnd.ROLLED_BACK));
+            branch.release();
+        }
+    }
+
+    @Test
+    void theDoctorNamesAStandbyThatIsAwayAndPreparesNothing() throws Exception {
+        servers.waitForStandby();
+        AdapterSettings settings = new AdapterSettings(
+                new ResourceName("orders"), servers.primaryUrl(), null, null, Map.of(), LONG, LONG, false);
+
+        assertThat(Doctor.examine(settings).problems()).contains("no standby is connected");
+        assertThat(prepared()).isEqualTo("0");
     }
 
     @Test

@@ -51,7 +51,8 @@ final class TxShowCommand extends GroupTask {
     private static String inWords(Deciders deciders, TransactionInfo info) {
         String resources = names(deciders.resources());
         if (!deciders.silent().isEmpty()) {
-            return "one of " + resources + ", by its own commit; no answer yet from " + names(deciders.silent());
+            String which = deciders.resources().size() == 1 ? resources : "one of " + resources;
+            return which + ", by its own commit; no answer yet from " + names(deciders.silent());
         }
         return info.ownerAlive()
                 ? "the group, or by its own commit one of: " + resources
@@ -78,7 +79,13 @@ final class TxShowCommand extends GroupTask {
             out.line("joined by", session(one.name(), one.session(), one.alive()));
         }
         if (info.sinceMs() != 0) {
-            out.line(info.outcome() == Outcome.FORGOTTEN ? "reported" : "decided", Text.moment(info.sinceMs(), nowMs));
+            String event =
+                    switch (info.outcome()) {
+                        case FORGOTTEN -> "reported";
+                        case PENDING -> "asked";
+                        case COMMITTED, ABORTED -> "decided";
+                    };
+            out.line(event, Text.moment(info.sinceMs(), nowMs));
         }
         if (resolution != null) {
             out.line(
@@ -87,6 +94,9 @@ final class TxShowCommand extends GroupTask {
                             + Text.moment(resolution.resolvedMs(), nowMs) + ": " + resolution.why());
         }
         out.line("branches", branches(detail));
+        if (detail.left().isEmpty() && !info.resources().isEmpty()) {
+            out.line("", names(info.resources()));
+        }
         for (DecidedBranch branch : detail.left()) {
             out.line("", branch.resource() + "  " + branch.id(info.gtrid()));
             if (branch.witness().isPresent()) {

@@ -58,7 +58,8 @@ class DecidingDatabaseCommandsTest {
                     .isZero();
             assertThat(terminal.out)
                     .contains("outcome     UNKNOWN until a database answers")
-                    .contains("decided by  one of stock, by its own commit; no answer yet from stock");
+                    .contains("decided by  stock, by its own commit; no answer yet from stock")
+                    .contains("\nasked  ", "not reported finished:\n            orders\n");
             assertThat(terminal.type(node.endpoint(), "resource", "show", "orders", "--output", "json"))
                     .isZero();
             assertThat(terminal.out)

@@ -43,7 +43,7 @@ class MariaDbFormsTest {
                 "create procedure move_money(a varchar(40), b varchar(40), amount decimal(18,2)) begin"
                         + " update account set balance = balance - amount where owner = a;"
                         + " update account set balance = balance + amount where owner = b; end",
-                "create function spend(a varchar(40)) returns int modifies sql data begin"
+                "create function spend(a varchar(40)) returns int deterministic modifies sql data begin"
                         + " update account set balance = balance - 1 where owner = a; return 1; end",
                 "create view rich as select id, owner, balance from account where balance > 60",
                 "create table reading (day date not null, value int, primary key (day)) partition by range (year(day))"
