@@ -47,6 +47,14 @@ public interface Position<X extends Exception> {
         return false;
     }
 
+    /**
+     * Called if the group knows another database by this name. Returns whether work may begin all the same; then the
+     * numbers of this one must not be reported to the group.
+     */
+    default boolean goesOnAsStranger(String why) {
+        return false;
+    }
+
     /** Called when the group's ledger accepts witnesses with a timeline, as it does from then on. */
     default void timelinesTaken() {}
 }

@@ -188,6 +188,11 @@ public interface RecoverableResource extends AutoCloseable {
         return false;
     }
 
+    /** Called if the group knows another database by this name: see {@link Position#goesOnAsStranger}. */
+    default boolean goesOnAsStranger(String why) {
+        return false;
+    }
+
     /** Whether this database replaced another one: see {@link Position#succeeds}. */
     default boolean succeeds(String before) throws ResourceUnreachableException {
         return false;

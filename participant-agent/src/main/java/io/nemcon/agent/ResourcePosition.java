@@ -19,6 +19,11 @@ record ResourcePosition(RecoverableResource resource) implements Position<Resour
     }
 
     @Override
+    public boolean goesOnAsStranger(String why) {
+        return resource.goesOnAsStranger(why);
+    }
+
+    @Override
     public boolean succeeds(String before) throws ResourceUnreachableException {
         return resource.succeeds(before);
     }

@@ -71,7 +71,7 @@ final class SetBack {
         boolean goesOn = number > standing.mark();
         String stranger = stranger(resource, position, goesOn);
         if (!stranger.isEmpty()) {
-            return new Finding(stranger, "");
+            return position.goesOnAsStranger(stranger) ? Finding.WELL : new Finding(stranger, "");
         }
         if (run != 0) { // refused by a group before version 7, which then does without
             group.requestIfKnown(new DeciderCommand.Admitted(resource, run, number));
@@ -151,7 +151,7 @@ final class SetBack {
                 ? "it takes no new transactions until an operator closes the incident (nemcon incident show " + incident
                         + ")"
                 : "it takes no new transactions until you have checked what is missing. To use it as it is, stop this"
-                        + " application and delete the folder of its ledger, "
+                        + " application, see that nothing of it is prepared in its databases, and delete the folder of its ledger, "
                         + ledgerFolder;
         return "resource " + resource + " is suspended by incident " + incident
                 + ": its database was set back to an older state, for example by a restored backup; " + way;

@@ -364,7 +364,11 @@ public final class Decisions implements AutoCloseable {
                 + table.mend(grantee);
         if (!why.equals(logged)) {
             logged = why;
-            LOG.info("the group decides, as with DecidedBy.GROUP: {}", why);
+            if (mustDecide) {
+                LOG.warn("transactions over several databases are rolled back: {}", why);
+            } else {
+                LOG.info("the group decides, as with DecidedBy.GROUP: {}", why);
+            }
         }
         return refuse(why, nanos, false);
     }

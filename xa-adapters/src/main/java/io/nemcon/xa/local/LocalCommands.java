@@ -8,6 +8,7 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.decision.Decision;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.handle.WorkGate;
+import io.nemcon.xa.postgresql.PlainPostgresNumbers;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.DriverCalls;
@@ -43,6 +44,8 @@ final class LocalCommands implements BranchCommands {
     private final LocalWork work;
     private final LocalVerifier verifier;
     private final Decision decision;
+    private final @Nullable PlainPostgresNumbers numbers;
+    private Witness decidedBy = Witness.NONE;
     /** Whether the deciding COMMIT was sent, and answered by an error. */
     private boolean decisionFailed;
 
@@ -59,7 +62,9 @@ final class LocalCommands implements BranchCommands {
             WorkGate gate,
             LocalWork work,
             LocalVerifier verifier,
-            Decision decision) {
+            Decision decision,
+            @Nullable PlainPostgresNumbers numbers) {
+        this.numbers = numbers;
         this.id = id;
         this.settings = settings;
         this.connection = connection;
@@ -172,12 +177,26 @@ final class LocalCommands implements BranchCommands {
     }
 
     private void insertDecision() throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(decision.insert())) {
+        String sql = numbers == null ? decision.insert() : decision.insert() + PlainPostgresNumbers.RETURNING;
+        try (PreparedStatement insert = connection.prepareStatement(sql)) {
             decision.bind(insert);
-            if (insert.executeUpdate() != 1) {
+            if (!(numbers == null ? insert.executeUpdate() == 1 : insertNumbered(insert, numbers))) {
                 throw new SQLException("the row that decides " + id.gtrid() + " was not accepted");
             }
         }
+    }
+
+    private boolean insertNumbered(PreparedStatement insert, PlainPostgresNumbers of) throws SQLException {
+        try (ResultSet row = insert.executeQuery()) {
+            boolean inserted = row.next();
+            decidedBy = inserted ? of.witness(row.getLong(1)) : Witness.NONE;
+            return inserted;
+        }
+    }
+
+    @Override
+    public Witness decisionWitness() {
+        return decidedBy;
     }
 
     @Override

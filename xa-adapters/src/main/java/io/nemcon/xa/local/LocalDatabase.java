@@ -2,6 +2,7 @@ package io.nemcon.xa.local;
 
 import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
@@ -12,6 +13,7 @@ import io.nemcon.xa.decision.Door;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.handle.WorkGate;
+import io.nemcon.xa.postgresql.PlainPostgresNumbers;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
@@ -54,6 +56,10 @@ public final class LocalDatabase implements AdaptedDatabase {
     private final DecisionTable table;
     private final boolean definitionsCommit;
     private final Finding decidedBy;
+
+    /** Null if the database has no transaction numbers that show a restore. */
+    private final @Nullable PlainPostgresNumbers numbers;
+
     private final LocalVerifier verifier;
     private final Decisions decisions;
 
@@ -63,7 +69,9 @@ public final class LocalDatabase implements AdaptedDatabase {
             SharedConnection connection,
             DecisionTable table,
             boolean definitionsCommit,
-            Finding decidedBy) {
+            Finding decidedBy,
+            @Nullable PlainPostgresNumbers numbers) {
+        this.numbers = numbers;
         this.decidedBy = decidedBy;
         this.settings = settings;
         this.source = source;
@@ -99,7 +107,8 @@ public final class LocalDatabase implements AdaptedDatabase {
                         shared,
                         table,
                         facts.dataDefinitionCausesTransactionCommit(),
-                        DecisionCheck.decidedBy(table, connection, true));
+                        DecisionCheck.decidedBy(table, connection, true),
+                        PlainPostgresNumbers.of(settings.name(), connection));
             });
             if (reserving != null
                     && !reserving.hasAnother(settings.verifyTimeout().toMillis())) {
@@ -159,7 +168,7 @@ public final class LocalDatabase implements AdaptedDatabase {
                 settings,
                 borrowed,
                 gate,
-                new LocalCommands(id, settings, own, gate, work, verifier, decisions.of(id.gtrid())));
+                new LocalCommands(id, settings, own, gate, work, verifier, decisions.of(id.gtrid()), numbers));
     }
 
     @Override
@@ -169,9 +178,14 @@ public final class LocalDatabase implements AdaptedDatabase {
 
     /** Called for each new connection, which may lead to a server that was restarted. */
     @Override
-    public @Nullable String lifeOf(Connection pooled) {
+    public @Nullable String lifeOf(Connection pooled) throws SQLException {
         decisions.checkAgain();
-        return null;
+        return numbers == null ? null : numbers.lifeOf(pooled);
+    }
+
+    @Override
+    public Position<SQLException> whereaboutsOf(Connection pooled) {
+        return numbers == null ? AdaptedDatabase.super.whereaboutsOf(pooled) : numbers.whereaboutsOf(pooled);
     }
 
     @Override
@@ -182,7 +196,7 @@ public final class LocalDatabase implements AdaptedDatabase {
 
     @Override
     public RecoverableResource recoverable() {
-        return new LocalRecovery(settings, connection, table);
+        return new LocalRecovery(settings, connection, table, numbers);
     }
 
     @Override

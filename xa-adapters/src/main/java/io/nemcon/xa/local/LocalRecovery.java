@@ -1,5 +1,7 @@
 package io.nemcon.xa.local;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.RecoverableResource;
@@ -12,9 +14,11 @@ import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.SharedConnection;
+import io.nemcon.xa.postgresql.PlainPostgresNumbers;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.SQLException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A database in local mode, as its agent sees it. It has no prepared branches, only decisions to ask for.
@@ -27,7 +31,17 @@ final class LocalRecovery implements RecoverableResource {
     private final SharedConnection connection;
     private final AgentsDecisions decisions;
 
-    LocalRecovery(AdapterSettings settings, SharedConnection connection, DecisionTable table) {
+    /** Null if the database has no transaction numbers that show a restore. */
+    private final @Nullable PlainPostgresNumbers numbers;
+
+    private volatile boolean positionTold;
+
+    LocalRecovery(
+            AdapterSettings settings,
+            SharedConnection connection,
+            DecisionTable table,
+            @Nullable PlainPostgresNumbers numbers) {
+        this.numbers = numbers;
         this.settings = settings;
         this.connection = connection;
         this.decisions = new AgentsDecisions(table, this::ask, settings.verifyTimeout());
@@ -77,6 +91,36 @@ final class LocalRecovery implements RecoverableResource {
     @Override
     public DecisionRecords decisions() {
         return decisions;
+    }
+
+    /** True for the first round only: the agent checks again before it answers questions about decisions. */
+    @Override
+    public boolean mayBeSetBack() {
+        return numbers != null && !positionTold;
+    }
+
+    @Override
+    public long position() throws ResourceUnreachableException {
+        long position = ask(open -> requireNonNull(numbers).whereaboutsOf(open).take());
+        positionTold = true;
+        return position;
+    }
+
+    @Override
+    public String database() throws ResourceUnreachableException {
+        return numbers == null
+                ? ""
+                : ask(open -> requireNonNull(numbers).whereaboutsOf(open).database());
+    }
+
+    @Override
+    public boolean succeeds(String before) throws ResourceUnreachableException {
+        return ask(open -> requireNonNull(numbers).whereaboutsOf(open).succeeds(before));
+    }
+
+    @Override
+    public boolean goesOnAsStranger(String why) {
+        return requireNonNull(numbers).goesOnAsStranger(why);
     }
 
     @Override

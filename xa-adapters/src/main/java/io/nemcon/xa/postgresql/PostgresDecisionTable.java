@@ -55,16 +55,16 @@ public final class PostgresDecisionTable extends DecisionTable {
             + " and a.pid in (select l.pid from pg_catalog.pg_locks l where l.granted and l.mode = 'RowExclusiveLock'"
             + " and l.relation = '" + TABLE + "'::pg_catalog.regclass)";
 
-    private final boolean restoreNoticed;
+    private final boolean byAdapter;
 
     /** Creates one for a database that the PostgreSQL adapter is connected to. */
     public PostgresDecisionTable() {
         this(true);
     }
 
-    private PostgresDecisionTable(boolean restoreNoticed) {
+    private PostgresDecisionTable(boolean byAdapter) {
         super(TABLE);
-        this.restoreNoticed = restoreNoticed;
+        this.byAdapter = byAdapter;
     }
 
     /** Returns one for a database that is reached with plain JDBC, over any driver. */
@@ -117,7 +117,7 @@ public final class PostgresDecisionTable extends DecisionTable {
 
     @Override
     protected ServerState state(Connection connection) throws SQLException {
-        return PostgresServerState.of(connection, restoreNoticed);
+        return PostgresServerState.of(connection, byAdapter);
     }
 
     /** PostgreSQL never shows uncommitted rows, and a session's setting would reach other clients of a pooler. */
@@ -149,7 +149,7 @@ public final class PostgresDecisionTable extends DecisionTable {
                 }
             }
         });
-        return restoreNoticed ? new Witness(number[0]) : Witness.NONE;
+        return byAdapter ? new Witness(number[0]) : Witness.NONE;
     }
 
     /** Reads the catalog, because the server would log the error of a query on a missing table. */

@@ -32,8 +32,8 @@ final class PostgresServerState {
 
     private PostgresServerState() {}
 
-    /** @param restoreNoticed whether the data source compares the server with what the group knows of it */
-    static ServerState of(Connection connection, boolean restoreNoticed) throws SQLException {
+    /** @param byAdapter whether the connection is the PostgreSQL adapter's, and so of a driver that shows a pooler */
+    static ServerState of(Connection connection, boolean byAdapter) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(QUESTION)) {
             row.next();
@@ -43,8 +43,8 @@ final class PostgresServerState {
                     Objects.toString(row.getString("timeline"), ""),
                     row.getBoolean("synchronous"),
                     Objects.toString(row.getString("decisions"), ""),
-                    unsuitable(row, redo, restoreNoticed && isPooled(connection, row.getInt("pid"))),
-                    weakness(row, redo, restoreNoticed));
+                    unsuitable(row, redo, byAdapter && isPooled(connection, row.getInt("pid"))),
+                    weakness(row, redo));
         } catch (SQLException e) {
             String state = String.valueOf(e.getSQLState());
             if (!state.startsWith("42") && !state.startsWith("0A") && !state.startsWith("55")) {
@@ -76,12 +76,8 @@ final class PostgresServerState {
         return redo ? "it has a redo log, which does not restore decisions" : "";
     }
 
-    private static String weakness(ResultSet row, boolean redo, boolean restoreNoticed) throws SQLException {
+    private static String weakness(ResultSet row, boolean redo) throws SQLException {
         List<String> sentences = new ArrayList<>();
-        if (!restoreNoticed) {
-            sentences.add("A restore from a backup may go unnoticed, and leave the last transactions committed only in"
-                    + " the other databases.");
-        }
         if (!row.getBoolean("synchronous") && (row.getBoolean("streamed") || row.getBoolean("archived"))) {
             sentences.add("A failover to an asynchronous standby, or a recovery from the archive, loses the last"
                     + " decisions, and an operator has to settle those transactions.");

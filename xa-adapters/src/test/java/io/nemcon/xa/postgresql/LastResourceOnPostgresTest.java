@@ -5,6 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.agent.DecisionRecords;
+import io.nemcon.agent.ParticipantAgent;
+import io.nemcon.agent.Position;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
@@ -16,6 +20,7 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.RecoveryRegistrar;
 import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.testkit.FakeRegistrar;
@@ -32,6 +37,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** The allow-list for last resource commit, and what a deciding PostgreSQL keeps and survives. */
 class LastResourceOnPostgresTest {
@@ -219,6 +225,51 @@ class LastResourceOnPostgresTest {
 
         first.branch("orders").release();
         second.branch("orders").release();
+    }
+
+    /** Asks as a third database would, which the ledger compares and does not keep. */
+    private static boolean isKnownAs(Nemcon nemcon, ResourceName resource, String database) {
+        Position<RuntimeException> third = new Position<>() {
+            @Override
+            public long take() {
+                return Long.MAX_VALUE;
+            }
+
+            @Override
+            public boolean isLasting() {
+                return false;
+            }
+
+            @Override
+            public String database() {
+                return "a third one";
+            }
+        };
+        return ParticipantAgent.of(nemcon).refusal(resource, third).contains(database);
+    }
+
+    /** As with a throw-away server for tests, and a ledger that is kept. */
+    @Test
+    void anOwnPoolOnAnotherDatabaseThanTheGroupKnowsWorksAndReportsNoNumbers() throws Exception {
+        TestPostgres.empty("known_before");
+        try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory())) {
+            PGSimpleDataSource before = new PGSimpleDataSource();
+            before.setUrl(TestPostgres.url("known_before", TestPostgres.port()));
+            try (NemconDataSource first = NemconDataSource.builder(nemcon, "orders")
+                    .dataSource(before)
+                    .build()) {
+                await().until(() -> isKnownAs(nemcon, first.name(), "known_before"));
+            }
+            NemconDataSource orders = open(
+                    NemconDataSource.builder(transactions, RecoveryRegistrar.of(ParticipantAgent.of(nemcon)), "orders")
+                            .dataSource(ownPool(3)));
+            Branch branch = insert(orders).branch("orders");
+
+            assertThat(branch.decide()).isEqualTo(OnePhaseEnd.COMMITTED);
+            assertThat(branch.decisionWitness()).isEqualTo(Witness.NONE);
+            branch.release();
+            orders.close();
+        }
     }
 
     @Test

@@ -102,6 +102,27 @@ class FailoverAndRestoreTest extends Comparison {
         });
     }
 
+    /** The application survives, so only the transaction ids that it has reported show the loss. */
+    @Test
+    void commitsOverAnOwnPoolThatALaggingStandbyLacksSuspendTheDatabase() throws Exception {
+        runUnderAuto(run -> {
+            Database orders = run.postgres("orders");
+            Database stock = run.postgres("stock");
+            Standby standby = run.closeLater(Standby.asynchronous(orders.server()));
+            Application app = run.application().openOwnPool(orders, "").open(stock);
+            standby.awaitCaughtUp();
+            standby.cutOff();
+            app.transfer(1, orders, stock);
+            run.expect(FIRST_COMMITTED);
+            standby.failOver();
+
+            eventually().until(() -> !app.canWrite(orders) && run.hasIncident(SET_BACK));
+            run.expect(Observation.of("orders[] stock[1]", COMMITTED)
+                    .withTold(COMMITTED)
+                    .withIncidents(SET_BACK + " orders"));
+        });
+    }
+
     @Test
     void anApplicationThatLivesThroughARestoreLeavesNothingPreparedWhenItIsKilledLater() throws Exception {
         compare(run -> {

@@ -158,6 +158,10 @@ final class Run implements AutoCloseable {
 
     // ---- observing
 
+    boolean hasIncident(String kind) {
+        return incidents().stream().anyMatch(one -> one.group(2).equals(kind));
+    }
+
     /** Begins to wait for a condition. Failures count as "not yet", because a server may be starting. */
     static ConditionFactory eventually() {
         return await().atMost(PATIENCE)

@@ -29,6 +29,7 @@ final class Deciding {
     private final Host host;
     private final TransactionSlot slot;
     private final TransactionDeadline deadline;
+    /** Why the branch that has to decide can't; empty if it can, or was not asked. */
     private String refusal = "";
 
     /** The database that the decision was sent to; the group as long as none was sent. */
@@ -53,9 +54,10 @@ final class Deciding {
     List<Participant> participants(List<Enlistment> branches, boolean underLocks) {
         List<Participant> participants = new ArrayList<>(branches.size());
         Enlistment best = best(branches, underLocks ? 1 : 2);
-        refusal = best == null ? "" : makeReady(best);
+        String hindrance = best == null ? "" : makeReady(best);
+        refusal = best != null && !best.branch().twoPhase() ? hindrance : "";
         for (Enlistment branch : branches) {
-            boolean can = branch == best && refusal.isEmpty();
+            boolean can = branch == best && hindrance.isEmpty();
             Participant one = branch.participant();
             participants.add(can ? one.deciding(branch.branch().costOfPrepare()) : one);
         }

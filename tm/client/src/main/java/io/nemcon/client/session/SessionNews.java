@@ -115,7 +115,9 @@ final class SessionNews implements GroupNews {
     private void abortUnknown(List<Gtrid> asked) {
         for (ClientSession session : sessions.succession().all()) {
             for (Gtrid unknown : session.unknownOf(asked)) {
-                LOG.info("tx {} is pending and unknown here: decided ABORT", unknown);
+                LOG.info(
+                        "tx {} is no longer open here: the group is told to abort it, unless a database has committed it",
+                        unknown);
                 abort(session, unknown);
             }
         }

@@ -1,0 +1,90 @@
+package io.nemcon.xa.postgresql;
+
+import io.nemcon.agent.Position;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Witness;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The transaction ids of a PostgreSQL that is reached through an application's own data source. Each decision reports
+ * its id to the group, and a restarted server is compared with the highest one before new work begins, so a restore or
+ * a lagging standby is noticed as it is for a database that is given by its URL. Thread-safe.
+ */
+public final class PlainPostgresNumbers {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PlainPostgresNumbers.class);
+
+    /** Appended to the insert of a decision, so that it returns the id of its transaction. */
+    public static final String RETURNING = " returning pg_catalog.txid_current()";
+
+    private final ResourceName resource;
+
+    /** Whether the group knows another database by this name, whose numbers would be mixed up with these. */
+    private volatile boolean stranger;
+
+    private PlainPostgresNumbers(ResourceName resource) {
+        this.resource = resource;
+    }
+
+    /** Returns null if the connection, which is in auto-commit mode, leads to no PostgreSQL that tells its history. */
+    public static @Nullable PlainPostgresNumbers of(ResourceName resource, Connection connection) throws SQLException {
+        boolean tells = connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")
+                && !PostgresServerState.of(connection, false).run().isEmpty();
+        return tells ? new PlainPostgresNumbers(resource) : null;
+    }
+
+    /** See {@link io.nemcon.xa.spi.AdaptedDatabase#lifeOf}. */
+    public String lifeOf(Connection pooled) throws SQLException {
+        String question = "select concat(pg_postmaster_start_time(), ' ', " + PostgresTimelines.TIMELINE + ")";
+        return String.valueOf(PostgresTimelines.ask(pooled, question, 1)[0]);
+    }
+
+    /** Returns the witness of a decision that had this transaction id. */
+    public Witness witness(long id) {
+        return stranger ? Witness.NONE : new Witness(Long.toString(id));
+    }
+
+    /** See {@link io.nemcon.xa.spi.AdaptedDatabase#whereaboutsOf}. */
+    public Position<SQLException> whereaboutsOf(Connection connection) {
+        PostgresIdentity.Answers server = question -> {
+            boolean autoCommit = connection.getAutoCommit();
+            String answer = PostgresTimelines.ask(connection, question, 1)[0];
+            connection.setAutoCommit(autoCommit);
+            return answer;
+        };
+        return new Position<>() {
+            @Override
+            public long take() throws SQLException {
+                return Long.parseLong(String.valueOf(server.to("select txid_current()::text")));
+            }
+
+            @Override
+            public String database() throws SQLException {
+                return PostgresIdentity.wordsOf(server);
+            }
+
+            @Override
+            public boolean succeeds(String before) throws SQLException {
+                return PostgresIdentity.succeeds(server, before);
+            }
+
+            @Override
+            public boolean goesOnAsStranger(String why) {
+                return PlainPostgresNumbers.this.goesOnAsStranger(why);
+            }
+        };
+    }
+
+    /** A data source of the application is not refused for being another database, as tests often use a new one. */
+    public boolean goesOnAsStranger(String why) {
+        if (!stranger) {
+            stranger = true;
+            LOG.warn("resource {}: a restore of it is not noticed until this is fixed: {}", resource, why);
+        }
+        return true;
+    }
+}
