@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * Answers the group's questions about transactions that this resource decided by its own commit, and deletes old
  * records of such decisions. Agent thread only.
  */
-final class AskedDecisions {
+final class AskedDecisions implements EndedSessions.Group {
 
     private static final Logger LOG = LoggerFactory.getLogger(AskedDecisions.class);
 
@@ -87,7 +87,7 @@ final class AskedDecisions {
         this.asked = new AskedGroup(port);
         this.resource = resource;
         this.records = resource.decisions();
-        this.endedSessions = new EndedSessions(asked, resource.name(), records, group);
+        this.endedSessions = new EndedSessions(this, resource.name(), records, group);
         this.group = group;
         this.told = told;
         this.unknownUntilNanos = host.nanoTime();
@@ -186,8 +186,10 @@ final class AskedDecisions {
         leaveOpen(gtrid, why);
         Long before = escalatedNanos.get(gtrid);
         if (before == null || host.nanoTime() - before >= ESCALATE_AGAIN_NANOS) {
-            asked.request(new SessionCommand.OpenIncident(
-                    IncidentKind.FORGOTTEN_BRANCH, resource.name(), gtrid.toString(), why));
+            RecoveryRound.report(
+                    asked,
+                    new SessionCommand.OpenIncident(
+                            IncidentKind.FORGOTTEN_BRANCH, resource.name(), gtrid.toString(), why));
             escalatedNanos.put(gtrid, host.nanoTime());
         }
     }
@@ -288,7 +290,13 @@ final class AskedDecisions {
                 "of the transactions that were left open, it committed " + committed + " and did not commit " + not);
     }
 
-    private void report(DeciderCommand answer, String inWords) throws GroupUnreachableException, InterruptedException {
+    @Override
+    public List<Answer.OutcomeOf> lookUp(List<Gtrid> gtrids) throws GroupUnreachableException, InterruptedException {
+        return asked.query(new Query.Outcomes(gtrids), Answer.Outcomes.class).outcomes();
+    }
+
+    @Override
+    public void report(SessionCommand answer, String inWords) throws GroupUnreachableException, InterruptedException {
         LOG.info("resource {}: {}", resource.name(), inWords);
         asked.request(answer);
     }

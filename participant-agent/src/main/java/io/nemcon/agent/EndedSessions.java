@@ -10,14 +10,11 @@ import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Outcome;
-import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.SessionCommand;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports the last commits of a process that died before it could. With each commit the group gets the witnesses of the
@@ -26,19 +23,25 @@ import org.slf4j.LoggerFactory;
  */
 final class EndedSessions {
 
-    private static final Logger LOG = LoggerFactory.getLogger(EndedSessions.class);
-
     /** Sessions that one round looks at. The old records of any further ones are found by the sweep. */
     private static final int SESSIONS_MAX = 1_000;
 
     private static final int BATCH = DeciderCommand.Settle.GTRIDS_MAX;
 
-    private final AskedGroup group;
+    /** The agent's way to the group for questions and reports about decisions. */
+    interface Group {
+
+        List<Answer.OutcomeOf> lookUp(List<Gtrid> gtrids) throws GroupUnreachableException, InterruptedException;
+
+        void report(SessionCommand command, String description) throws GroupUnreachableException, InterruptedException;
+    }
+
+    private final Group group;
     private final ResourceName resource;
     private final DecisionRecords records;
     private final GroupId groupId;
 
-    EndedSessions(AskedGroup group, ResourceName resource, DecisionRecords records, GroupId groupId) {
+    EndedSessions(Group group, ResourceName resource, DecisionRecords records, GroupId groupId) {
         this.group = group;
         this.resource = resource;
         this.records = records;
@@ -53,7 +56,7 @@ final class EndedSessions {
         }
         Set<Gtrid> ended = new HashSet<>();
         for (Answer.OutcomeOf one :
-                outcomesOf(sessions.stream().map(ActiveSession::key).toList())) {
+                group.lookUp(sessions.stream().map(ActiveSession::key).toList())) {
             if (!one.ownerAlive()) {
                 ended.add(one.gtrid());
             }
@@ -72,8 +75,8 @@ final class EndedSessions {
         if (!session.suspicion().isEmpty()) {
             String evidence = "session " + key.session() + " ended before it had reported its last commits, and "
                     + session.suspicion() + ": transactions of its last seconds may be missing in this database";
-            LOG.warn("resource {}: {}", resource, evidence);
-            group.request(new SessionCommand.OpenIncident(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence));
+            group.report(
+                    new SessionCommand.OpenIncident(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence), evidence);
         }
         long next = 1;
         List<Committed> commits;
@@ -94,7 +97,7 @@ final class EndedSessions {
     void report(List<Committed> commits) throws GroupUnreachableException, InterruptedException {
         Set<Gtrid> unknown = new HashSet<>();
         for (Answer.OutcomeOf one :
-                outcomesOf(commits.stream().map(Committed::gtrid).toList())) {
+                group.lookUp(commits.stream().map(Committed::gtrid).toList())) {
             if (one.outcome() == Outcome.PENDING) {
                 unknown.add(one.gtrid());
             }
@@ -109,12 +112,9 @@ final class EndedSessions {
             }
         }
         if (!news.isEmpty()) {
-            group.request(DeciderCommand.Committed.of(news, marks));
+            group.report(
+                    DeciderCommand.Committed.of(news, marks),
+                    "it committed " + news.size() + " transactions that their application has not reported");
         }
-    }
-
-    private List<Answer.OutcomeOf> outcomesOf(List<Gtrid> gtrids)
-            throws GroupUnreachableException, InterruptedException {
-        return group.query(new Query.Outcomes(gtrids), Answer.Outcomes.class).outcomes();
     }
 }

@@ -350,9 +350,7 @@ final class ResourceAgent implements AutoCloseable {
 
     private boolean isSetBack() throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         if (!checkable) {
-            return group.query(new Query.Standing(resource.name()), Answer.Standing.class)
-                            .incident()
-                    != 0;
+            return new SetBack(group, port).isSuspended(resource.name());
         }
         unchecked = true;
         return !seeWhetherSetBack().refusal().isEmpty();

@@ -82,6 +82,11 @@ final class SetBack {
         return goesOn ? Finding.WELL : new Finding("", report(resource, number, standing.mark()));
     }
 
+    /** Whether an incident says that the resource was set back. For one that has nothing by which to check that. */
+    boolean isSuspended(ResourceName resource) throws GroupUnreachableException, InterruptedException {
+        return group.query(new Query.Standing(resource), Answer.Standing.class).incident() != 0;
+    }
+
     /**
      * Explains why this is not the database that the group knows by this name; empty if it is, if the group knows none
      * yet, or if it can't be told.

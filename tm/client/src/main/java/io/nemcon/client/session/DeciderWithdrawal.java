@@ -2,7 +2,6 @@ package io.nemcon.client.session;
 
 import io.nemcon.client.group.Backoff;
 import io.nemcon.core.id.ResourceName;
-import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.node.GroupException;
 import java.util.concurrent.CompletableFuture;
@@ -41,8 +40,8 @@ final class DeciderWithdrawal extends NumberWindow.Slot {
     }
 
     private void send(boolean first) {
-        Command command = new Command.FromSession(session.header(this), new DeciderCommand.DecidesNoMore(resource));
-        sessions.group().propose(command).whenComplete((result, failure) -> {
+        DeciderCommand command = new DeciderCommand.DecidesNoMore(resource);
+        sessions.deciders().propose(session.header(this), command).whenComplete((result, failure) -> {
             // An older group refuses the command. That rules it out only if no earlier copy may be on its way.
             boolean refused = first
                     && failure != null

@@ -11,6 +11,7 @@ import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.RequestHeader;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.node.GroupException;
 import java.util.List;
@@ -120,7 +121,7 @@ public final class Deciders {
             found.complete(null);
             return;
         }
-        propose(sessions.succession().current(), new DeciderCommand.DecidesIn(List.of()))
+        propose(sessions.succession().current().header(), new DeciderCommand.DecidesIn(List.of()))
                 .whenComplete((result, failure) -> {
                     boolean isRefused = failure != null
                             && Sessions.knowledgeOf(failure).knowledge() == GroupException.Knowledge.REFUSED;
@@ -140,8 +141,8 @@ public final class Deciders {
                 });
     }
 
-    private CompletableFuture<Result> propose(ClientSession session, DeciderCommand where) {
-        return sessions.group().propose(new Command.FromSession(session.header(), where));
+    CompletableFuture<Result> propose(RequestHeader header, DeciderCommand where) {
+        return sessions.group().propose(new Command.FromSession(header, where));
     }
 
     /**
@@ -184,7 +185,7 @@ public final class Deciders {
         if (registration == null) {
             return CompletableFuture.completedFuture("its data source was closed");
         }
-        return propose(session, new DeciderCommand.DecidesIn(List.of(resource), sequence))
+        return propose(session.header(), new DeciderCommand.DecidesIn(List.of(resource), sequence))
                 .handle((result, failure) -> {
                     if (result instanceof Result.Done) {
                         session.deciders()
@@ -230,7 +231,7 @@ public final class Deciders {
      * left do not wait for other databases. Nothing depends on the answer: an older group asks all of them.
      */
     void askOnly(ClientSession session, Gtrid gtrid, ResourceName branch, DeciderTag decider) {
-        propose(session, new DeciderCommand.Settle(branch, List.of(gtrid), List.of(decider)))
+        propose(session.header(), new DeciderCommand.Settle(branch, List.of(gtrid), List.of(decider)))
                 .whenComplete((result, failure) -> {
                     if (failure != null) {
                         LOG.debug("tx {}: the group was not told who could have decided it", gtrid, failure);
@@ -322,7 +323,7 @@ public final class Deciders {
     }
 
     private void haveLocksKept(ClientSession session, List<ResourceName> resources) {
-        propose(session, new DeciderCommand.KeepsLocks(resources)).whenComplete((result, failure) -> {
+        propose(session.header(), new DeciderCommand.KeepsLocks(resources)).whenComplete((result, failure) -> {
             if (result instanceof Result.Done) {
                 long newest = session.sequences().newest();
                 resources.forEach(resource -> session.locksKept().putIfAbsent(resource, newest));
