@@ -34,7 +34,7 @@ class DecidedInADatabaseTest {
     @BeforeEach
     void start() throws Exception {
         TestPostgres.empty("decided");
-        orders = TestPostgres.url("decided", TestPostgres.port());
+        orders = TestPostgres.ownerUrl("decided", TestPostgres.port());
         TestPostgres.execute(orders, "create table item (id int primary key deferrable initially deferred)");
         TestMariaDb.empty("decided");
         stock = TestMariaDb.url("decided", TestMariaDb.port());

@@ -45,7 +45,7 @@ class PostgresConformance implements ConformanceDatabase {
     }
 
     private static boolean known() throws SQLException {
-        String admin = TestPostgres.url("postgres", TestPostgres.port());
+        String admin = TestPostgres.adminUrl("postgres", TestPostgres.port());
         return TestPostgres.ask(admin, "select 1 from pg_database where datname = '" + NAME + "'") != null;
     }
 
@@ -56,7 +56,7 @@ class PostgresConformance implements ConformanceDatabase {
 
     /** The administrator's own way in. */
     private static String adminUrl() {
-        return TestPostgres.url(NAME, TestPostgres.port());
+        return TestPostgres.adminUrl(NAME, TestPostgres.port());
     }
 
     @Override

@@ -77,7 +77,7 @@ class PostgresUndoConformance implements ConformanceDatabase {
 
     /** The administrator's own way in. */
     private static String adminUrl() {
-        return TestPostgres.url(NAME, TestPostgres.port());
+        return TestPostgres.adminUrl(NAME, TestPostgres.port());
     }
 
     @Override

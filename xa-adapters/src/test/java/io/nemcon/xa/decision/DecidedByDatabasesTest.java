@@ -43,7 +43,7 @@ class DecidedByDatabasesTest {
         for (String database : DATABASES) {
             TestPostgres.empty(database);
             TestPostgres.execute(
-                    TestPostgres.url(database, TestPostgres.port()),
+                    TestPostgres.ownerUrl(database, TestPostgres.port()),
                     "drop schema if exists nemcon_tx cascade",
                     "create table item (id int primary key, pieces int)",
                     "insert into item values (1, 1000)");
@@ -62,7 +62,7 @@ class DecidedByDatabasesTest {
     }
 
     private static String pieces(String database) throws SQLException {
-        return TestPostgres.ask(TestPostgres.url(database, TestPostgres.port()), "select pieces from item");
+        return TestPostgres.ask(TestPostgres.ownerUrl(database, TestPostgres.port()), "select pieces from item");
     }
 
     private static NemconDataSource open(Nemcon nemcon, String name, int port) throws SQLException {
@@ -72,7 +72,7 @@ class DecidedByDatabasesTest {
     private static NemconDataSource open(Nemcon nemcon, String name, int port, Mode mode) throws SQLException {
         return NemconDataSource.builder(nemcon, name)
                 .mode(mode)
-                .url(TestPostgres.url(name, port))
+                .url(TestPostgres.ownerUrl(name, port))
                 .maximumPoolSize(1)
                 .pool(pool -> pool.setKeepaliveTime(0))
                 .build();
@@ -133,7 +133,7 @@ class DecidedByDatabasesTest {
             toOrders.strikeAndCutOff("nemcon_decision (gtrid", Fault.CUT_BEFORE_ANSWER);
             FutureTask<Result> agents = new FutureTask<>(() -> {
                 toOrders.awaitAnswered();
-                String url = TestPostgres.url("orders", TestPostgres.port());
+                String url = TestPostgres.ownerUrl("orders", TestPostgres.port());
                 Gtrid decided = Gtrid.parse(
                         TestPostgres.ask(url, "select max(gtrid) from nemcon_tx.nemcon_decision where outcome = 'C'"));
                 Result told = nemcon.agentPort()
@@ -172,9 +172,9 @@ class DecidedByDatabasesTest {
     /** Commits where synchronous_commit is off, and returns what it was at the end of each branch's transaction. */
     private List<String> commitWithoutForcing(Mode mode) throws Exception {
         for (String database : DATABASES) {
-            String url = TestPostgres.url(database, TestPostgres.port());
+            String url = TestPostgres.ownerUrl(database, TestPostgres.port());
             if (mode == Mode.UNDO) {
-                Undo.in(url, "postgres", "").install("item");
+                Undo.in(url, TestPostgres.OWNER, "").install("item");
             }
             TestPostgres.execute(
                     url,
@@ -196,10 +196,10 @@ class DecidedByDatabasesTest {
             return List.of(forced("orders"), forced("stock"));
         } finally {
             for (String database : DATABASES) {
-                String url = TestPostgres.url(database, TestPostgres.port());
+                String url = TestPostgres.ownerUrl(database, TestPostgres.port());
                 TestPostgres.execute(url, "alter database " + database + " reset synchronous_commit");
                 if (mode == Mode.UNDO) {
-                    Undo.in(url, "postgres", "").uninstall();
+                    Undo.in(url, TestPostgres.OWNER, "").uninstall();
                 }
             }
         }
@@ -207,7 +207,7 @@ class DecidedByDatabasesTest {
 
     private static String forced(String database) throws SQLException {
         String last =
-                TestPostgres.ask(TestPostgres.url(database, TestPostgres.port()), "select last_value from forced");
+                TestPostgres.ask(TestPostgres.ownerUrl(database, TestPostgres.port()), "select last_value from forced");
         return last.equals("2") ? "on" : "off";
     }
 

@@ -27,7 +27,7 @@ class FirstDecisionsTest {
     @Test
     void instancesThatMakeTheTableAtTheSameTimeAllDecide() throws Exception {
         TestPostgres.empty("first");
-        String url = TestPostgres.url("first", TestPostgres.port());
+        String url = TestPostgres.ownerUrl("first", TestPostgres.port());
         DecisionTable table = new PostgresDecisionTable();
         CyclicBarrier together = new CyclicBarrier(INSTANCES);
         ExecutorService instances = Executors.newFixedThreadPool(INSTANCES);

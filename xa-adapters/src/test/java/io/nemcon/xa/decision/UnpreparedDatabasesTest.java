@@ -33,13 +33,14 @@ class UnpreparedDatabasesTest extends TestBank {
 
     private static EmbeddedPostgres asInstalled;
 
-    private String url;
+    private static String url;
 
     @BeforeAll
-    static void start() throws IOException {
+    static void start() throws IOException, SQLException {
         asInstalled = EmbeddedPostgres.builder()
                 .setServerConfig("max_prepared_transactions", "0")
                 .start();
+        url = TestPostgres.handToOwner(asInstalled);
     }
 
     @AfterAll
@@ -50,7 +51,6 @@ class UnpreparedDatabasesTest extends TestBank {
     @BeforeEach
     void letDatabasesDecide() throws SQLException {
         transactions.databasesDecide = true;
-        url = asInstalled.getJdbcUrl("postgres", "postgres");
         TestPostgres.execute(url, "drop schema public cascade", "create schema public");
         TestPostgres.execute(url, ACCOUNTS.toArray(String[]::new));
     }
@@ -68,7 +68,7 @@ class UnpreparedDatabasesTest extends TestBank {
     @Test
     void aServerThatCannotPrepareIsTakenAndDecidesBesideOneThatCan() throws Exception {
         TestPostgres.empty("stock");
-        String stockUrl = TestPostgres.url("stock", TestPostgres.port());
+        String stockUrl = TestPostgres.ownerUrl("stock", TestPostgres.port());
         TestPostgres.execute(stockUrl, ACCOUNTS.toArray(String[]::new));
         NemconDataSource orders = open("orders");
         NemconDataSource stock = open(builder("stock").url(stockUrl));
@@ -97,16 +97,15 @@ class UnpreparedDatabasesTest extends TestBank {
 
     @Test
     void whoMayNotWriteTheTableIsToldTheGrantAndDecidesNothing() throws Exception {
-        TestPostgres.execute(
+        TestPostgres.administer(
                 url,
                 "drop schema if exists nemcon_tx cascade",
                 "drop role if exists clerk",
                 "create role clerk login",
                 "grant all on account to clerk",
                 "grant usage on schema public to clerk");
-        NemconDataSource orders = open(builder("orders")
-                .url(url.replace("user=postgres", "user=clerk"))
-                .user("clerk"));
+        NemconDataSource orders =
+                open(builder("orders").url(TestPostgres.as("clerk", url)).user("clerk"));
         Transaction transaction = withdrawTen(orders);
         Branch branch = ending(transaction);
         assertThat(branch.canDecide()).isTrue();

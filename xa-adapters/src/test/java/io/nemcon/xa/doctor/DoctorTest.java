@@ -40,7 +40,7 @@ class DoctorTest {
     @BeforeEach
     void createDatabase() throws SQLException {
         TestPostgres.empty(DATABASE);
-        url = TestPostgres.url(DATABASE, TestPostgres.port());
+        url = TestPostgres.ownerUrl(DATABASE, TestPostgres.port());
     }
 
     @AfterEach
@@ -87,7 +87,7 @@ class DoctorTest {
         try (EmbeddedPostgres server = EmbeddedPostgres.builder()
                 .setServerConfig("max_prepared_transactions", "0")
                 .start()) {
-            Diagnosis diagnosis = Doctor.examine(settings(server.getJdbcUrl("postgres", "postgres")));
+            Diagnosis diagnosis = Doctor.examine(settings(TestPostgres.handToOwner(server)));
             assertThat(diagnosis.fit()).isFalse();
             assertThat(diagnosis.mode()).isEqualTo(CommitMode.UNDO_REDO);
             assertThat(diagnosis.problems())
@@ -102,7 +102,7 @@ class DoctorTest {
         try (EmbeddedPostgres server = EmbeddedPostgres.builder()
                 .setServerConfig("max_prepared_transactions", "1")
                 .start()) {
-            String full = server.getJdbcUrl("postgres", "postgres");
+            String full = TestPostgres.handToOwner(server);
             TestPostgres.execute(full, "begin; select pg_current_xact_id(); prepare transaction 'somebody'");
             Diagnosis diagnosis = Doctor.examine(settings(full));
             assertThat(diagnosis.fit()).isFalse();
@@ -114,15 +114,14 @@ class DoctorTest {
     @Test
     void whoCannotEndWhatOthersPrepareIsToldBeforeItHappensAndOnceItDid() throws SQLException {
         String gid = "nemcon:" + branchOfAnotherGroup();
-        TestPostgres.execute(
+        TestPostgres.administer(
                 url,
                 "drop role if exists clerk",
                 "drop role if exists seller",
                 "create role clerk login in role " + TestPostgres.OWNER,
-                "create role seller login",
-                "create table sale (id int)",
-                "grant insert on sale to seller");
-        AdapterSettings clerk = settings(url.replace("user=postgres", "user=clerk"));
+                "create role seller login");
+        TestPostgres.execute(url, "create table sale (id int)", "grant insert on sale to seller");
+        AdapterSettings clerk = settings(TestPostgres.as("clerk", url));
         String mend = "GRANT \"seller\" TO \"clerk\"";
         try {
             Diagnosis before = Doctor.examine(clerk);
@@ -130,7 +129,7 @@ class DoctorTest {
             assertThat(before.with(Verdict.NOTE)).extracting(Finding::mend).contains(mend);
 
             TestPostgres.execute(
-                    url.replace("user=postgres", "user=seller"),
+                    TestPostgres.as("seller", url),
                     "begin; select pg_current_xact_id(); prepare transaction '" + gid + "'");
             Diagnosis after = Doctor.examine(clerk);
             assertThat(after.fit()).isFalse();
@@ -140,17 +139,16 @@ class DoctorTest {
                     .as("an application that finishes its own is not kept out by it")
                     .isNotNull();
 
-            TestPostgres.execute(url, mend);
+            TestPostgres.administer(url, mend);
             Diagnosis mended = Doctor.examine(clerk);
             assertThat(mended.fit()).as(mended.problems()).isTrue();
             assertThat(checks(mended, Verdict.OK)).contains("rights");
-            assertThat(Doctor.examine(settings(url.replace("user=postgres", "user=seller")))
-                            .with(Verdict.NOTE))
+            assertThat(Doctor.examine(settings(TestPostgres.as("seller", url))).with(Verdict.NOTE))
                     .as("clerk is its agent now, and a GRANT in both directions is refused")
                     .extracting(Finding::mend)
                     .noneMatch(remedy -> remedy.contains("GRANT \"clerk\""));
         } finally {
-            TestPostgres.execute(
+            TestPostgres.administer(
                     url, "rollback prepared '" + gid + "'", "drop owned by seller", "drop role clerk, seller");
         }
     }
@@ -165,7 +163,7 @@ class DoctorTest {
         try (ServerSocket free = new ServerSocket(0)) {
             nobody = free.getLocalPort();
         }
-        Diagnosis diagnosis = Doctor.examine(settings(TestPostgres.url(DATABASE, nobody)));
+        Diagnosis diagnosis = Doctor.examine(settings(TestPostgres.ownerUrl(DATABASE, nobody)));
         assertThat(diagnosis.facts().answered()).isFalse();
         assertThat(diagnosis.fit()).isFalse();
         assertThat(diagnosis.problems()).contains("does not answer");
@@ -195,7 +193,7 @@ class DoctorTest {
         assertThat(diagnosis.mode()).isEqualTo(CommitMode.TWO_PHASE_SQL);
         assertThat(diagnosis.problems()).contains("cannot be used", "check user and password");
 
-        Diagnosis noSuchRole = Doctor.examine(settings(url.replace("user=postgres", "user=nobody")));
+        Diagnosis noSuchRole = Doctor.examine(settings(TestPostgres.as("nobody", url)));
         assertThat(noSuchRole.facts().answered()).as("as released").isFalse();
         assertThat(noSuchRole.mode()).isEqualTo(CommitMode.TWO_PHASE_SQL);
         assertThat(noSuchRole.problems()).contains("cannot be used", "check user and password");
@@ -249,7 +247,7 @@ class DoctorTest {
         try (EmbeddedPostgres server = EmbeddedPostgres.builder()
                 .setServerConfig("max_prepared_transactions", "1")
                 .start()) {
-            String full = server.getJdbcUrl("postgres", "postgres");
+            String full = TestPostgres.handToOwner(server);
             TestPostgres.execute(full, "begin; select pg_current_xact_id(); prepare transaction 'somebody'");
             FakeRegistrar registrar = new FakeRegistrar();
             assertThatThrownBy(() -> NemconDataSource.builder(new FakeTransactions(), registrar, "orders")

@@ -80,7 +80,7 @@ class QuietTrialTest {
     @Test
     void postgresIsTriedOutQuietly() throws SQLException {
         TestPostgres.empty(DATABASE);
-        assertQuiet(TestPostgres.url(DATABASE, TestPostgres.port()), "its commit failed");
+        assertQuiet(TestPostgres.ownerUrl(DATABASE, TestPostgres.port()), "its commit failed");
     }
 
     @Test
@@ -97,7 +97,7 @@ class QuietTrialTest {
                 .setServerConfig("max_prepared_transactions", "10")
                 .setOutputRedirector(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start()) {
-            String url = server.getJdbcUrl("postgres", "postgres");
+            String url = TestPostgres.handToOwner(server);
             await().until(() -> Files.readString(log)
                     .endsWith("server started\n")); // it is told who started it, and that may be late
             String before = Files.readString(log);
@@ -128,7 +128,7 @@ class QuietTrialTest {
     @Test
     void aConnectionThatDiesInEarnestIsStillWarnedOf() throws SQLException {
         TestPostgres.empty(DATABASE);
-        String url = TestPostgres.url(DATABASE, TestPostgres.port());
+        String url = TestPostgres.ownerUrl(DATABASE, TestPostgres.port());
         TestPostgres.execute(url, "create table account (id int)");
         try (NemconDataSource orders = builder(url).build()) {
             Transaction transaction = transactions.begin();

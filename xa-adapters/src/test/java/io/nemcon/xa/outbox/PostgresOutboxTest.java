@@ -9,7 +9,7 @@ class PostgresOutboxTest extends OutboxConformance {
     @Override
     protected String emptyDatabase() throws Exception {
         TestPostgres.empty("outbox");
-        String url = TestPostgres.url("outbox", TestPostgres.port());
+        String url = TestPostgres.ownerUrl("outbox", TestPostgres.port());
         execute(url, "drop schema if exists nemcon_messages cascade");
         return url;
     }

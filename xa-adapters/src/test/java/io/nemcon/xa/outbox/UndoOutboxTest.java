@@ -45,7 +45,7 @@ class UndoOutboxTest {
     @Test
     void onPostgresAnUndecidedMessageIsNotDelivered() throws Exception {
         TestPostgres.empty("outbox_undo");
-        String url = TestPostgres.url("outbox_undo", TestPostgres.port());
+        String url = TestPostgres.ownerUrl("outbox_undo", TestPostgres.port());
         execute(url, "drop schema if exists nemcon_messages cascade", "drop schema if exists nemcon cascade");
         anUndecidedMessageIsNotDelivered(url, "nemcon_messages.nemcon_outbox", new PostgresUndoSchema());
     }

@@ -60,7 +60,7 @@ class BehindPgBouncerTest extends PostgresTest {
         if (pooler != null) {
             pooler.close();
         }
-        TestPostgres.execute(url, "drop schema if exists nemcon, nemcon_tx cascade");
+        TestPostgres.administer(url, "drop schema if exists nemcon, nemcon_tx cascade");
     }
 
     private String pooled() {
@@ -69,7 +69,6 @@ class BehindPgBouncerTest extends PostgresTest {
 
     private NemconDataSourceBuilder behindPooler(Mode mode) throws SQLException {
         if (mode == Mode.UNDO) {
-            TestPostgres.execute(url, "alter table account owner to " + TestPostgres.OWNER);
             Undo.in(pooled(), new Properties()).install("account");
         }
         return builder("orders").url(pooled()).mode(mode);
@@ -169,10 +168,10 @@ class BehindPgBouncerTest extends PostgresTest {
 
     private void createRoles() throws SQLException {
         if (ask("select 1 from pg_roles where rolname = 'app'") == null) {
-            TestPostgres.execute(url, "create role app login");
+            TestPostgres.administer(url, "create role app login");
         }
         if (ask("select 1 from pg_roles where rolname = 'tenant_of_app'") == null) {
-            TestPostgres.execute(url, "create role tenant_of_app role app");
+            TestPostgres.administer(url, "create role tenant_of_app role app");
         }
         TestPostgres.execute(
                 url, "grant usage on schema public to tenant_of_app", "grant all on account to tenant_of_app");
@@ -202,7 +201,7 @@ class BehindPgBouncerTest extends PostgresTest {
         startPooler("default_pool_size = 1");
         open(builder("orders").url(pooledAsApp()));
         String before = TestPostgres.ask(pooledAsApp(), STATE);
-        TestPostgres.execute(url, "set role tenant_of_app", "begin", WITHDRAW_TEN, "prepare transaction 'theirs'");
+        TestPostgres.administer(url, "set role tenant_of_app", "begin", WITHDRAW_TEN, "prepare transaction 'theirs'");
         RecoverableResource agent = registrar.resource("orders");
         Listed theirs = agent.prepared().get(0);
 
@@ -214,12 +213,12 @@ class BehindPgBouncerTest extends PostgresTest {
 
     @Test
     void aServerThatDoesNotShowItsTransactionsIsRefusedWithTheRemedy() throws Exception {
-        TestPostgres.execute(url, "alter database " + DATABASE + " set track_activities = off");
+        TestPostgres.administer(url, "alter database " + DATABASE + " set track_activities = off");
         try {
             startPooler();
             assertThatThrownBy(() -> open(behindPooler(Mode.TWO_PHASE))).hasMessageContaining("track_activities = on");
         } finally {
-            TestPostgres.execute(url, "alter database " + DATABASE + " reset track_activities");
+            TestPostgres.administer(url, "alter database " + DATABASE + " reset track_activities");
         }
     }
 }

@@ -83,7 +83,7 @@ class FailOverBehindPgBouncerTest extends TestBank {
         try (PostgresPair servers = PostgresPair.startPrimary(folder);
                 TestPgBouncer pooler = new TestPgBouncer(portOf(servers.primaryUrl()), PoolMode.TRANSACTION)) {
             servers.onPrimary(ACCOUNTS.toArray(String[]::new));
-            new UndoInstallation(TestPostgres.asAdmin(servers.primaryUrl())).install("account");
+            new UndoInstallation(servers.primaryUrl()).install("account");
             servers.startStandby();
             url = TestPostgres.ownerUrl("postgres", pooler.port());
             List<NemconDataSource> sources =

@@ -44,7 +44,7 @@ class LastResourceOnPostgresTest {
 
     private static final String DATABASE = "last_resource";
 
-    private final String url = TestPostgres.url(DATABASE, TestPostgres.port());
+    private final String url = TestPostgres.ownerUrl(DATABASE, TestPostgres.port());
     private final FakeTransactions transactions = new FakeTransactions();
     private final FakeRegistrar registrar = new FakeRegistrar();
     private final List<AutoCloseable> opened = new ArrayList<>();
@@ -112,7 +112,7 @@ class LastResourceOnPostgresTest {
         NemconDataSource orders = open(builder().url(url).maximumPoolSize(2));
         assertThat(decide(orders)).isEqualTo(OnePhaseEnd.COMMITTED);
 
-        TestPostgres.execute(url, "select pg_create_physical_replication_slot('standby')");
+        TestPostgres.administer(url, "select pg_create_physical_replication_slot('standby')");
         try {
             orders.unwrap(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections(); // as a restart does
             Branch branch = insert(orders).branch("orders");
@@ -124,7 +124,7 @@ class LastResourceOnPostgresTest {
             assertThat(decidedBy(true).verdict()).isEqualTo(Finding.Verdict.NOTE);
             branch.release();
         } finally {
-            TestPostgres.execute(url, "select pg_drop_replication_slot('standby')");
+            TestPostgres.administer(url, "select pg_drop_replication_slot('standby')");
         }
     }
 
@@ -254,7 +254,7 @@ class LastResourceOnPostgresTest {
         TestPostgres.empty("known_before");
         try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory())) {
             PGSimpleDataSource before = new PGSimpleDataSource();
-            before.setUrl(TestPostgres.url("known_before", TestPostgres.port()));
+            before.setUrl(TestPostgres.ownerUrl("known_before", TestPostgres.port()));
             try (NemconDataSource first = NemconDataSource.builder(nemcon, "orders")
                     .dataSource(before)
                     .build()) {

@@ -103,7 +103,6 @@ class LateCommitsOnPostgresTest extends PostgresUndoTest {
     @Test
     void anUndoLogOfAnEarlierReleaseHasThemCommittedByTheirOwnApplications() throws SQLException {
         dba(
-                "set event_triggers = off",
                 "drop function nemcon.vote(bytea, bytea, boolean, bytea[])",
                 "create or replace function nemcon.vote(p_gtrid bytea, p_bqual bytea, p_decided boolean) returns xid8"
                         + " language sql security definer as $$ insert into nemcon.branch (tx, gtrid, bqual, state, images)"
@@ -117,6 +116,7 @@ class LateCommitsOnPostgresTest extends PostgresUndoTest {
     @Test
     void whereConstraintsAreDeferredTheApplicationWaits() throws SQLException {
         dba("create table later (id int primary key deferrable initially deferred)");
+        install();
         Branch branch = voted(open("orders"), 1);
         assertThat(branch.commitsLater()).isFalse();
         assertThat(branch.commit()).isEqualTo(BranchEnd.COMMITTED);

@@ -9,6 +9,7 @@ import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.testkit.TestPostgres;
 import java.sql.SQLException;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,14 @@ class LeftToTheGroupTest extends PostgresTest {
     @BeforeEach
     void letDatabasesDecide() throws SQLException {
         transactions.databasesDecide = true;
-        TestPostgres.execute(url, "drop schema if exists nemcon_tx cascade");
+        TestPostgres.administer(url, "drop schema if exists nemcon_tx cascade");
+    }
+
+    /** It may belong to a role of this test, and the owner of the database could not use it. */
+    @AfterEach
+    void dropTableOfDecisions() throws SQLException {
+        closeSources();
+        TestPostgres.administer(url, "drop schema if exists nemcon_tx cascade");
     }
 
     private void assertPreparedAndCommitted(Branch branch) {
@@ -30,7 +38,7 @@ class LeftToTheGroupTest extends PostgresTest {
 
     private NemconDataSource openForTheTill(String name) throws SQLException {
         return open(builder(name)
-                .url(url.replace("user=postgres", "user=cashier"))
+                .url(TestPostgres.as("cashier", url))
                 .pool(pool -> pool.setConnectionInitSql("set role till")));
     }
 
@@ -39,10 +47,10 @@ class LeftToTheGroupTest extends PostgresTest {
     void theRoleAtWorkHasNoRightToTheTable() throws SQLException {
         for (String role : new String[] {"cashier", "till"}) {
             if (ask("select 1 from pg_roles where rolname = '" + role + "'") == null) {
-                TestPostgres.execute(url, "create role " + role + " login");
+                TestPostgres.administer(url, "create role " + role + " login");
             }
         }
-        TestPostgres.execute(
+        TestPostgres.administer(
                 url,
                 "grant till to cashier",
                 "grant create on database " + DATABASE + " to cashier",
@@ -55,12 +63,12 @@ class LeftToTheGroupTest extends PostgresTest {
                 .contains("GRANT USAGE ON SCHEMA nemcon_tx TO till");
         assertPreparedAndCommitted(refused);
         assertThat(TestPostgres.ask(
-                        url.replace("user=postgres", "user=till"),
+                        TestPostgres.as("till", url),
                         "select count(*) from nemcon_tx.nemcon_decision where outcome = 'S'"))
                 .as("a backup by any user has to read it")
                 .isEqualTo("1");
 
-        TestPostgres.execute(url, "grant select, insert on nemcon_tx.nemcon_decision to till");
+        TestPostgres.administer(url, "grant select, insert on nemcon_tx.nemcon_decision to till");
         Branch granted = ending(withdrawTen(openForTheTill("granted")));
         assertThat(granted.readyToDecide()).isEmpty();
         assertThat(granted.decide()).isEqualTo(OnePhaseEnd.COMMITTED);
@@ -71,7 +79,7 @@ class LeftToTheGroupTest extends PostgresTest {
     /** Subscribers stop at a table that they lack. */
     @Test
     void aPublicationSendsEveryTableToSubscribers() throws SQLException {
-        TestPostgres.execute(url, "create publication everything for all tables");
+        TestPostgres.administer(url, "create publication everything for all tables");
         try {
             Branch branch = ending(withdrawTen(open("orders")));
 
@@ -81,7 +89,7 @@ class LeftToTheGroupTest extends PostgresTest {
             assertPreparedAndCommitted(branch);
             assertThat(ask("select to_regnamespace('nemcon_tx')")).isNull();
         } finally {
-            TestPostgres.execute(url, "drop publication everything");
+            TestPostgres.administer(url, "drop publication everything");
         }
     }
 

@@ -47,7 +47,7 @@ class PoolSettingsTest extends PostgresTest {
         withoutLogin = url.substring(0, url.indexOf('?'));
         for (String role : new String[] {"first", "second"}) {
             if (ask("select 1 from pg_roles where rolname = '" + role + "'") == null) {
-                TestPostgres.execute(url, "create role " + role + " login");
+                TestPostgres.administer(url, "create role " + role + " login");
             }
         }
         TestPostgres.execute(
@@ -81,7 +81,7 @@ class PoolSettingsTest extends PostgresTest {
     void whereTheDatabaseGivesNoConnectionItsOwnWordsComeFirstAndNobodyAdvisesALargerPool() throws Exception {
         NemconDataSource orders =
                 open(builder("orders").url(withoutLogin).user("first").connectionTimeout(Duration.ofSeconds(1)));
-        TestPostgres.execute(
+        TestPostgres.administer(
                 url,
                 "alter role first nologin",
                 "select pg_terminate_backend(pid, 5000) from pg_stat_activity where usename = 'first'");
@@ -101,7 +101,7 @@ class PoolSettingsTest extends PostgresTest {
                     .hasMessageStartingWith("resource orders: its database refuses connections: FATAL: role \"first\"")
                     .satisfies(e -> assertThat(e.getMessage()).doesNotContain("maximumPoolSize"));
         } finally {
-            TestPostgres.execute(url, "alter role first login");
+            TestPostgres.administer(url, "alter role first login");
         }
     }
 

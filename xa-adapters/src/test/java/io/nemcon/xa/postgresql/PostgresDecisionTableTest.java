@@ -30,7 +30,8 @@ class PostgresDecisionTableTest extends PostgresTest {
 
     @BeforeEach
     void createTable() throws SQLException {
-        TestPostgres.execute(url, "drop schema if exists nemcon_tx cascade", table.mend("postgres"));
+        TestPostgres.administer(url, "drop schema if exists nemcon_tx cascade");
+        TestPostgres.execute(url, table.mend(TestPostgres.OWNER));
     }
 
     private List<Gtrid> decide(Connection connection, int batch) throws SQLException {

@@ -30,7 +30,7 @@ class PostgresIdentityTest extends PostgresTest {
         try (EmbeddedPostgres other = EmbeddedPostgres.builder()
                 .setServerConfig("max_prepared_transactions", "8")
                 .start()) {
-            assertThatThrownBy(() -> transferOnce(TestPostgres.url("postgres", other.getPort())))
+            assertThatThrownBy(() -> transferOnce(TestPostgres.handToOwner(other)))
                     .isInstanceOf(SQLException.class)
                     .hasMessageContaining("resource orders: this is PostgreSQL ")
                     .hasMessageContaining("but the group knows another database by that name")
@@ -69,7 +69,7 @@ class PostgresIdentityTest extends PostgresTest {
         assertThat(first).matches("PostgreSQL \\d+, cluster \\d+, database \\d+ 'first'");
         TestPostgres.empty("second");
         assertThat(succeeds("second", first)).as("while the first is there").isFalse();
-        String server = TestPostgres.url("postgres", TestPostgres.port());
+        String server = TestPostgres.adminUrl("postgres", TestPostgres.port());
 
         TestPostgres.execute(server, "alter database first rename to renamed");
         assertThat(succeeds("renamed", first)).isTrue();
@@ -100,7 +100,7 @@ class PostgresIdentityTest extends PostgresTest {
     }
 
     private static Connection connect(String database) throws SQLException {
-        return DriverManager.getConnection(TestPostgres.url(database, TestPostgres.port()));
+        return DriverManager.getConnection(TestPostgres.ownerUrl(database, TestPostgres.port()));
     }
 
     private static String ask(Connection connection, String question) throws SQLException {

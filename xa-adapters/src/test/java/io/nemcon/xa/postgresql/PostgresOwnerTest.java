@@ -37,7 +37,7 @@ class PostgresOwnerTest extends PostgresTest {
     @BeforeAll
     static void makeRoles() throws SQLException {
         TestPostgres.execute(
-                TestPostgres.url("postgres", TestPostgres.port()),
+                TestPostgres.adminUrl("postgres", TestPostgres.port()),
                 "create role shop_app login",
                 "create role \"Tenant 42\"",
                 "create role recovery login",
@@ -60,7 +60,7 @@ class PostgresOwnerTest extends PostgresTest {
     }
 
     private String as(String role) {
-        return url.replace("user=postgres", "user=" + role);
+        return TestPostgres.as(role, url);
     }
 
     private NemconDataSource openAs(String role, String... first) throws SQLException {
@@ -92,10 +92,11 @@ class PostgresOwnerTest extends PostgresTest {
     /** The agent of an application that shares a database with others, whose decisions are theirs. */
     @Test
     void anAgentWithoutRightsToDecisionsGoesOnWithoutThem() throws Exception {
+        TestPostgres.administer(url, "drop schema if exists nemcon_tx cascade");
         TestPostgres.execute(
                 url,
-                "create schema if not exists nemcon_tx",
-                "create table if not exists nemcon_tx.nemcon_decision (gtrid text primary key, outcome char(1),"
+                "create schema nemcon_tx",
+                "create table nemcon_tx.nemcon_decision (gtrid text primary key, outcome char(1),"
                         + " decided_at bigint)");
         try (RecoverableResource agent = agentOf(as("recovery_without_rights"))) {
             assertThat(agent.oldDecisions(FakeTransactions.GROUP, 10)).isEmpty();
@@ -139,7 +140,7 @@ class PostgresOwnerTest extends PostgresTest {
             TestPostgres.execute(
                     as("shop_app"),
                     "begin; update account set balance = balance - 1 where id = 1; prepare transaction 'one'");
-            try (Connection connection = DriverManager.getConnection(url.replace("user=postgres", "user=dba"));
+            try (Connection connection = DriverManager.getConnection(as("dba"));
                     Statement statement = connection.createStatement()) {
                 statement.execute("set role " + role);
                 PostgresOwner.end(connection, "ROLLBACK PREPARED", "one");
@@ -181,11 +182,11 @@ class PostgresOwnerTest extends PostgresTest {
                 .isEqualTo("role shop_app prepared them, and only it or a superuser may end them:"
                         + " GRANT \"shop_app\" TO \"recovery_without_rights\"");
 
-        TestPostgres.execute(url, "grant shop_app to recovery_without_rights");
+        TestPostgres.administer(url, "grant shop_app to recovery_without_rights");
         assertThat(unable.hindrance()).as("granted").isEmpty();
         assertThat(unable.commit(one)).isEmpty();
         unable.close();
-        TestPostgres.execute(url, "revoke shop_app from recovery_without_rights");
+        TestPostgres.administer(url, "revoke shop_app from recovery_without_rights");
 
         RecoverableResource able = agentOf(as("recovery"));
         assertThat(able.rollback(able.prepared().get(0))).isEmpty();
@@ -203,12 +204,12 @@ class PostgresOwnerTest extends PostgresTest {
         try (RecoverableResource agent = agentOf(as("recovery"))) {
             List<Listed> listed = agent.prepared();
             assertThat(listed).hasSize(2);
-            TestPostgres.execute(url, "revoke select on pg_prepared_xacts from public");
+            TestPostgres.administer(url, "revoke select on pg_prepared_xacts from public");
             for (Listed one : listed) {
                 assertThat(agent.commit(one)).isEmpty();
             }
         } finally {
-            TestPostgres.execute(url, "grant select on pg_prepared_xacts to public");
+            TestPostgres.administer(url, "grant select on pg_prepared_xacts to public");
         }
         assertThat(balance(1)).isEqualTo("99");
     }

@@ -91,10 +91,8 @@ class PostgresPromotionTest {
     }
 
     private static void hearNoMoreOfThePrimary(PostgresPair servers) throws Exception {
-        TestPostgres.execute(
-                TestPostgres.asAdmin(servers.standbyUrl()),
-                "alter system set primary_conninfo = ''",
-                "select pg_reload_conf()");
+        TestPostgres.administer(
+                servers.standbyUrl(), "alter system set primary_conninfo = ''", "select pg_reload_conf()");
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> "0".equals(servers.askStandby("select count(*) from pg_stat_wal_receiver")));
     }

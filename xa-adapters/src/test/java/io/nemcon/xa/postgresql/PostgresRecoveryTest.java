@@ -39,7 +39,7 @@ class PostgresRecoveryTest extends PostgresTest {
     @Test
     void anotherDatabasesBranchesAreNotListed() throws Exception {
         TestPostgres.empty("elsewhere");
-        String other = TestPostgres.url("elsewhere", TestPostgres.port());
+        String other = TestPostgres.ownerUrl("elsewhere", TestPostgres.port());
         TestPostgres.execute(other, "begin", "select pg_current_xact_id()", "prepare transaction 'elsewhere'");
         open("orders");
 

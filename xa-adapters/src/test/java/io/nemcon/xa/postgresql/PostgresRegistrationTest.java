@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.testkit.TestPostgres;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -21,7 +22,7 @@ class PostgresRegistrationTest extends PostgresTest {
                 .setServerConfig("max_prepared_transactions", "0")
                 .start()) {
             assertThatThrownBy(() -> builder("orders")
-                            .url(server.getJdbcUrl("postgres", "postgres"))
+                            .url(TestPostgres.handToOwner(server))
                             .build())
                     .isInstanceOf(SQLException.class)
                     .hasMessageContaining("resource orders")
@@ -41,7 +42,7 @@ class PostgresRegistrationTest extends PostgresTest {
         }
         assertThatThrownBy(() -> builder("orders")
                         .url("jdbc:postgresql://localhost:" + nobody + "/orders")
-                        .user("postgres")
+                        .user(TestPostgres.OWNER)
                         .verifyTimeout(Duration.ofSeconds(1))
                         .build())
                 .isInstanceOf(SQLException.class)

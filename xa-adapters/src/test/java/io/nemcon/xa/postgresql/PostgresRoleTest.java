@@ -17,17 +17,17 @@ class PostgresRoleTest extends PostgresTest {
     void aTransactionOfAnotherRoleEndsOnItsOwnConnectionWhichKeepsItsRole() throws SQLException {
         for (String role : new String[] {"clerk", "office", "tenant"}) {
             if (ask("select 1 from pg_roles where rolname = '" + role + "'") == null) {
-                TestPostgres.execute(url, "create role " + role + " login");
+                TestPostgres.administer(url, "create role " + role + " login");
             }
         }
-        TestPostgres.execute(
+        TestPostgres.administer(
                 url,
                 "grant office, tenant to clerk",
                 "grant tenant to office",
                 "grant all on schema public to office, tenant",
                 "grant all on account to office, tenant");
         NemconDataSource orders = open(builder("orders")
-                .url(url.replace("user=postgres", "user=clerk"))
+                .url(TestPostgres.as("clerk", url))
                 .maximumPoolSize(1)
                 .pool(pool -> pool.setConnectionInitSql("set role office")));
         String session = query(orders, "select pg_backend_pid() || ' ' || current_user");

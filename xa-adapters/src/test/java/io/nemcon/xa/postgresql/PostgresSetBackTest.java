@@ -53,7 +53,7 @@ class PostgresSetBackTest extends PostgresTest {
     }
 
     private NemconDataSource open() throws SQLException {
-        return openAt(TestPostgres.asOwner(url));
+        return openAt(url);
     }
 
     private NemconDataSource openAt(String as) throws SQLException {
@@ -80,12 +80,12 @@ class PostgresSetBackTest extends PostgresTest {
     @Test
     void theWitnessHasItsTimelineWhereTheGroupTakesThat() throws Exception {
         if (ask("select 1 from pg_roles where rolname = 'plain'") == null) {
-            TestPostgres.execute(url, "create role plain login");
+            TestPostgres.administer(url, "create role plain login");
         }
         TestPostgres.execute(url, "grant usage on schema public to plain", "grant select, update on account to plain");
         for (boolean taken : new boolean[] {false, true}) {
             group.timelinesTaken = taken;
-            try (NemconDataSource orders = openAt(url.replace("user=postgres", "user=plain"))) {
+            try (NemconDataSource orders = openAt(TestPostgres.as("plain", url))) {
                 transactions.begin();
                 update(orders, "update account set balance = balance - 1 where id = 1");
                 Branch branch = transactions.suspend().branch("orders");

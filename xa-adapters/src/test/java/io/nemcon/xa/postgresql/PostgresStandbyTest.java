@@ -21,6 +21,7 @@ import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.PostgresPair;
+import io.nemcon.xa.testkit.TestPostgres;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -247,8 +248,8 @@ class PostgresStandbyTest {
         own.setUrl(servers.primaryUrl() + "&options=-c%20synchronous_commit=local");
         NemconDataSourceBuilder builder = given.equals("own")
                 ? patient("last").dataSource(own)
-                : patient("last").url(own.getUrl()).user("postgres").mode(Mode.LOCAL);
-        servers.onPrimary(new PostgresDecisionTable().mend("postgres"));
+                : patient("last").url(own.getUrl()).user(TestPostgres.OWNER).mode(Mode.LOCAL);
+        servers.onPrimary(new PostgresDecisionTable().mend(TestPostgres.OWNER));
         try (NemconDataSource last =
                 builder.answerTimeout(endOfWait.equals("cancel") ? LONG : SHORT).build()) {
             servers.waitForStandby();

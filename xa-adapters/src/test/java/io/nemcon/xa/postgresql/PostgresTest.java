@@ -13,12 +13,13 @@ abstract class PostgresTest extends TestBank {
 
     static final String DATABASE = "bank";
 
+    /** Logs in as the owner of the database and its tables, who is no superuser. */
     String url;
 
     @BeforeEach
     void createDatabase() throws SQLException {
         TestPostgres.empty(DATABASE);
-        url = TestPostgres.url(DATABASE, TestPostgres.port());
+        url = TestPostgres.ownerUrl(DATABASE, TestPostgres.port());
         TestPostgres.execute(url, ACCOUNTS.toArray(String[]::new));
     }
 
@@ -26,7 +27,7 @@ abstract class PostgresTest extends TestBank {
     void closeAndLeaveNothingPrepared() throws SQLException {
         closeSources();
         for (String gid = preparedGid(); gid != null; gid = preparedGid()) {
-            TestPostgres.execute(url, "rollback prepared " + PostgresGid.quoted(gid));
+            TestPostgres.administer(url, "rollback prepared " + PostgresGid.quoted(gid));
         }
     }
 
@@ -36,13 +37,12 @@ abstract class PostgresTest extends TestBank {
 
     @Override
     protected NemconDataSourceBuilder builder(String name) {
-        return NemconDataSource.builder(transactions, registrar, name)
-                .url(TestPostgres.asOwner(url))
-                .maximumPoolSize(4);
+        return NemconDataSource.builder(transactions, registrar, name).url(url).maximumPoolSize(4);
     }
 
+    /** Asks as the superuser, who sees the sessions of all roles. */
     String ask(String query) throws SQLException {
-        return TestPostgres.ask(url, query);
+        return TestPostgres.ask(TestPostgres.asAdmin(url), query);
     }
 
     String balance(int account) throws SQLException {

@@ -16,20 +16,21 @@ abstract class PostgresUndoTest extends TestBank {
 
     static final String DATABASE = "undone";
 
+    /** Logs in as the owner of the database and its tables, who is no superuser. */
     String url;
 
     @BeforeEach
     void createDatabase() throws SQLException {
         TestPostgres.empty(DATABASE);
-        url = TestPostgres.url(DATABASE, TestPostgres.port());
-        TestPostgres.execute(url, "drop schema if exists nemcon, nemcon_settled, nemcon_locked cascade");
+        url = TestPostgres.ownerUrl(DATABASE, TestPostgres.port());
+        TestPostgres.administer(url, "drop schema if exists nemcon, nemcon_settled, nemcon_locked cascade");
         TestPostgres.execute(url, ACCOUNTS.toArray(String[]::new));
     }
 
     @AfterEach
     void closeSourcesAndUninstall() throws SQLException {
         closeSources();
-        dba("drop schema if exists nemcon, nemcon_settled, nemcon_locked cascade");
+        administer("drop schema if exists nemcon, nemcon_settled, nemcon_locked cascade");
     }
 
     @Override
@@ -40,7 +41,7 @@ abstract class PostgresUndoTest extends TestBank {
     static NemconDataSourceBuilder builder(
             Enlister transactions, RecoveryRegistrar registrar, String name, String url) {
         return NemconDataSource.builder(transactions, registrar, name)
-                .url(TestPostgres.asOwner(url))
+                .url(url)
                 .mode(Mode.UNDO)
                 .examine(false)
                 .maximumPoolSize(4);
@@ -51,12 +52,22 @@ abstract class PostgresUndoTest extends TestBank {
         new UndoInstallation(url).install(tables);
     }
 
+    /** Guards all tables as the superuser, who alone can create the event triggers that follow schema changes. */
+    void installWithEventTriggers() throws SQLException {
+        new UndoInstallation(TestPostgres.asAdmin(url)).install();
+    }
+
     String ask(String query) throws SQLException {
         return TestPostgres.ask(url, query);
     }
 
+    /** Runs statements as the owner. */
     void dba(String... statements) throws SQLException {
         TestPostgres.execute(url, statements);
+    }
+
+    void administer(String... statements) throws SQLException {
+        TestPostgres.administer(url, statements);
     }
 
     String balance(int account) throws SQLException {

@@ -33,7 +33,7 @@ class UndoDecidesTest {
     private NemconDataSource stock;
 
     private static String url(String name) {
-        return TestPostgres.url("undo_decides_" + name, TestPostgres.port());
+        return TestPostgres.ownerUrl("undo_decides_" + name, TestPostgres.port());
     }
 
     @BeforeEach
@@ -45,7 +45,7 @@ class UndoDecidesTest {
                     "drop schema if exists nemcon, nemcon_settled, nemcon_locked, nemcon_tx cascade",
                     "create table account (id int primary key, balance int check (balance >= 0))",
                     "insert into account values (1, 100)");
-            Undo.in(url(name), null, null).grantTo(TestPostgres.OWNER).install("account");
+            Undo.in(url(name), null, null).install("account");
         }
         nemcon = Nemcon.open(NemconConfig.embedded(folder).decidedBy(DecidedBy.AUTO));
         orders = open("orders");
@@ -58,7 +58,7 @@ class UndoDecidesTest {
 
     private NemconDataSource open(String name, String url) throws SQLException {
         return NemconDataSource.builder(nemcon, name)
-                .url(TestPostgres.asOwner(url))
+                .url(url)
                 .mode(Mode.UNDO)
                 .property("nemcon.undo.firstDecides", "true")
                 .build();
@@ -180,17 +180,17 @@ class UndoDecidesTest {
         String makeRole =
                 "do $$ begin create role undo_decides_app login; exception when duplicate_object then null; end $$";
         for (String name : new String[] {"orders", "stock"}) {
+            TestPostgres.administer(url(name), makeRole);
             TestPostgres.execute(
                     url(name),
-                    makeRole,
                     "grant usage on schema public to undo_decides_app",
                     "grant select, update on account to undo_decides_app");
             Undo.in(url(name), null, null).grantTo("undo_decides_app").install("account");
         }
         orders.close();
         stock.close();
-        orders = open("orders", url("orders").replace("user=postgres", "user=undo_decides_app"));
-        stock = open("stock", url("stock").replace("user=postgres", "user=undo_decides_app"));
+        orders = open("orders", TestPostgres.as("undo_decides_app", url("orders")));
+        stock = open("stock", TestPostgres.as("undo_decides_app", url("stock")));
 
         transfer(orders, stock);
         transfer(orders, stock);

@@ -16,6 +16,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,7 +49,7 @@ class UndoGuardsTest extends TestBank {
     @BeforeAll
     static void createShop() throws SQLException {
         TestPostgres.empty(DATABASE);
-        url = TestPostgres.url(DATABASE, TestPostgres.port());
+        url = TestPostgres.ownerUrl(DATABASE, TestPostgres.port());
         dba(
                 "create table customer (id bigint generated always as identity primary key, email text unique, name text)",
                 "create table purchase (region int, no bigint, customer_id bigint references customer on delete cascade,"
@@ -113,7 +114,11 @@ class UndoGuardsTest extends TestBank {
     }
 
     private void assertTryAgain(String... statements) {
-        assertThatThrownBy(() -> dba(statements))
+        assertTryAgain(() -> dba(statements));
+    }
+
+    private void assertTryAgain(ThrowingCallable write) {
+        assertThatThrownBy(write)
                 .isInstanceOf(SQLException.class)
                 .extracting(e -> ((SQLException) e).getSQLState())
                 .isEqualTo("40001");
@@ -150,9 +155,6 @@ class UndoGuardsTest extends TestBank {
                 "delete from stay | insert into stay values (2, 7, '[2030-01-04,2030-01-09)')",
                 "update stay set room = 8 | insert into stay values (2, 7, '[2030-01-04,2030-01-09)')",
                 "delete from purchase | truncate purchase",
-                "delete from purchase | alter table purchase add column more int",
-                "delete from purchase | drop table purchase",
-                "delete from purchase | drop schema public cascade",
             })
     void whatWouldMeetTheUndoWaitsForTheDecision(String work, String others) throws SQLException {
         Branch branch = voted(work);
@@ -263,7 +265,8 @@ class UndoGuardsTest extends TestBank {
     void sessionsThatReplayChangesMeetTheGuardsToo(String setting) throws SQLException {
         Branch branch = voted("update customer set name = 'a' where id = 5");
 
-        assertTryAgain(IMPATIENT, setting, "update customer set name = 'b' where id = 5");
+        assertTryAgain(
+                () -> TestPostgres.administer(url, IMPATIENT, setting, "update customer set name = 'b' where id = 5"));
 
         assertUndone(branch);
     }

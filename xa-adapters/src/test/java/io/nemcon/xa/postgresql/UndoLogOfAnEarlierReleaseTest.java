@@ -19,7 +19,6 @@ class UndoLogOfAnEarlierReleaseTest extends PostgresUndoTest {
     void oneMoreInstallBringsItUpToDate() throws SQLException {
         install();
         dba(
-                "set event_triggers = off",
                 "create or replace function nemcon.capture_1() returns trigger language plpgsql security definer as $body$"
                         + ask("select prosrc from pg_proc where proname = 'capture_1'") + "-- earlier\n$body$",
                 "select nemcon.note_manifests()",
@@ -51,7 +50,6 @@ class UndoLogOfAnEarlierReleaseTest extends PostgresUndoTest {
                     + " where tx = (select max(tx::text::bigint)::text::xid8 from nemcon." + table + ")");
         }
         dba(
-                "set event_triggers = off",
                 "alter table nemcon.branch drop column watched cascade",
                 "alter table nemcon.choice drop column watched_before cascade",
                 "create index branch_open on nemcon.branch (tx) where state in ('V', 'U')",

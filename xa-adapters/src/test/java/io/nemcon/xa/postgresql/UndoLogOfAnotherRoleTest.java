@@ -15,28 +15,31 @@ class UndoLogOfAnotherRoleTest extends PostgresUndoTest {
 
     @Test
     void aSuperuserBringsItUpToDateAndAddsTables() throws SQLException {
-        dba(
+        administer(
                 "create role early login",
                 "grant create on database " + DATABASE + " to early",
                 "grant usage, create on schema public to early",
-                "alter table account owner to early");
-        String asOwner = url.replace("user=postgres", "user=early");
+                "alter table account owner to early",
+                "grant all on account to " + TestPostgres.OWNER);
+        String asOwner = TestPostgres.as("early", url);
         new UndoInstallation(asOwner).install();
-        dba(
+        administer(
                 "drop sequence nemcon.settled_before", // as an earlier release had none
                 "comment on schema nemcon is 'Undo mode of Nemcon, form 1'",
                 "create table added (id int primary key)",
                 "create table foreign_one (id int primary key)",
-                "alter table added owner to early");
-        assertThat(new UndoInstallation(url).script("foreign_one").refusals())
+                "alter table added owner to early",
+                "grant all on added to " + TestPostgres.OWNER);
+        UndoInstallation superuser = new UndoInstallation(TestPostgres.asAdmin(url));
+        assertThat(superuser.script("foreign_one").refusals())
                 .extracting(Difference::sentence)
                 .singleElement()
                 .asString()
                 .contains(
                         "belongs to postgres, and the undo log to early",
                         "ALTER TABLE public.foreign_one OWNER TO early");
-        install("added");
-        assertThat(new UndoInstallation(url).script("added").steps()).isEmpty();
+        superuser.install("added");
+        assertThat(superuser.script("added").steps()).isEmpty();
 
         TestPostgres.execute(asOwner, "update account set balance = balance", "select nemcon.clean(10)");
         var source = open("orders");

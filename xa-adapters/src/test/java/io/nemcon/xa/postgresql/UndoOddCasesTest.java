@@ -45,7 +45,7 @@ class UndoOddCasesTest extends TestBank {
     @BeforeAll
     static void createTables() throws SQLException {
         TestPostgres.empty(DATABASE);
-        url = TestPostgres.url(DATABASE, TestPostgres.port());
+        url = TestPostgres.ownerUrl(DATABASE, TestPostgres.port());
         dba(ACCOUNTS.toArray(String[]::new));
         dba(
                 "create table part (id int, place int, text text, primary key (id, place)) partition by range (place)",
@@ -77,8 +77,9 @@ class UndoOddCasesTest extends TestBank {
     }
 
     @AfterEach
-    void closeAll() {
+    void closeAll() throws SQLException {
         closeSources();
+        TestPostgres.letOwnerSilenceTriggers(false);
     }
 
     @Override
@@ -220,8 +221,10 @@ class UndoOddCasesTest extends TestBank {
                 .isEqualTo("7,100");
     }
 
+    /** Without the right to silence triggers the undo fails with the server's own error, which names no changed row. */
     @Test
     void aValueThatSomebodyTookPastItsGuardIsNotThereTwice() throws SQLException {
+        TestPostgres.letOwnerSilenceTriggers(true);
         Branch branch = worked("delete from late where id = 1");
         branch.prepare();
         branch.release();

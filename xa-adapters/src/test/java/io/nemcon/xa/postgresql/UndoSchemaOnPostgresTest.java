@@ -17,6 +17,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Installs the undo log in PostgreSQL: its parts, changes of the schema afterwards, and refusals. */
 class UndoSchemaOnPostgresTest extends PostgresUndoTest {
@@ -32,10 +34,12 @@ class UndoSchemaOnPostgresTest extends PostgresUndoTest {
         }
     }
 
-    @Test
-    void readingTheScriptChangesNothingAndUninstallLeavesNothing() throws SQLException {
+    /** The superuser's installation has event triggers besides. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void readingTheScriptChangesNothingAndUninstallLeavesNothing(boolean bySuperuser) throws SQLException {
         String empty = ask(OBJECTS);
-        UndoInstallation dba = new UndoInstallation(url);
+        UndoInstallation dba = new UndoInstallation(bySuperuser ? TestPostgres.asAdmin(url) : url);
 
         Script script = dba.script();
         assertThat(ask(OBJECTS)).isEqualTo(empty);
@@ -57,6 +61,31 @@ class UndoSchemaOnPostgresTest extends PostgresUndoTest {
         assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
         branch.release();
         assertThat(balance(1)).isEqualTo("100");
+    }
+
+    /** Only event triggers can refuse these, so the superuser installs. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"alter table account add column more int", "drop table account", "drop schema public cascade"})
+    void changesOfTheSchemaWaitForTheDecision(String change) throws SQLException {
+        installWithEventTriggers();
+        String rows = "select string_agg(a::text, '' order by id) from account a";
+        String before = ask(rows);
+        var source = open("orders");
+        var transaction = transactions.begin();
+        execute(source, "delete from account");
+        Branch branch = ending(transaction);
+        assertThat(branch.prepare().vote()).isEqualTo(Vote.YES);
+        administer("select setval('nemcon.settled_before', nemcon.settled_now())"); // as agents do
+
+        assertThatThrownBy(() -> dba("set lock_timeout = '20ms'", change))
+                .isInstanceOf(SQLException.class)
+                .extracting(e -> ((SQLException) e).getSQLState())
+                .isIn("40001", "55006");
+
+        assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
+        branch.release();
+        assertThat(ask(rows)).isEqualTo(before);
     }
 
     @Test
@@ -102,7 +131,7 @@ class UndoSchemaOnPostgresTest extends PostgresUndoTest {
 
     @Test
     void changesOfTheSchemaAreTakenUpInTheirOwnTransaction() throws SQLException {
-        install();
+        installWithEventTriggers();
         dba(
                 "alter table account add column owner text default 'me'",
                 "alter table account rename column balance to money",
@@ -132,8 +161,6 @@ class UndoSchemaOnPostgresTest extends PostgresUndoTest {
         dba("create table added (id int primary key, a int)", "create table third (id int primary key)");
         install();
         dba(
-                "drop event trigger nemcon_table_changed",
-                "drop event trigger nemcon_table_changes",
                 "alter table account add column owner text",
                 "alter table added disable trigger \"Z_nemcon\"",
                 "drop trigger \"Z_nemcon\" on third",
@@ -159,24 +186,17 @@ class UndoSchemaOnPostgresTest extends PostgresUndoTest {
     @Test
     void anOwnerWithoutOtherRightsCanInstallAndTriggersOfTheApplicationDoNotFireInAnUndo() throws SQLException {
         dba(
-                "drop role if exists owning",
-                "create role owning login",
-                "grant create on database " + DATABASE + " to owning",
-                "grant usage, create on schema public to owning",
                 "create table item (id int primary key, account int references account on update cascade on delete cascade)",
                 "create table journal (id int generated always as identity primary key, t text)",
                 "insert into item values (1, 1), (2, 2)",
                 "create function journal() returns trigger language plpgsql as $$ begin insert into journal (t) values"
                         + " (tg_op); return null; end $$",
-                "create trigger journal after insert or update or delete on account for each row execute function journal()",
-                "alter table account owner to owning",
-                "alter table item owner to owning",
-                "alter table journal owner to owning");
+                "create trigger journal after insert or update or delete on account for each row execute function journal()");
         String all =
                 "select (select string_agg(t::text, '' order by id) from account t) || (select string_agg(t::text, ''"
                         + " order by id) from item t) || (select count(*) from journal)";
         String before = ask(all);
-        new UndoInstallation(url.replace("user=postgres", "user=owning")).install();
+        install();
         var source = open("orders");
         var transaction = transactions.begin();
         execute(source, "update account set id = 5 where id = 1");
@@ -195,14 +215,11 @@ class UndoSchemaOnPostgresTest extends PostgresUndoTest {
 
     @Test
     void theApplicationsRoleNeedsOneRightAndCanNotTouchTheLog() throws SQLException {
-        dba(
-                "drop role if exists shopping",
-                "create role shopping login",
-                "grant usage on schema public to shopping",
-                "grant select, update on account to shopping");
+        administer("drop role if exists shopping", "create role shopping login");
+        dba("grant usage on schema public to shopping", "grant select, update on account to shopping");
         UndoInstallation dba = new UndoInstallation(url);
         dba.run(dba.script(new Choice(List.of(), Capture.UNDO, List.of("shopping"))));
-        String asShop = url.replace("user=postgres", "user=shopping");
+        String asShop = TestPostgres.as("shopping", url);
         var source = open(PostgresUndoTest.builder(transactions, registrar, "orders", asShop));
         Branch branch = ending(withdrawTen(source));
         assertThat(branch.prepare().vote()).isEqualTo(Vote.YES);

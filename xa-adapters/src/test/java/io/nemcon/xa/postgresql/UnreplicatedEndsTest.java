@@ -19,7 +19,6 @@ import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.PostgresPair;
 import io.nemcon.xa.testkit.TestBank;
-import io.nemcon.xa.testkit.TestPostgres;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -51,7 +50,7 @@ class UnreplicatedEndsTest extends TestBank {
     static void startServer() throws Exception {
         servers = PostgresPair.startPrimary(folder);
         servers.onPrimary(ACCOUNTS.toArray(String[]::new));
-        new UndoInstallation(TestPostgres.asAdmin(servers.primaryUrl())).install("account");
+        new UndoInstallation(servers.primaryUrl()).install("account");
     }
 
     @AfterAll

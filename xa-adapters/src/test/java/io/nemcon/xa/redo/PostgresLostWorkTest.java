@@ -4,6 +4,8 @@ import io.nemcon.xa.testkit.TestPostgres;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -14,12 +16,23 @@ class PostgresLostWorkTest extends LostWorkConformance {
     private static final String DATABASE = "redo_lost";
 
     private static String admin() {
-        return TestPostgres.url("postgres", TestPostgres.port());
+        return TestPostgres.adminUrl("postgres", TestPostgres.port());
+    }
+
+    /** Putting work back needs this right. */
+    @BeforeAll
+    static void letTheOwnerSilenceTriggers() throws Exception {
+        TestPostgres.letOwnerSilenceTriggers(true);
+    }
+
+    @AfterAll
+    static void takeThatRightBack() throws Exception {
+        TestPostgres.letOwnerSilenceTriggers(false);
     }
 
     @Override
     String url() {
-        return TestPostgres.url(DATABASE, TestPostgres.port());
+        return TestPostgres.ownerUrl(DATABASE, TestPostgres.port());
     }
 
     @Override
@@ -28,7 +41,7 @@ class PostgresLostWorkTest extends LostWorkConformance {
                 admin(),
                 "drop database if exists " + DATABASE + " with (force)",
                 "drop database if exists " + DATABASE + "_backup with (force)",
-                "create database " + DATABASE);
+                "create database " + DATABASE + " owner " + TestPostgres.OWNER);
     }
 
     @Override
@@ -44,7 +57,7 @@ class PostgresLostWorkTest extends LostWorkConformance {
         TestPostgres.execute(
                 admin(),
                 "drop database " + DATABASE + " with (force)",
-                "create database " + DATABASE + " template " + DATABASE + "_backup");
+                "create database " + DATABASE + " owner " + TestPostgres.OWNER + " template " + DATABASE + "_backup");
     }
 
     @Override
@@ -88,12 +101,12 @@ class PostgresLostWorkTest extends LostWorkConformance {
 
     @Test
     void anAgentNeedsNoMoreRightsThanThePageGives() throws Exception {
-        dba("drop role if exists recovery", "create role recovery login");
+        TestPostgres.administer(url(), "drop role if exists recovery", "create role recovery login");
         try {
-            shipAsRecovery(url().replace("user=postgres", "user=recovery"), "PostgreSQL");
+            shipAsRecovery(TestPostgres.as("recovery", url()), "PostgreSQL");
         } finally {
             shipping.close();
-            dba("drop owned by recovery", "drop role recovery");
+            TestPostgres.administer(url(), "drop owned by recovery", "drop role recovery");
         }
     }
 }

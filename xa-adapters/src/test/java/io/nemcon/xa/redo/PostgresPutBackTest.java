@@ -26,6 +26,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,11 +40,21 @@ class PostgresPutBackTest {
     private static final ChangedTable ACCOUNT =
             new ChangedTable("public", "account", List.of("id", "owner", "balance", "about"));
     private static final ChangedTable TRANSFER = new ChangedTable("public", "Transfer", List.of("id", "account", "at"));
-
-    private final String url = TestPostgres.url("redo_put_back", TestPostgres.port());
+    private final String url = TestPostgres.ownerUrl("redo_put_back", TestPostgres.port());
 
     @TempDir
     Path folder;
+
+    /** Putting work back needs this right. */
+    @BeforeAll
+    static void letTheOwnerSilenceTriggers() throws Exception {
+        TestPostgres.letOwnerSilenceTriggers(true);
+    }
+
+    @AfterAll
+    static void takeThatRightBack() throws Exception {
+        TestPostgres.letOwnerSilenceTriggers(false);
+    }
 
     @BeforeEach
     void makeTables() throws Exception {

@@ -36,11 +36,7 @@ public final class PostgresPair implements AutoCloseable {
     public static PostgresPair startPrimary(Path folder) throws IOException, SQLException {
         PostgresPair pair = new PostgresPair(folder);
         pair.primary = server(folder.resolve("primary"));
-        pair.onPrimary(
-                "create role " + TestPostgres.OWNER + " login",
-                "alter database postgres owner to " + TestPostgres.OWNER,
-                "alter default privileges grant usage on schemas to " + TestPostgres.OWNER,
-                "alter default privileges grant all on tables to " + TestPostgres.OWNER);
+        TestPostgres.handToOwner(pair.primary);
         return pair;
     }
 
@@ -55,32 +51,38 @@ public final class PostgresPair implements AutoCloseable {
 
     /** The URL for data sources and agents, whose role owns the database and is no superuser. */
     public String primaryUrl() {
-        return TestPostgres.asOwner(url(primary));
+        return TestPostgres.asOwner(adminUrl(primary));
     }
 
     public String standbyUrl() {
-        return TestPostgres.asOwner(url(standby));
+        return TestPostgres.asOwner(adminUrl(standby));
     }
 
-    private static String url(EmbeddedPostgres server) {
-        return TestPostgres.url("postgres", server.getPort());
+    private static String adminUrl(EmbeddedPostgres server) {
+        return TestPostgres.adminUrl("postgres", server.getPort());
     }
 
+    /** Runs statements as the database's owner. */
     public void onPrimary(String... statements) throws SQLException {
-        TestPostgres.execute(url(primary), statements);
+        TestPostgres.execute(primaryUrl(), statements);
+    }
+
+    /** Runs statements as the superuser. */
+    public void administerPrimary(String... statements) throws SQLException {
+        TestPostgres.execute(adminUrl(primary), statements);
     }
 
     public String askPrimary(String query) throws SQLException {
-        return TestPostgres.ask(url(primary), query);
+        return TestPostgres.ask(adminUrl(primary), query);
     }
 
     public String askStandby(String query) throws SQLException {
-        return TestPostgres.ask(url(standby), query);
+        return TestPostgres.ask(adminUrl(standby), query);
     }
 
     /** From now on the server answers to no commit before the standby has it, be there one or not. */
     public void waitForStandby() throws SQLException {
-        onPrimary("alter system set synchronous_standby_names = '" + STANDBY + "'", "select pg_reload_conf()");
+        administerPrimary("alter system set synchronous_standby_names = '" + STANDBY + "'", "select pg_reload_conf()");
         soon(() -> STANDBY.equals(askPrimary("show synchronous_standby_names")));
         awaitThatCommitsWait();
         soon(() ->
@@ -110,7 +112,7 @@ public final class PostgresPair implements AutoCloseable {
     }
 
     private void commitWithoutPatience() throws SQLException {
-        try (Connection connection = DriverManager.getConnection(url(primary));
+        try (Connection connection = DriverManager.getConnection(adminUrl(primary));
                 Statement statement = connection.createStatement()) {
             connection.setNetworkTimeout(Runnable::run, COMMIT_PATIENCE_MS);
             statement.execute("select pg_logical_emit_message(true, 'nemcon', 'does this commit wait?')");
@@ -120,14 +122,14 @@ public final class PostgresPair implements AutoCloseable {
     }
 
     public void waitForNobody() throws SQLException {
-        onPrimary("alter system reset synchronous_standby_names", "select pg_reload_conf()");
+        administerPrimary("alter system reset synchronous_standby_names", "select pg_reload_conf()");
         soon(() -> !commitsWait());
     }
 
     /** From a copy of the server's files, taken while it runs. */
     public void startStandby() throws IOException, SQLException {
         Path data = folder.resolve(STANDBY);
-        try (Connection connection = DriverManager.getConnection(url(primary));
+        try (Connection connection = DriverManager.getConnection(adminUrl(primary));
                 Statement statement = connection.createStatement()) {
             statement.execute("select pg_backup_start('" + STANDBY + "', true)");
             copy(folder.resolve("primary"), data);

@@ -14,14 +14,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.postgresql.PGConnection;
 
 /**
- * One real PostgreSQL for all tests of this JVM, set up to survive crashes. Data sources and agents log in as
- * {@link #OWNER}; the superuser is for the tests' own administration.
+ * One real PostgreSQL for all tests of this JVM, set up to survive crashes. Everything of the product logs in as
+ * {@link #OWNER}, who also creates the tables. The superuser is for the tests' own administration, and for what the
+ * manual reserves for it.
  */
 public final class TestPostgres {
 
     /** The role that owns the tests' databases. It is no superuser. */
     public static final String OWNER = "bank_owner";
 
+    private static final String SUPERUSER = "postgres";
     private static final Set<String> DATABASES = ConcurrentHashMap.newKeySet();
     private static final Map<String, String> BACKENDS = new ConcurrentHashMap<>();
     private static final EmbeddedPostgres SERVER = start();
@@ -35,13 +37,20 @@ public final class TestPostgres {
                     .setServerConfig("fsync", "on")
                     .setServerConfig("synchronous_commit", "on")
                     .start();
-            execute(url("postgres", server.getPort()), "create role " + OWNER + " login");
+            handToOwner(server);
             return server;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (SQLException e) {
             throw new IllegalStateException("the owner's role was not created", e);
         }
+    }
+
+    /** Creates the owner in a new server, gives it the database {@code postgres}, and returns its URL for that. */
+    public static String handToOwner(EmbeddedPostgres server) throws SQLException {
+        String url = ownerUrl("postgres", server.getPort());
+        administer(url, "create role " + OWNER + " login", "alter database postgres owner to " + OWNER);
+        return url;
     }
 
     public static int port() {
@@ -51,32 +60,54 @@ public final class TestPostgres {
     /** Makes a database empty, and makes it if there is none. */
     public static void empty(String database) throws SQLException {
         if (DATABASES.add(database)) {
-            execute(url("postgres", port()), "create database " + database + " owner " + OWNER);
+            execute(adminUrl("postgres", port()), "create database " + database + " owner " + OWNER);
         }
         execute(
-                url(database, port()),
+                adminUrl(database, port()),
                 "drop schema public cascade",
-                "create schema public authorization " + OWNER,
-                "alter default privileges in schema public grant all on tables to " + OWNER,
-                "alter default privileges in schema public grant all on sequences to " + OWNER);
+                "create schema public authorization " + OWNER);
     }
 
-    /** The URL for data sources and agents. */
+    /** The URL for everything of the product, and for a test's own tables and queries. */
     public static String ownerUrl(String database, int port) {
-        return asOwner(url(database, port));
-    }
-
-    public static String asOwner(String url) {
-        return url.replace("user=postgres", "user=" + OWNER);
-    }
-
-    public static String asAdmin(String url) {
-        return url.replace("user=" + OWNER, "user=postgres");
+        return "jdbc:postgresql://localhost:" + port + "/" + database + "?user=" + OWNER;
     }
 
     /** The superuser's URL. */
-    public static String url(String database, int port) {
-        return "jdbc:postgresql://localhost:" + port + "/" + database + "?user=postgres";
+    public static String adminUrl(String database, int port) {
+        return asAdmin(ownerUrl(database, port));
+    }
+
+    /** The same URL with another login. */
+    public static String as(String role, String url) {
+        if (!url.contains("?user=")) {
+            throw new IllegalArgumentException("the URL names no user: " + url);
+        }
+        return url.replaceFirst("\\?user=\\w+", "?user=" + role);
+    }
+
+    public static String asOwner(String url) {
+        return as(OWNER, url);
+    }
+
+    public static String asAdmin(String url) {
+        return as(SUPERUSER, url);
+    }
+
+    /** Runs statements as the superuser in the database of this URL. */
+    public static void administer(String url, String... statements) throws SQLException {
+        execute(asAdmin(url), statements);
+    }
+
+    /**
+     * Gives the owner the one further right that the manual names for redo and undo, or takes it back. It holds for the
+     * whole shared server, so whoever gives it takes it back.
+     */
+    public static void letOwnerSilenceTriggers(boolean may) throws SQLException {
+        String right = "set on parameter session_replication_role";
+        execute(
+                adminUrl("postgres", port()),
+                may ? "grant " + right + " to " + OWNER : "revoke " + right + " from " + OWNER);
     }
 
     public static void execute(String url, String... statements) throws SQLException {
@@ -116,7 +147,7 @@ public final class TestPostgres {
     /** Terminates the backend of a session that {@link #sessionOf} has named. */
     public static void kill(String session) throws SQLException {
         ask(
-                url("postgres", port()),
+                adminUrl("postgres", port()),
                 "select pg_terminate_backend(" + BACKENDS.getOrDefault(session, session) + ", 30000)");
     }
 

@@ -1,6 +1,7 @@
 package io.nemcon.xa.undo.proof;
 
 import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.testkit.TestPostgres;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,18 +18,49 @@ import java.util.Properties;
  */
 final class PostgresEngine implements TestServer {
 
+    private static final String SILENCING_OWNER = "silencing_owner";
     private static final EmbeddedPostgres SERVER = start();
+
+    private final String owner;
+    private final boolean superuserInstalls;
+
+    /** The tables' owner installs the undo log, and has no other rights. */
+    PostgresEngine() {
+        this(TestPostgres.OWNER, false);
+    }
+
+    private PostgresEngine(String owner, boolean superuserInstalls) {
+        this.owner = owner;
+        this.superuserInstalls = superuserInstalls;
+    }
+
+    /** The owner may also set {@code session_replication_role}, as the installation advises. */
+    static PostgresEngine withTheRightToSilenceTriggers() {
+        return new PostgresEngine(SILENCING_OWNER, false);
+    }
+
+    /** The superuser installs the undo log, which then has event triggers. All else is still done by the owner. */
+    static PostgresEngine installedBySuperuser() {
+        return new PostgresEngine(TestPostgres.OWNER, true);
+    }
 
     private static EmbeddedPostgres start() {
         try {
-            return EmbeddedPostgres.builder()
+            EmbeddedPostgres server = EmbeddedPostgres.builder()
                     .setServerConfig("fsync", "off")
                     .setServerConfig("synchronous_commit", "off")
                     .setServerConfig("full_page_writes", "off")
                     .setServerConfig("max_prepared_transactions", "8")
                     .start();
+            TestPostgres.administer(
+                    TestPostgres.handToOwner(server),
+                    "create role " + SILENCING_OWNER + " login",
+                    "grant set on parameter session_replication_role to " + SILENCING_OWNER);
+            return server;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } catch (SQLException e) {
+            throw new IllegalStateException("the owner's role was not created", e);
         }
     }
 
@@ -39,12 +71,15 @@ final class PostgresEngine implements TestServer {
 
     @Override
     public void make(String database) throws SQLException {
-        execute("postgres", "drop database if exists " + database + " with (force)", "create database " + database);
+        TestPostgres.administer(
+                url("postgres"),
+                "drop database if exists " + database + " with (force)",
+                "create database " + database + " owner " + owner);
     }
 
     @Override
     public String url(String database) {
-        return "jdbc:postgresql://localhost:" + SERVER.getPort() + "/" + database + "?user=postgres";
+        return TestPostgres.as(owner, TestPostgres.ownerUrl(database, SERVER.getPort()));
     }
 
     @Override
@@ -64,9 +99,12 @@ final class PostgresEngine implements TestServer {
      */
     @Override
     public void install(String database, String... tables) throws SQLException {
-        TestServer.super.install(database, tables);
-        execute(
-                database,
+        String installer = superuserInstalls ? TestPostgres.asAdmin(url(database)) : url(database);
+        try (Connection connection = DriverManager.getConnection(installer)) {
+            install(connection, database, List.of(tables), superuserInstalls ? List.of(owner) : List.of());
+        }
+        TestPostgres.administer(
+                url(database),
                 "set event_triggers = off",
                 "create schema if not exists agent",
                 "create or replace function agent.round() returns trigger language plpgsql security definer as $$ begin"
@@ -84,7 +122,7 @@ final class PostgresEngine implements TestServer {
 
     @Override
     public List<String> withoutTriggers(String database, String table) {
-        return List.of("set event_triggers = off", "alter table " + table + " disable trigger all");
+        return List.of("alter table " + table + " disable trigger user");
     }
 
     @Override

@@ -5,18 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.core.protocol.Vote;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Changes that PostgreSQL's triggers can't see are refused with a message, and not made. */
+/** Changes that PostgreSQL's triggers can't see are refused with a message, and not made. Only event triggers notice a schema change in time, so the superuser installs for the tests of those. */
 class PostgresEscapesTest {
 
     private GuardedShop shop;
 
-    @BeforeEach
-    void open() {
+    private void open(TestServer engine) {
         shop = new GuardedShop(
-                new PostgresEngine(),
+                engine,
                 "escapes",
                 "create table account (id int primary key, balance numeric not null)",
                 "insert into account values (1, 100), (2, 50)",
@@ -26,11 +24,14 @@ class PostgresEscapesTest {
 
     @AfterEach
     void close() {
-        shop.close();
+        if (shop != null) {
+            shop.close();
+        }
     }
 
     @Test
     void truncateAndSchemaChangesAreRefused() throws Exception {
+        open(PostgresEngine.installedBySuperuser());
         assertThat(shop.refusalOf("truncate order_line")).contains("TRUNCATE");
         assertThat(shop.refusalOf("alter table account add note text")).isNotBlank();
         assertThat(shop.refusalOf("drop table order_line")).isNotBlank();
@@ -40,17 +41,20 @@ class PostgresEscapesTest {
 
     @Test
     void triggersSwitchedOffAreRefused() throws Exception {
-        assertThat(shop.refusalOf("alter table account disable trigger all", "update account set balance = 0"))
+        open(PostgresEngine.installedBySuperuser());
+        assertThat(shop.refusalOf("alter table account disable trigger user", "update account set balance = 0"))
                 .isNotBlank();
     }
 
     @Test
     void theReplicaRoleKeepsNothingFromBeingTakenBack() throws Exception {
+        open(PostgresEngine.withTheRightToSilenceTriggers());
         shop.leavesNoTrace("set local session_replication_role = replica", "update account set balance = 0");
     }
 
     @Test
     void aSessionThatLostItsSettingIsRefused() throws Exception {
+        open(new PostgresEngine());
         assertThat(shop.refusalOf("update account set balance = 0", "set nemcon.capture = 'off'"))
                 .contains("nemcon.capture");
         assertThat(shop.refusalOf("set nemcon.capture = 'off'", "update account set balance = 0"))
@@ -60,12 +64,14 @@ class PostgresEscapesTest {
 
     @Test
     void serializableIsRefused() throws Exception {
+        open(new PostgresEngine());
         assertThat(shop.refusalOf("set transaction isolation level serializable", "update account set balance = 0"))
                 .contains("SERIALIZABLE");
     }
 
     @Test
     void aTableThatComesLaterIsGuardedFromItsBeginning() throws Exception {
+        open(PostgresEngine.installedBySuperuser());
         shop.execute("create table late (id int primary key)");
 
         shop.leavesNoTrace("insert into late values (1)");
@@ -90,6 +96,7 @@ class PostgresEscapesTest {
 
     @Test
     void largeObjectsAreRefused() throws Exception {
+        open(new PostgresEngine());
         assertThat(shop.refusalOf("select lo_from_bytea(0, '\\x00')")).isNotBlank();
     }
 }

@@ -11,7 +11,11 @@ import org.junit.jupiter.api.Test;
 /** Random transactions in random schemas of PostgreSQL, taken back and committed. */
 class PostgresProofTest {
 
-    private static final TestServer ENGINE = new PostgresEngine();
+    /**
+     * Without this right an undo cannot finish in a table that has both a trigger of the application and a deferrable
+     * constraint, and the random schemas have such tables.
+     */
+    private static final TestServer ENGINE = PostgresEngine.withTheRightToSilenceTriggers();
 
     @Test
     void whatIsTakenBackLeavesTheDatabaseByteForByteAsItWas() throws Exception {
@@ -59,7 +63,7 @@ class PostgresProofTest {
     }
 
     private static void hammer(int isolation, int transactions) throws Exception {
-        Hammer hammer = new Hammer(ENGINE, isolation);
+        Hammer hammer = new Hammer(new PostgresEngine(), isolation);
         hammer.strike(4, 3, transactions);
         assertThat(hammer.refused).as("refusals").hasPositiveValue();
         assertThat(hammer.undone).as("undone transactions").hasPositiveValue();

@@ -71,17 +71,22 @@ interface TestServer {
     /** As {@code nemcon undo install} does. Fails with the words of whatever is refused. */
     default void install(String database, String... tables) throws SQLException {
         try (Connection connection = connect(database)) {
-            Script script =
-                    undoSchema(database).install(connection, new Choice(List.of(tables), Capture.UNDO, List.of()));
-            if (!script.refusals().isEmpty()) {
-                throw new SQLException("refused: "
-                        + script.refusals().stream()
-                                .map(UndoSchema.Difference::sentence)
-                                .toList());
-            }
-            for (Step step : script.steps()) {
-                run(connection, step.sql());
-            }
+            install(connection, database, List.of(tables), List.of());
+        }
+    }
+
+    /** The same through the connection of another installer, who lets these roles take part. */
+    default void install(Connection connection, String database, List<String> tables, List<String> grantTo)
+            throws SQLException {
+        Script script = undoSchema(database).install(connection, new Choice(tables, Capture.UNDO, grantTo));
+        if (!script.refusals().isEmpty()) {
+            throw new SQLException("refused: "
+                    + script.refusals().stream()
+                            .map(UndoSchema.Difference::sentence)
+                            .toList());
+        }
+        for (Step step : script.steps()) {
+            run(connection, step.sql());
         }
     }
 
