@@ -55,7 +55,10 @@ class KilledWhileOrderingTest {
         server = EmbeddedPostgres.builder()
                 .setServerConfig("max_prepared_transactions", "20")
                 .start();
-        database = new JdbcTemplate(server.getPostgresDatabase());
+        JdbcTemplate admin = new JdbcTemplate(server.getPostgresDatabase());
+        admin.execute("CREATE ROLE app LOGIN");
+        admin.execute("CREATE DATABASE orders OWNER app");
+        database = new JdbcTemplate(server.getDatabase("app", "orders"));
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             brokerUrl = "tcp://127.0.0.1:" + free.getLocalPort();
         }
@@ -84,7 +87,7 @@ class KilledWhileOrderingTest {
                 System.getProperty("java.class.path"),
                 OrderingProgram.class.getName(),
                 "--spring.profiles.active=queue",
-                "--spring.datasource.url=jdbc:postgresql://localhost:" + server.getPort() + "/postgres?user=postgres",
+                "--spring.datasource.url=jdbc:postgresql://localhost:" + server.getPort() + "/orders?user=app",
                 "--spring.artemis.mode=native",
                 "--spring.artemis.broker-url=" + brokerUrl));
         command.addAll(List.of(more));
