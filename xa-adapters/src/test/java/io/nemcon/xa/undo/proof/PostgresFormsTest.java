@@ -156,7 +156,7 @@ class PostgresFormsTest {
         shop.leavesNoTrace("delete from account");
     }
 
-    /** Without the right to silence triggers an undo repeats ON UPDATE CASCADE, and then misses the children. */
+    /** An undo restores an identity by DELETE and INSERT. Without the right to silence triggers, that DELETE cascades to the children. */
     @Test
     void generatedAndIdentityColumns() throws Exception {
         try (GuardedShop silencing = shop(PostgresEngine.withTheRightToSilenceTriggers(), "identities")) {
