@@ -11,15 +11,23 @@ import java.util.Map;
 
 /**
  * Prepared branches of transactions that a database may have decided. None is touched before the group knows that
- * database's answer. Holds the knowledge of one round; not thread-safe.
+ * database's answer. Not thread-safe.
  */
 final class DoubtfulBranches {
+
+    /** Witness checks that are quick enough to be made while a branch waits. */
+    static final int CHECKS_WHILE_WAITING_MAX = 20;
+
+    /** Rounds in a row that may postpone their witness checks: the deciding database may be away for long. */
+    static final int ROUNDS_POSTPONED_MAX = 10;
 
     private record Prepared(Listed branch, boolean ownerAlive) {}
 
     private final List<Prepared> prepared = new ArrayList<>();
     private final Map<Gtrid, DeciderTag> doubtful = new LinkedHashMap<>();
     private final Map<Gtrid, Outcome> settled = new HashMap<>();
+
+    private int roundsPostponed;
 
     void beginRound() {
         prepared.clear();
@@ -66,5 +74,21 @@ final class DoubtfulBranches {
                 .filter(one -> !one.ownerAlive && settled.get(one.branch.known().gtrid()) == Outcome.PENDING)
                 .map(Prepared::branch)
                 .toList();
+    }
+
+    /**
+     * Returns whether this many witness checks should be left to a later round. A killed application leaves one for
+     * each commit of its last second, and the branches that wait would keep their locks until all are made.
+     */
+    boolean postpone(int checks) {
+        if (waiting().isEmpty()) {
+            roundsPostponed = 0;
+            return false;
+        }
+        if (checks <= CHECKS_WHILE_WAITING_MAX || roundsPostponed >= ROUNDS_POSTPONED_MAX) {
+            return false;
+        }
+        roundsPostponed++;
+        return true;
     }
 }

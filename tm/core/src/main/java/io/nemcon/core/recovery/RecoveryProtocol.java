@@ -389,7 +389,8 @@ public final class RecoveryProtocol {
             }
         }
         ownerless.retainAll(prepared);
-        if (questions.isEmpty()) {
+        if (doubts.postpone(questions.size()) || questions.isEmpty()) {
+            left += questions.size();
             return endRound();
         }
         phase = Phase.WITNESS;
