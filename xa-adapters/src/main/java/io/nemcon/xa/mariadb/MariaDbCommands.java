@@ -83,6 +83,11 @@ final class MariaDbCommands implements BranchCommands {
     }
 
     @Override
+    public boolean recordsDecider() {
+        return true;
+    }
+
+    @Override
     public Witness prepare() throws SQLException {
         return prepare(DeciderTag.UNKNOWN);
     }

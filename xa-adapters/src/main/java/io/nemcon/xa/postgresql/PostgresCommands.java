@@ -143,6 +143,11 @@ final class PostgresCommands implements BranchCommands {
     }
 
     @Override
+    public boolean recordsDecider() {
+        return tagged;
+    }
+
+    @Override
     public Witness prepare() throws SQLException {
         return prepare(DeciderTag.UNKNOWN);
     }

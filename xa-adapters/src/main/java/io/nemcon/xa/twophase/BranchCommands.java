@@ -62,6 +62,11 @@ public interface BranchCommands {
         return prepare();
     }
 
+    /** Whether {@link #prepare(DeciderTag)} records who decides. Sends nothing. */
+    default boolean recordsDecider() {
+        return false;
+    }
+
     /** Whether {@link #prepare} found that the branch wrote nothing, and ended it. Sends nothing. */
     default boolean endedByPrepare() {
         return false;

@@ -158,6 +158,11 @@ public final class TwoPhaseBranch implements WorkBranch {
     }
 
     @Override
+    public boolean recordsDecider() {
+        return database.recordsDecider();
+    }
+
+    @Override
     public PrepareAnswer prepare() {
         return prepare(DeciderTag.UNKNOWN);
     }

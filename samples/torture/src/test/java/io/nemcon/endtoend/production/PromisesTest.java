@@ -10,6 +10,7 @@ import io.nemcon.samples.harness.process.Signals;
 import io.nemcon.torture.point.CrashPoint;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -229,6 +230,29 @@ class PromisesTest extends Comparison {
 
             assertThat(lock.tryLock(Run.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
             run.expect(Observation.of("orders[1] stock[1]", COMMITTED).withTold(COMMITTED));
+        });
+    }
+
+    @Test
+    void theLockOfADeadApplicationDoesNotWaitForADatabaseThatTookNoPart() throws Exception {
+        compare(List.of("orders", "tenant", Application.GROUP), run -> {
+            Database orders = run.postgres("orders");
+            Database stock = run.postgres("stock");
+            Database tenant = run.postgres("tenant");
+            run.survivor().open(orders, stock);
+            Application app = run.application().open(orders, stock, tenant);
+            app.transfer(0, tenant, stock);
+            stock.execute("DELETE FROM transfer");
+            warmUpLocks(run, app, orders, stock);
+            tenant.crash();
+            app.begin().lock(LOCK).insert(1, orders, stock).commitUntilDecided();
+            app.finishCommit();
+            app.begin().lock(LOCK).insert(2, orders, stock);
+            app.kill();
+
+            DistributedLock lock = run.survivor().nemcon().locks().lock(LOCK);
+            assertThat(lock.tryLock(Run.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            run.expect(Observation.of("orders[1] stock[1] tenant:down", ABORTED));
         });
     }
 

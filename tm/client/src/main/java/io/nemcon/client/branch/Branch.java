@@ -65,12 +65,17 @@ public interface Branch {
     /** Prepares the branch (XA 3.3, xa_prepare). After a NO it has been rolled back, and that was verified. */
     PrepareAnswer prepare();
 
-    /**
-     * Like {@link #prepare()}, and records with the branch who decides its transaction, if the database allows that.
-     * After a crash a branch without that record waits for every database in which its process decides.
-     */
+    /** Like {@link #prepare()}, and stores who decides its transaction if it {@linkplain #recordsDecider can}. */
     default PrepareAnswer prepare(DeciderTag decider) {
         return prepare();
+    }
+
+    /**
+     * Whether {@link #prepare(DeciderTag)} stores who decides. After a crash any other branch waits for every database
+     * in which its process decides. Must not ask the database.
+     */
+    default boolean recordsDecider() {
+        return false;
     }
 
     /** Commits the branch without prepare (XA 3.3, xa_commit with TMONEPHASE). */

@@ -104,6 +104,7 @@ final class Completion implements BranchSteps.Group {
             branches.underLock();
         }
         boolean underLocks = !tokens.isEmpty();
+        deciding.excludeUnrelatedDeciders(branches.all(), underLocks, underLocks && mayLocksWait());
         if (handedOut || underLocks && !areLocksKept()) {
             return drive(protocol.commit(branches.participants()));
         }
@@ -118,6 +119,12 @@ final class Completion implements BranchSteps.Group {
                         : protocol.rollback(participants, Reason.VOTED_NO, refusal));
     }
 
+    /** Whether the transaction has locks that the group keeps for deciding databases, or will be asked to keep. */
+    private boolean mayLocksWait() {
+        return !locks.own().isEmpty()
+                && (slot.mayKeepLocks() || branches.all().stream().anyMatch(deciding::mayDecide));
+    }
+
     /**
      * Whether a database may decide the transaction under its locks. Not where others see work before the decision: the
      * group has to know of that work.
@@ -129,7 +136,7 @@ final class Completion implements BranchSteps.Group {
             if (branch.branch().visibleOncePrepared()) {
                 return false;
             }
-            anyDecides |= branch.branch().canDecide();
+            anyDecides |= deciding.mayDecide(branch);
             resources.add(branch.resource());
         }
         return anyDecides && locks.areItsOwn() && slot.keepsLocks(resources);

@@ -45,6 +45,33 @@ final class Deciding {
     }
 
     /**
+     * Keeps databases that take no part in this transaction from deciding others of the session, if after a crash this
+     * one would have to wait for them. Called before any branch is prepared.
+     *
+     * @param underLocks whether the transaction relies on locks
+     * @param locksMayWait whether it has locks that the group keeps until the deciding databases have answered
+     */
+    void excludeUnrelatedDeciders(List<Enlistment> branches, boolean underLocks, boolean locksMayWait) {
+        boolean prepares = underLocks || branches.size() > 1;
+        if (locksMayWait || prepares && anyWaitsForAll(branches)) {
+            slot.allowOnlyDeciders(branches.stream().map(Enlistment::resource).toList(), until(PATIENCE_NANOS));
+        }
+    }
+
+    private static boolean anyWaitsForAll(List<Enlistment> branches) {
+        for (Enlistment branch : branches) {
+            if (branch.branch().twoPhase() && !branch.branch().recordsDecider()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private long until(long patienceNanos) {
+        return host.nanoTime() + Math.max(0, Math.min(patienceNanos, deadline.nanosLeft()));
+    }
+
+    /**
      * Returns the branches for a commit, with the one marked that is to decide. That one is checked, and registered
      * with the group if no transaction of the session did that before.
      *
@@ -77,11 +104,16 @@ final class Deciding {
                 continue;
             }
             candidates++;
-            if (branch.branch().canDecide() && (best == null || isBetter(branch, best))) {
+            if (mayDecide(branch) && (best == null || isBetter(branch, best))) {
                 best = branch;
             }
         }
         return candidates >= writersMin ? best : null;
+    }
+
+    /** Whether the branch can decide, and is allowed to. */
+    boolean mayDecide(Enlistment branch) {
+        return branch.branch().canDecide() && (!branch.branch().twoPhase() || slot.allowsDecider(branch.resource()));
     }
 
     private static boolean allPrepare(List<Enlistment> branches) {
@@ -108,12 +140,10 @@ final class Deciding {
     /** Returns why the branch can't decide; empty if it can. */
     private String makeReady(Enlistment best) {
         String hindrance = best.readyToDecide();
-        if (!hindrance.isEmpty() || slot.isDecidedIn(best.resource())) {
-            return hindrance;
-        }
-        long patienceNanos = best.branch().twoPhase() ? PATIENCE_NANOS : Long.MAX_VALUE;
-        long untilNanos = host.nanoTime() + Math.max(0, Math.min(patienceNanos, deadline.nanosLeft()));
-        return slot.haveDecidedIn(best.resource(), untilNanos);
+        boolean optional = best.branch().twoPhase();
+        return hindrance.isEmpty()
+                ? slot.haveDecidedIn(best.resource(), optional, until(optional ? PATIENCE_NANOS : Long.MAX_VALUE))
+                : hindrance;
     }
 
     /** Returns why these branches can't be committed together, in words; empty if they can. */
@@ -136,7 +166,7 @@ final class Deciding {
         Runnable registered = slot.beginDecision(branch.resource());
         if (registered == null) {
             branch.rollback();
-            return OnePhaseEnd.rolledBack("its data source was closed"); // its commit is never sent
+            return OnePhaseEnd.rolledBack("its database was set back"); // its commit is never sent
         }
         sentTo = DeciderTag.of(branch.resource());
         OnePhaseEnd end = decideAndVerify(branch, prepared);

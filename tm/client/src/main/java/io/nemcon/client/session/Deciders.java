@@ -16,6 +16,7 @@ import io.nemcon.core.protocol.Result;
 import io.nemcon.node.GroupException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -67,6 +68,7 @@ public final class Deciders {
     private final LateReports<Reported> reportsUnderLocks;
 
     private final Map<Key, Refused> refused = new ConcurrentHashMap<>();
+    private final Set<ResourceName> loggedAsNotAllowed = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Void> found = new CompletableFuture<>();
     private final Backoff backoff;
     private volatile boolean known;
@@ -149,6 +151,7 @@ public final class Deciders {
      * Tells the group that the resource may decide this transaction, and later ones of its session.
      *
      * @param sequence of the transaction
+     * @param optional whether the database can prepare
      * @param confirmed receives the registration if the group has confirmed it
      * @return why the resource may not decide; empty if it may
      */
@@ -156,6 +159,7 @@ public final class Deciders {
             ClientSession session,
             long sequence,
             ResourceName resource,
+            boolean optional,
             Consumer<Registration> confirmed,
             long untilNanos) {
         Key key = new Key(session, resource);
@@ -166,7 +170,7 @@ public final class Deciders {
         String refusal = await(
                 session.deciders()
                         .withdrawal(resource)
-                        .thenCompose(over -> ask(session, sequence, resource, confirmed)),
+                        .thenCompose(over -> ask(session, sequence, resource, optional, confirmed)),
                 untilNanos);
         if (refused.size() > REFUSED_MAX) {
             refused.clear(); // entries of sessions that have ended
@@ -180,10 +184,14 @@ public final class Deciders {
     }
 
     private CompletableFuture<String> ask(
-            ClientSession session, long sequence, ResourceName resource, Consumer<Registration> confirmed) {
-        Registration registration = session.deciders().register(resource);
+            ClientSession session,
+            long sequence,
+            ResourceName resource,
+            boolean optional,
+            Consumer<Registration> confirmed) {
+        Registration registration = session.deciders().register(resource, optional);
         if (registration == null) {
-            return CompletableFuture.completedFuture("its data source was closed");
+            return CompletableFuture.completedFuture("it is being withdrawn from the databases that decide");
         }
         return propose(session.header(), new DeciderCommand.DecidesIn(List.of(resource), sequence))
                 .handle((result, failure) -> {
@@ -221,9 +229,47 @@ public final class Deciders {
      */
     public void closed(ResourceName resource) {
         for (ClientSession session : sessions.succession().all()) {
-            session.deciders().close(resource, name -> DeciderWithdrawal.start(sessions, session, name));
+            withdraw(session, resource);
         }
         await(drain().thenApply(drained -> ""), sessions.host().nanoTime() + CLOSE_NANOS);
+    }
+
+    private CompletableFuture<Void> withdraw(ClientSession session, ResourceName resource) {
+        return session.deciders().close(resource, name -> DeciderWithdrawal.start(sessions, session, name));
+    }
+
+    /**
+     * Withdraws all other databases that can prepare, and lets none of them decide in this session again. Waits for the
+     * group until this time; the transaction is safe without its answer.
+     */
+    void allowOnly(ClientSession session, List<ResourceName> resources, long untilNanos) {
+        List<ResourceName> unrelated = session.deciders().allowOnly(resources);
+        if (unrelated.isEmpty()) {
+            return;
+        }
+        CompletableFuture<?>[] withdrawn =
+                unrelated.stream().map(resource -> withdraw(session, resource)).toArray(CompletableFuture<?>[]::new);
+        unrelated.forEach(this::logNotAllowed);
+        await(drain().thenCompose(drained -> CompletableFuture.allOf(withdrawn)).thenApply(done -> ""), untilNanos);
+    }
+
+    /** Whether this database, which can prepare, may decide transactions of the session. */
+    boolean allows(ClientSession session, ResourceName resource) {
+        boolean allowed = session.deciders().allows(resource);
+        if (!allowed) {
+            logNotAllowed(resource);
+        }
+        return allowed;
+    }
+
+    private void logNotAllowed(ResourceName resource) {
+        if (loggedAsNotAllowed.size() < REFUSED_MAX && loggedAsNotAllowed.add(resource)) {
+            LOG.info(
+                    "resource {}: transactions are decided by the group or another database, not this one, because"
+                            + " after a crash this application's locks, or its XA, JMS or undo branches, would wait"
+                            + " for this database also where it takes no part",
+                    resource);
+        }
     }
 
     /**

@@ -2,15 +2,22 @@ package io.nemcon.client.session;
 
 import io.nemcon.core.id.ResourceName;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The databases that one session has registered with the group as deciders. Recovery asks only registered databases, so
  * a decision is sent only while its database is registered, and a database is withdrawn only when the group knows of
- * every commit that it decided. Thread-safe.
+ * every commit that it decided.
+ *
+ * <p>After a crash, a branch that has not recorded who decides waits for all registered databases, and so does a lock of
+ * the transaction. To keep unrelated databases out of that, a database that can prepare is allowed to decide only as
+ * long as it has taken part in every such transaction of the session. Thread-safe.
  */
 final class SessionDeciders {
 
@@ -22,18 +29,53 @@ final class SessionDeciders {
         /** The last transaction that began before the group confirmed the registration. Later ones are covered. */
         private long afterSequence = Long.MAX_VALUE;
 
-        /** Unanswered requests to register, and decisions that are neither rolled back nor known to the group. */
+        /**
+         * Unanswered requests to register, open transactions that it is chosen for, and decisions that are neither
+         * rolled back nor known to the group.
+         */
         private int inUse;
+
+        /** Whether the database can prepare, so that the group could decide in its place. */
+        private final boolean optional;
 
         private boolean closed;
 
-        private Registration(ResourceName resource) {
+        /** Completes when its withdrawal is over. */
+        private final CompletableFuture<Void> withdrawn = new CompletableFuture<>();
+
+        private Registration(ResourceName resource, boolean optional) {
             this.resource = resource;
+            this.optional = optional;
         }
     }
 
     private final Map<ResourceName, Registration> registrations = new HashMap<>();
     private final Map<ResourceName, CompletableFuture<Void>> withdrawals = new HashMap<>();
+
+    /** The databases that can prepare and may still decide; null while all may. The set is immutable. */
+    private volatile @Nullable Set<ResourceName> allowed;
+
+    /** Whether this database, which can prepare, may decide transactions of the session. */
+    boolean allows(ResourceName resource) {
+        Set<ResourceName> only = allowed;
+        return only == null || only.contains(resource);
+    }
+
+    /** Allows no other databases than these from now on. Returns the registered ones that have to be withdrawn. */
+    List<ResourceName> allowOnly(List<ResourceName> resources) {
+        Set<ResourceName> before = allowed;
+        if (before != null && resources.containsAll(before)) {
+            return List.of();
+        }
+        synchronized (this) {
+            allowed = resources.stream().filter(this::allows).collect(Collectors.toUnmodifiableSet());
+            return registrations.values().stream()
+                    .filter(one -> one.optional && !one.closed && !allows(one.resource))
+                    .map(one -> one.resource)
+                    .sorted()
+                    .toList();
+        }
+    }
 
     /** Whether the group has confirmed any registration. */
     synchronized boolean any() {
@@ -50,20 +92,30 @@ final class SessionDeciders {
         return known != null && (sequence > known.afterSequence || known == confirmed);
     }
 
-    /** Counts a decision that is about to be sent, until {@link #release}. Returns null if it must not be sent. */
+    /**
+     * Keeps the database registered for this transaction, until {@link #release}. Returns null if it may not decide the
+     * transaction.
+     */
     synchronized @Nullable Registration use(ResourceName resource, long sequence, @Nullable Registration confirmed) {
-        return covers(resource, sequence, confirmed) ? register(resource) : null;
+        Registration known = registrations.get(resource);
+        if (known == null || !covers(resource, sequence, confirmed)) {
+            return null;
+        }
+        known.inUse++;
+        return known;
     }
 
     /**
-     * Counts a request to register the database, until {@link #release}. Returns null while it is being withdrawn,
-     * because the two requests could overtake each other.
+     * Counts a request to register the database, until {@link #release}. Returns null if it is not allowed to decide,
+     * and while it is being withdrawn, because the two requests could overtake each other.
+     *
+     * @param optional whether the database can prepare
      */
-    synchronized @Nullable Registration register(ResourceName resource) {
-        if (withdrawals.containsKey(resource)) {
+    synchronized @Nullable Registration register(ResourceName resource, boolean optional) {
+        if (withdrawals.containsKey(resource) || optional && !allows(resource)) {
             return null;
         }
-        Registration registration = registrations.computeIfAbsent(resource, Registration::new);
+        Registration registration = registrations.computeIfAbsent(resource, name -> new Registration(name, optional));
         registration.inUse++;
         return registration;
     }
@@ -88,34 +140,33 @@ final class SessionDeciders {
 
     /** @param withdraw tells the group, if this was the last use of a closed database */
     void release(Registration registration, Function<ResourceName, CompletableFuture<Void>> withdraw) {
-        CompletableFuture<Void> over;
         synchronized (this) {
             if (--registration.inUse > 0 || !registration.closed) {
                 return;
             }
-            over = new CompletableFuture<>();
             registrations.remove(registration.resource);
-            withdrawals.put(registration.resource, over);
+            withdrawals.put(registration.resource, registration.withdrawn);
         }
         withdraw.apply(registration.resource).whenComplete((done, failure) -> {
             synchronized (this) {
                 withdrawals.remove(registration.resource);
             }
-            over.complete(null);
+            registration.withdrawn.complete(null);
         });
     }
 
-    /** Withdraws the database as soon as it is no longer in use. */
-    void close(ResourceName resource, Function<ResourceName, CompletableFuture<Void>> withdraw) {
+    /** Withdraws the database as soon as it is no longer in use. The result completes when that is done. */
+    CompletableFuture<Void> close(ResourceName resource, Function<ResourceName, CompletableFuture<Void>> withdraw) {
         Registration known;
         synchronized (this) {
             known = registrations.get(resource);
             if (known == null) {
-                return;
+                return CompletableFuture.completedFuture(null);
             }
             known.closed = true;
             known.inUse++;
         }
         release(known, withdraw);
+        return known.withdrawn;
     }
 }

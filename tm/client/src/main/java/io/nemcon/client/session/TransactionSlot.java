@@ -29,6 +29,9 @@ public final class TransactionSlot extends NumberWindow.Slot {
     /** The database that the group has confirmed for this very transaction, which began before the group knew it. */
     private volatile @Nullable Registration confirmed;
 
+    /** The database that is to decide the transaction. */
+    private volatile @Nullable Registration chosen;
+
     /** Guarded by the window's lock once the slot is open. */
     private long alarmNanos;
 
@@ -53,15 +56,38 @@ public final class TransactionSlot extends NumberWindow.Slot {
         return session.deciders().covers(resource, number(), confirmed);
     }
 
+    /** Whether this database, which can prepare, may decide transactions of the session. */
+    public boolean allowsDecider(ResourceName resource) {
+        return sessions.deciders().allows(session, resource);
+    }
+
     /**
-     * Tells the group that this resource may decide the transaction, and later ones of its session. Waits for the
-     * answer until this time, by the host's clock.
+     * Lets no other databases than these decide transactions of the session, except those that can't prepare. Waits for
+     * the group until this time, by the host's clock, if others have decided before.
+     */
+    public void allowOnlyDeciders(List<ResourceName> resources, long untilNanos) {
+        sessions.deciders().allowOnly(session, resources, untilNanos);
+    }
+
+    /**
+     * Chooses the resource that decides the transaction, and keeps it registered until the slot is closed. If the group
+     * does not know it yet, waits for its answer until this time, by the host's clock.
      *
+     * @param optional whether the database can prepare
      * @return why the resource may not decide; empty if it may
      */
-    public String haveDecidedIn(ResourceName resource, long untilNanos) {
-        return sessions.deciders()
-                .register(session, number(), resource, registration -> confirmed = registration, untilNanos);
+    public String haveDecidedIn(ResourceName resource, boolean optional, long untilNanos) {
+        Registration registration = session.deciders().use(resource, number(), confirmed);
+        if (registration == null) {
+            String refusal = sessions.deciders()
+                    .register(session, number(), resource, optional, known -> confirmed = known, untilNanos);
+            if (!refusal.isEmpty()) {
+                return refusal;
+            }
+            registration = session.deciders().use(resource, number(), confirmed);
+        }
+        chosen = registration;
+        return registration == null ? "it was withdrawn from the databases that decide" : "";
     }
 
     /**
@@ -93,6 +119,11 @@ public final class TransactionSlot extends NumberWindow.Slot {
      */
     public boolean keepsLocks(List<ResourceName> resources) {
         return !session.ended() && sessions.deciders().keepsLocks(session, number(), resources);
+    }
+
+    /** Whether the group may keep locks of the session's transactions until the deciding databases have answered. */
+    public boolean mayKeepLocks() {
+        return !session.locksKept().isEmpty();
     }
 
     /** Asks the group what became of the transaction; null if it does not answer in time. */
@@ -169,6 +200,10 @@ public final class TransactionSlot extends NumberWindow.Slot {
      */
     public void close() {
         if (session.sequences().close(this)) {
+            Registration used = chosen;
+            if (used != null) {
+                sessions.deciders().release(session, used);
+            }
             sessions.slotClosed(session);
         }
     }

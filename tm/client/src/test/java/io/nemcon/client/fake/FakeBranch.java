@@ -46,6 +46,7 @@ public class FakeBranch implements Branch, BranchFactory {
     private volatile String unready = "";
     private volatile boolean lookedUp;
     private volatile boolean commitsLater;
+    private volatile boolean recordsDecider = true;
 
     private volatile DeciderTag decider = DeciderTag.UNKNOWN;
     private volatile List<DecidedBranch> stored = List.of();
@@ -57,6 +58,17 @@ public class FakeBranch implements Branch, BranchFactory {
     public FakeBranch onePhaseOnly() {
         twoPhase = false;
         return this;
+    }
+
+    /** Like a branch of an XAResource, it can't store who decides its transaction. */
+    public FakeBranch withoutRecordOfDecider() {
+        recordsDecider = false;
+        return this;
+    }
+
+    @Override
+    public boolean recordsDecider() {
+        return recordsDecider;
     }
 
     public FakeBranch readOnlyByLook(Supplier<PrepareAnswer> answer) {
