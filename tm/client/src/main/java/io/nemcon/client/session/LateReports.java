@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -39,6 +40,9 @@ final class LateReports<T> {
         static final Pace SELDOM = new Pace(1_000, CommandCodec.FINISHED_MAX);
     }
 
+    /** A caller that waits until this many reports have been answered. */
+    private record Drain(long upTo, CompletableFuture<Void> done) {}
+
     private static final Logger LOG = LoggerFactory.getLogger(LateReports.class);
 
     private final Sessions sessions;
@@ -50,6 +54,14 @@ final class LateReports<T> {
     private final Queue<T> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicBoolean sending = new AtomicBoolean();
+
+    private final Queue<Drain> drains = new ConcurrentLinkedQueue<>();
+
+    /** How many reports were ever queued. One whose message failed is queued, and counted, again. */
+    private final AtomicLong enqueued = new AtomicLong();
+
+    /** How many of those were in a message that was answered or has failed. */
+    private volatile long answeredUpTo;
 
     /** Whether what waits is to be sent as soon as the message under way is answered. */
     private volatile boolean again;
@@ -99,6 +111,7 @@ final class LateReports<T> {
             over.accept(report, false);
             return;
         }
+        enqueued.incrementAndGet();
         waiting.add(report);
         timer.wake();
     }
@@ -116,31 +129,30 @@ final class LateReports<T> {
         send();
     }
 
-    /** Sends all that waits. Completes when it is acknowledged, or when that has failed. */
+    /**
+     * Sends all that waits now. Completes when that is acknowledged, or when a message has failed. It does not wait for
+     * later reports, because under load there always are some.
+     */
     CompletableFuture<Void> drain() {
-        CompletableFuture<Void> drained = new CompletableFuture<>();
-        drainInto(drained);
-        return drained;
+        Drain drain = new Drain(enqueued.get(), new CompletableFuture<>());
+        drains.add(drain);
+        completeDrains(answeredUpTo);
+        if (!drain.done.isDone()) {
+            flush();
+        }
+        return drain.done;
     }
 
-    private void drainInto(CompletableFuture<Void> drained) {
-        if (count.get() == 0 && !sending.get()) {
-            drained.complete(null);
-        } else if (sending.compareAndSet(false, true)) {
-            send().thenAccept(acknowledged -> {
-                if (acknowledged) {
-                    drainInto(drained);
-                } else {
-                    drained.complete(null);
-                }
-            });
-        } else {
-            sessions.later(() -> drainInto(drained), 1);
+    private void completeDrains(long upTo) {
+        for (Drain drain : drains) {
+            if (drain.upTo <= upTo && drains.remove(drain)) {
+                drain.done.complete(null);
+            }
         }
     }
 
-    /** Sends one batch. Completes with whether the group has acknowledged it, and never fails. */
-    private CompletableFuture<Boolean> send() {
+    /** Sends one batch. */
+    private void send() {
         again = false;
         List<T> batch = new ArrayList<>();
         T report;
@@ -148,7 +160,8 @@ final class LateReports<T> {
             batch.add(report);
         }
         count.addAndGet(-batch.size());
-        return report(List.copyOf(batch)).handle((result, failure) -> {
+        long upTo = answeredUpTo + batch.size();
+        report(List.copyOf(batch)).whenComplete((result, failure) -> {
             if (failure != null) {
                 batch.forEach(this::enqueue);
             } else {
@@ -156,11 +169,12 @@ final class LateReports<T> {
                 answered.accept(result);
                 batch.forEach(one -> over.accept(one, !(result instanceof Result.Refused)));
             }
+            answeredUpTo = upTo;
             sending.set(false);
-            if (failure == null && (again || count.get() >= pace.batch)) {
+            completeDrains(failure == null ? upTo : Long.MAX_VALUE);
+            if (failure == null && (again || !drains.isEmpty() || count.get() >= pace.batch)) {
                 flush();
             }
-            return failure == null;
         });
     }
 
