@@ -20,6 +20,7 @@
       io/nemcon/jms/NemconConnectionFactory.java,
       io/nemcon/jms/NemconConnectionFactoryBuilder.java
     </api>
+    <activemq-classic.version>6.1.7</activemq-classic.version>
   </properties>
 
   <dependencies>
@@ -27,11 +28,12 @@
     <dependency><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId></dependency>
     <dependency><groupId>org.messaginghub</groupId><artifactId>pooled-jms</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <!-- A broker in the tests' own process. -->
+    <!-- Brokers in the tests' own process. -->
     <dependency>
       <groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-server</artifactId><version>${artemis.version}</version><scope>test</scope>
     </dependency>
     <dependency><groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-client</artifactId><version>${artemis.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.activemq</groupId><artifactId>activemq-broker</artifactId><version>${activemq-classic.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -31,6 +31,7 @@ open module io.nemcon.spring.boot {
     requires static spring.boot.actuator;
     requires static spring.boot.health;
     requires static spring.grpc.core;
+    requires static spring.jms;
     requires static spring.test;
     requires static spring.web;
     requires static spring.webflux;

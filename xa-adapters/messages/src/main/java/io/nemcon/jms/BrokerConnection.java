@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.messaginghub.pooled.jms.JmsPoolSession;
 import org.messaginghub.pooled.jms.pool.PooledConnection;
+import org.messaginghub.pooled.jms.pool.PooledConnectionKey;
 import org.messaginghub.pooled.jms.pool.PooledSessionHolder;
 import org.messaginghub.pooled.jms.pool.PooledSessionKey;
 
@@ -38,6 +39,7 @@ final class BrokerConnection extends PooledConnection {
     record Place(Transaction transaction, Thread thread) {}
 
     private final OrdinaryConnection ordinary;
+    private final boolean hasClientId;
     private final ResourceName name;
     private final TransactionManager transactions;
     private final boolean transactionRequired;
@@ -55,16 +57,35 @@ final class BrokerConnection extends PooledConnection {
             TransactionManager transactions,
             boolean transactionRequired) {
         super(connection);
+        this.hasClientId = hasClientId(connection);
         this.ordinary = ordinary;
         this.name = name;
         this.transactions = transactions;
         this.transactionRequired = transactionRequired;
     }
 
+    /** Asked before the first session, with which ActiveMQ Classic makes up an id. */
+    private static boolean hasClientId(Connection connection) {
+        try {
+            return connection.getClientID() != null;
+        } catch (JMSException broken) {
+            return false; // its first session fails
+        }
+    }
+
+    /** Whether the physical connection has a client id. */
+    boolean hasClientId() {
+        return hasClientId;
+    }
+
+    PooledConnectionKey login() {
+        return ordinary.login();
+    }
+
     @Override
     protected Session makeSession(PooledSessionKey key) throws JMSException {
         if (key.getAckMode() == IN_TRANSACTION) {
-            GuardedSession guard = new GuardedSession(((XAConnection) connection).createXASession(), reused::remove);
+            GuardedSession guard = GuardedSession.pooled(((XAConnection) connection).createXASession(), reused::remove);
             Session session = guard.session();
             reused.put(
                     session,
@@ -75,7 +96,7 @@ final class BrokerConnection extends PooledConnection {
             return session;
         }
         // A durable subscription belongs to a client's id, and only one connection can have that.
-        Connection outside = connection.getClientID() == null ? ordinary.get(this) : null;
+        Connection outside = hasClientId ? null : ordinary.get(this);
         return (outside == null ? connection : outside).createSession(key.isTransacted(), key.getAckMode());
     }
 
@@ -107,7 +128,17 @@ final class BrokerConnection extends PooledConnection {
         return (session == null ? begin(place) : session).newHandle();
     }
 
-    private @Nullable Transaction current() throws JMSException {
+    /** Creates a session that is not pooled, and takes part in one transaction after another. */
+    Session createListenerSession() throws JMSException {
+        if (!(getConnection() instanceof XAConnection physical)) {
+            throw new jakarta.jms.IllegalStateException("resource " + name + ": the connection is closed");
+        }
+        return new OwnedSession(this, new ListenerSession(this, name, physical.createXASession()).session());
+    }
+
+    /** Returns the thread's transaction; null if it has none. */
+    @Nullable
+    Transaction current() throws JMSException {
         try {
             return transactions.getTransaction();
         } catch (SystemException unknown) {
@@ -145,11 +176,15 @@ final class BrokerConnection extends PooledConnection {
             return session;
         } catch (RollbackException | SystemException | RuntimeException refused) {
             session.discard();
-            throw caused(
-                    new TransactionInProgressException(
-                            "resource " + name + ": the transaction takes no message: " + refused.getMessage()),
-                    refused);
+            throw notEnlisted(refused);
         }
+    }
+
+    JMSException notEnlisted(Exception refused) {
+        return caused(
+                new TransactionInProgressException(
+                        "resource " + name + ": the transaction takes no message: " + refused.getMessage()),
+                refused);
     }
 
     /** Called once for each session of a transaction, when that has ended. */

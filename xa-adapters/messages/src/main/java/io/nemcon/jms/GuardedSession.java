@@ -2,16 +2,20 @@ package io.nemcon.jms;
 
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.QueueReceiver;
 import jakarta.jms.QueueSender;
 import jakarta.jms.QueueSession;
+import jakarta.jms.TemporaryQueue;
+import jakarta.jms.TemporaryTopic;
 import jakarta.jms.TopicPublisher;
 import jakarta.jms.TopicSession;
+import jakarta.jms.TopicSubscriber;
 import jakarta.jms.XASession;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -31,61 +35,106 @@ final class GuardedSession {
 
     private static final Class<?>[] SESSION = {XASession.class, QueueSession.class, TopicSession.class};
     private static final Class<?>[] PRODUCER = {QueueSender.class, TopicPublisher.class};
+    private static final Class<?>[] CONSUMER = {QueueReceiver.class, TopicSubscriber.class};
+
+    /** Enlists a session in the thread's transaction, unless it is enlisted there. */
+    interface Joining {
+        void join() throws JMSException;
+    }
 
     private final XASession physical;
     private final XASession guarded;
+    private final UnsentRequests requests = new UnsentRequests();
 
-    /** Held while a message is sent. */
-    private final ReentrantLock sending = new ReentrantLock();
+    /** Null unless this is a listener's session. */
+    private final @Nullable Joining joining;
+
+    /** Held while a message is sent, and while a listener's session receives. */
+    private final ReentrantLock working = new ReentrantLock();
 
     private volatile boolean open;
 
-    /** @param closing is told when the pool, or whoever else has it, closes the session */
-    GuardedSession(XASession physical, Consumer<Object> closing) {
+    /**
+     * Guards a session of the pool. Its consumers need no guard, because they are closed before the transaction ends.
+     *
+     * @param closing is told when the pool, or whoever else has it, closes the session
+     */
+    static GuardedSession pooled(XASession physical, Consumer<Object> closing) {
+        return new GuardedSession(physical, closing, null);
+    }
+
+    /** Guards a session whose consumers outlive transactions, and so must not receive between two of them either. */
+    static GuardedSession ofListener(XASession physical, Joining joining) {
+        return new GuardedSession(physical, session -> {}, joining);
+    }
+
+    private GuardedSession(XASession physical, Consumer<Object> closing, @Nullable Joining joining) {
         this.physical = physical;
-        this.guarded = (XASession) proxy(SESSION, (self, method, arguments) -> {
+        this.joining = joining;
+        this.guarded = (XASession) Proxies.of(SESSION, (self, method, arguments) -> {
             if (method.getName().equals("close")) {
                 closing.accept(self);
             }
-            Object returned = call(physical, method, arguments);
+            Object returned = Proxies.call(physical, method, arguments);
+            if (returned instanceof TemporaryQueue || returned instanceof TemporaryTopic) {
+                requests.createdTemporary(returned);
+            } else if (returned instanceof MessageConsumer consumer) {
+                return guarded(consumer, Objects.requireNonNull(arguments)[0]);
+            }
             return returned instanceof MessageProducer producer ? guarded(producer) : returned;
         });
     }
 
     private Object guarded(MessageProducer producer) {
-        return proxy(PRODUCER, (self, method, arguments) -> {
-            boolean sends = method.getName().equals("send") || method.getName().equals("publish");
-            return sends ? send(() -> call(producer, method, arguments)) : call(producer, method, arguments);
+        return Proxies.of(PRODUCER, (self, method, arguments) -> {
+            if (!method.getName().equals("send") && !method.getName().equals("publish")) {
+                return Proxies.call(producer, method, arguments);
+            }
+            inTransaction(() -> Proxies.call(producer, method, arguments));
+            for (Object argument : Objects.requireNonNull(arguments)) {
+                if (argument instanceof Message message) {
+                    requests.sent(message);
+                }
+            }
+            return null;
         });
     }
 
-    private static Object proxy(Class<?>[] types, InvocationHandler calls) {
-        return Proxy.newProxyInstance(GuardedSession.class.getClassLoader(), types, calls);
+    private Object guarded(MessageConsumer consumer, Object destination) throws JMSException {
+        String selector = consumer.getMessageSelector();
+        return Proxies.of(CONSUMER, (self, method, arguments) -> {
+            String name = method.getName();
+            Work call = () -> {
+                if (name.equals("receive")) {
+                    requests.refuseWait(destination, selector);
+                }
+                return Proxies.call(consumer, method, arguments);
+            };
+            if (joining != null && name.equals("setMessageListener")) {
+                throw new IllegalStateException("a MessageListener is called outside of transactions: call receive in a"
+                        + " transaction, as Spring's DefaultMessageListenerContainer does");
+            }
+            return joining != null && name.startsWith("receive") ? inTransaction(call) : call.run();
+        });
     }
 
-    private static @Nullable Object call(Object target, java.lang.reflect.Method method, Object @Nullable [] arguments)
-            throws Throwable {
-        try {
-            return method.invoke(target, arguments);
-        } catch (InvocationTargetException thrown) {
-            throw thrown.getCause();
-        }
-    }
-
-    private interface Sending {
+    private interface Work {
         @Nullable
         Object run() throws Throwable;
     }
 
-    private @Nullable Object send(Sending message) throws Throwable {
-        sending.lock();
+    private @Nullable Object inTransaction(Work work) throws Throwable {
+        if (joining != null) {
+            joining.join();
+        }
+        working.lock();
         try {
             if (!open) {
                 throw new IllegalStateException("the transaction of this session has ended");
             }
-            return message.run();
+            return work.run();
         } finally {
-            sending.unlock();
+            working.unlock();
         }
     }
 
@@ -96,6 +145,7 @@ final class GuardedSession {
 
     /** Called before work in a transaction begins. */
     void open() {
+        requests.clear();
         open = true;
     }
 
@@ -107,12 +157,12 @@ final class GuardedSession {
         open = false;
         boolean quiet = false;
         try {
-            quiet = sending.tryLock(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            quiet = working.tryLock(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException hurry) {
             Thread.currentThread().interrupt();
         }
         if (quiet) {
-            sending.unlock();
+            working.unlock();
         } else {
             physical.close();
         }

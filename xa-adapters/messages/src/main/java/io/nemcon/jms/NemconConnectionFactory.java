@@ -67,6 +67,15 @@ public final class NemconConnectionFactory
         return name;
     }
 
+    /**
+     * Returns a view of this factory for listeners that keep their consumer from one transaction to the next, as a
+     * subscription to a topic has to. A session of it that is created outside of a transaction takes part in whatever
+     * transaction its thread has when it sends or receives, and refuses both if there is none.
+     */
+    public ConnectionFactory forListeners() {
+        return new ListenerConnections(this);
+    }
+
     /** Returns a pooled connection, as the user that was set on the builder. */
     @Override
     public Connection createConnection() throws JMSException {

@@ -4,6 +4,7 @@ import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.client.Nemcon;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.jms.internal.BrokerRecovery;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.XAConnectionFactory;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -27,8 +28,10 @@ public final class NemconConnectionFactoryBuilder {
     private final BrokerConnections pool;
     private boolean given;
     private @Nullable XAConnectionFactory broker;
+    private @Nullable ConnectionFactory ordinary;
     private @Nullable String user;
     private @Nullable String password;
+    private @Nullable String clientId;
 
     NemconConnectionFactoryBuilder(Nemcon nemcon, ResourceName name) {
         this.nemcon = nemcon;
@@ -42,10 +45,22 @@ public final class NemconConnectionFactoryBuilder {
     /**
      * Sets the broker, by its vendor's XAConnectionFactory. The broker need not be there yet.
      *
-     * @param factory is not closed with the connection factory that is built
+     * @param factory is not closed with the connection factory that is built. If it has a client id, {@link #build}
+     *     removes that from it, and gives it to the one connection that has subscriptions
      */
     public NemconConnectionFactoryBuilder broker(XAConnectionFactory factory) {
         this.broker = factory;
+        return this;
+    }
+
+    /**
+     * Sets the vendor's factory for sessions outside of transactions. Needed only for ActiveMQ Classic with settings
+     * that can't be read from its XA factory, such as key and trust managers. Default: derived from {@link #broker}.
+     *
+     * @param factory leads to the same broker, and has no client id
+     */
+    public NemconConnectionFactoryBuilder ordinaryBroker(ConnectionFactory factory) {
+        this.ordinary = factory;
         return this;
     }
 
@@ -140,9 +155,12 @@ public final class NemconConnectionFactoryBuilder {
             throw new IllegalStateException("resource " + name + ": this builder has built its connection factory");
         }
         ParticipantAgent agent = ParticipantAgent.of(nemcon);
+        if (clientId == null) { // before the agent connects, which makes some factories read-only
+            clientId = VendorFactory.takeClientId(factory);
+        }
         agent.register(BrokerRecovery.of(name.toString(), factory, user, password));
         given = true;
-        pool.setBroker(factory);
+        pool.setBroker(factory, ordinary, clientId);
         return new NemconConnectionFactory(name, pool, agent, user, password);
     }
 }

@@ -1,7 +1,6 @@
 package io.nemcon.jms;
 
 import jakarta.jms.Connection;
-import jakarta.jms.ConnectionFactory;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
@@ -12,22 +11,26 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The connection for sessions outside of transactions, made when the first one is needed. Sessions of an XAConnection
- * can't do their work: those of Artemis refuse commit, and acknowledge a message before it was received. Thread-safe.
+ * can't do their work: those of Artemis refuse commit and acknowledge a message before it was received, and those of
+ * ActiveMQ Classic refuse all work. Thread-safe.
  */
 final class OrdinaryConnection {
 
     private static final Logger LOG = LoggerFactory.getLogger(OrdinaryConnection.class);
 
-    private final @Nullable ConnectionFactory broker;
+    private final BrokerConnections broker;
     private final PooledConnectionKey login;
     private @Nullable Connection connection;
     private boolean started;
     private boolean closed;
 
-    /** @param broker makes ordinary connections too, if it is a {@link ConnectionFactory}, as most are */
-    OrdinaryConnection(Object broker, PooledConnectionKey login) {
-        this.broker = broker instanceof ConnectionFactory factory ? factory : null;
+    OrdinaryConnection(BrokerConnections broker, PooledConnectionKey login) {
+        this.broker = broker;
         this.login = login;
+    }
+
+    PooledConnectionKey login() {
+        return login;
     }
 
     /**
@@ -36,15 +39,16 @@ final class OrdinaryConnection {
      * @param failed is told when it breaks
      */
     synchronized @Nullable Connection get(ExceptionListener failed) throws JMSException {
-        if (broker == null || connection != null) {
+        if (connection != null) {
             return connection;
         }
         if (closed) {
             throw new IllegalStateException("the connection is closed");
         }
-        Connection made = login.getUserName() == null
-                ? broker.createConnection()
-                : broker.createConnection(login.getUserName(), login.getPassword());
+        Connection made = broker.connectOrdinary(login);
+        if (made == null) {
+            return null;
+        }
         connection = made;
         made.setExceptionListener(failed);
         if (started) {

@@ -28,6 +28,10 @@ final class EnlistedConnections
         this.broker = broker;
     }
 
+    ConnectionFactory forListeners() {
+        return connections.forListeners();
+    }
+
     @Override
     public Connection createConnection() throws JMSException {
         return connections.createConnection();
