@@ -29,6 +29,7 @@
       io/nemcon/client/context/package-info.java,
       io/nemcon/client/context/JoinRefusedException.java,
       io/nemcon/client/context/JoinedScope.java,
+      io/nemcon/client/context/NumberedCall.java,
       io/nemcon/client/context/Propagation.java,
       io/nemcon/client/context/TransactionContext.java,
       io/nemcon/client/http/package-info.java,

@@ -11,7 +11,10 @@ public final class JoinRefusedException extends RuntimeException {
         MISSING,
         /** The context can't be parsed. */
         MALFORMED,
-        /** The transaction has ended, or was given up, or is not known to this process's group. */
+        /**
+         * The transaction has ended, or was given up, or is not known to this process's group; or the call is a repeat,
+         * so that the transaction can only roll back.
+         */
         OVER,
         /** A limit or a rule forbids it; the message names it. */
         REFUSED,

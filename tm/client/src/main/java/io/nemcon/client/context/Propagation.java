@@ -52,6 +52,26 @@ public interface Propagation {
     JoinedScope join(TransactionContext context);
 
     /**
+     * Like {@link #join}, but refuses a call that this or another process has served before, and then marks the
+     * transaction for rollback. Blocks for one entry of the group's log.
+     *
+     * @param target what is called, such as {@code POST /take}; the same at every instance of the service. A call with
+     *     the same number and another target is no repeat, but was redirected
+     * @throws JoinRefusedException also if the call is a repeat
+     */
+    default JoinedScope joinOnce(NumberedCall call, String target) {
+        return join(call.context());
+    }
+
+    /**
+     * Whether the calling thread has joined a transaction and not yet closed the scope, even if it has suspended that
+     * transaction meanwhile.
+     */
+    default boolean isJoined() {
+        return false;
+    }
+
+    /**
      * Like {@link #join}, with the header of a request. A request without one is refused: its work would commit by
      * itself.
      *

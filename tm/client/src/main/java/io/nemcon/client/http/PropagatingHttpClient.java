@@ -1,5 +1,6 @@
 package io.nemcon.client.http;
 
+import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.Propagation;
 import io.nemcon.client.context.TransactionContext;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -24,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP client that sends the calling thread's transaction with each request, in the header
- * {@value TransactionContext#HEADER}, unless the request has that header. As thread-safe as the client that it wraps.
+ * {@value TransactionContext#HEADER}, unless the request has that header. Each request is a {@link NumberedCall}. As
+ * thread-safe as the client that it wraps.
  *
  * <p>The transaction is that of the thread that calls {@code send} or {@code sendAsync}. Commit only after the response
  * has come: a process that is still at work when its vote is asked for delays the commit.
@@ -86,11 +89,15 @@ public final class PropagatingHttpClient extends HttpClient {
             return request;
         }
         TransactionContext context = propagation.current();
-        return context == null
-                ? request
-                : HttpRequest.newBuilder(request, (name, value) -> true)
-                        .setHeader(TransactionContext.HEADER, context.toHeader())
-                        .build();
+        if (context == null) {
+            return request;
+        }
+        NumberedCall call =
+                new NumberedCall(context, ThreadLocalRandom.current().nextLong());
+        return HttpRequest.newBuilder(request, (name, value) -> true)
+                .setHeader(TransactionContext.HEADER, call.transactionHeader())
+                .setHeader(NumberedCall.HEADER, call.numberHeader())
+                .build();
     }
 
     @Override

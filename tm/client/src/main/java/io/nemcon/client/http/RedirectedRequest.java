@@ -1,5 +1,6 @@
 package io.nemcon.client.http;
 
+import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.TransactionContext;
 import java.io.IOException;
 import java.net.URI;
@@ -88,10 +89,13 @@ record RedirectedRequest<T>(
         };
     }
 
+    private static boolean isOfTransaction(String header) {
+        return header.equalsIgnoreCase(TransactionContext.HEADER) || header.equalsIgnoreCase(NumberedCall.HEADER);
+    }
+
     private HttpRequest to(URI address, HttpRequest asked, int status) {
         boolean carries = takesPart.test(address);
-        HttpRequest.Builder next = HttpRequest.newBuilder(
-                        asked, (name, value) -> carries || !name.equalsIgnoreCase(TransactionContext.HEADER))
+        HttpRequest.Builder next = HttpRequest.newBuilder(asked, (name, value) -> carries || !isOfTransaction(name))
                 .uri(address);
         boolean isGetNow = status == 303
                 || (status == 301 || status == 302) && asked.method().equals("POST");

@@ -26,7 +26,7 @@ record CompletionResult(Gtrid gtrid, Told told, @Nullable Throwable thrown) {
             case ROLLED_BACK ->
                 throw new RolledBackException(
                         "tx " + gtrid + " was rolled back (" + told.reason() + "): " + told.why()
-                                + RollbackCause.wayOut(told.reason()),
+                                + RollbackCause.wayOut(told.reason(), told.why()),
                         told.reason(),
                         thrown);
             case MIXED -> throw caused(new HeuristicMixedException(words()));

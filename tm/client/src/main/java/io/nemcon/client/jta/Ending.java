@@ -149,7 +149,14 @@ final class Ending implements End {
     @Override
     public void timeUp() {
         Completion end = completion;
-        if (lifecycle.mark(new RollbackCause(Reason.TIMEOUT, parts.deadline().inWords()))) {
+        boolean spansServices = transaction.isHandedOut();
+        RollbackCause cause = spansServices
+                ? RollbackCause.timeoutAcrossServices(parts.deadline())
+                : new RollbackCause(Reason.TIMEOUT, parts.deadline().inWords());
+        if (lifecycle.mark(cause)) {
+            if (spansServices) { // a thread that waits for a service sees only that service's error
+                LOG.warn("{} is rolled back: {}", transaction, cause.why());
+            }
             stopAndRollBack();
         } else if (end != null) {
             parts.environment().workers().phases().tryRun(end::cancelVoting);

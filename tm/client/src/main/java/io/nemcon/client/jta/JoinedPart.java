@@ -162,7 +162,7 @@ final class JoinedPart implements End {
     }
 
     private RollbackCause timeIsUp() {
-        return new RollbackCause(Reason.TIMEOUT, deadline.inWords());
+        return RollbackCause.timeoutAcrossServices(deadline);
     }
 
     private static RollbackCause decidedSo(Outcome known) {

@@ -129,7 +129,7 @@ final class JoinedParts implements JoinedListener, AutoCloseable {
         }
     }
 
-    private static long bounded(TransactionContext context) {
+    static long bounded(TransactionContext context) {
         return Math.min(context.millisLeft(), MILLIS_LEFT_MAX);
     }
 

@@ -109,6 +109,11 @@ public class NemconTransaction implements Transaction {
         return metrics;
     }
 
+    /** Marks it for rollback, unless its end has begun. */
+    void markForRollback(RollbackCause why) {
+        lifecycle.mark(why);
+    }
+
     /** Whether other processes may have joined it. */
     boolean isHandedOut() {
         return handedOut;

@@ -47,7 +47,7 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
         this.environment = new Environment(
                 host, sessions, workers, threads, holds, new RecoveryNotice(sessions, workers), config, metrics);
         this.joined = new JoinedParts(environment);
-        this.propagation = new ThreadPropagation(threads, joined);
+        this.propagation = new ThreadPropagation(threads, joined, new CallClaims(environment));
         if (config.databasesDecide()) {
             sessions.deciders().find();
         }

@@ -11,18 +11,29 @@ import org.jspecify.annotations.Nullable;
  */
 record RollbackCause(Reason reason, String why, @Nullable Throwable exception) {
 
+    private static final String WAITS_FOR_ITSELF = "; it spans several services, which do not share their row locks:"
+            + " if two of them write the same row, the transaction waits for itself, and more time does not help."
+            + " Let only one service, and one instance of it, write that row";
+
     RollbackCause(Reason reason, String why) {
         this(reason, why, null);
     }
 
+    /** The timeout of a transaction that other processes may work in. */
+    static RollbackCause timeoutAcrossServices(TransactionDeadline deadline) {
+        return new RollbackCause(Reason.TIMEOUT, deadline.inWords() + WAITS_FOR_ITSELF);
+    }
+
     /** Returns the reason in words, with what to do about it where that is known. */
     String inWords() {
-        return why + wayOut(reason);
+        return why + wayOut(reason, why);
     }
 
     /** Returns what to do about it, to follow the description; empty if nothing is known. */
-    static String wayOut(Reason reason) {
-        return reason == Reason.TIMEOUT ? "; for more time call setTransactionTimeout before begin" : "";
+    static String wayOut(Reason reason, String why) {
+        return reason == Reason.TIMEOUT && !why.contains(WAITS_FOR_ITSELF)
+                ? "; for more time call setTransactionTimeout before begin"
+                : "";
     }
 
     /**

@@ -35,6 +35,10 @@ final class ThreadScope implements JoinedScope {
         }
     }
 
+    NemconTransaction transaction() {
+        return transaction;
+    }
+
     @Override
     public TransactionContext context() {
         return context;

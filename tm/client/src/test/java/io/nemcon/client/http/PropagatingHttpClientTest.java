@@ -3,6 +3,7 @@ package io.nemcon.client.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.fake.FakePropagation;
 import java.net.InetAddress;
@@ -14,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Headers that the client sends, seen by a real server. */
 class PropagatingHttpClientTest {
 
-    private static final String CONTEXT = FakePropagation.CONTEXT.toHeader();
+    private static final String CONTEXT = new NumberedCall(FakePropagation.CONTEXT, 1).transactionHeader();
 
     private final FakePropagation propagation = new FakePropagation();
     private final HttpClient plain = HttpClient.newHttpClient();
@@ -64,6 +66,22 @@ class PropagatingHttpClientTest {
                         .get(20, TimeUnit.SECONDS)
                         .body())
                 .isEqualTo("POST [" + CONTEXT + "]");
+    }
+
+    @Test
+    void eachRequestHasANumberOfItsOwn() throws Exception {
+        List<String> numbers = new CopyOnWriteArrayList<>();
+        server.createContext("/numbered", exchange -> {
+            numbers.add(exchange.getRequestHeaders().getFirst(NumberedCall.HEADER));
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        HttpClient client = PropagatingHttpClient.of(plain, propagation);
+        propagation.own = FakePropagation.CONTEXT;
+        HttpRequest request = request("/numbered").build();
+        client.send(request, BodyHandlers.discarding());
+        client.send(request, BodyHandlers.discarding());
+        assertThat(numbers).hasSize(2).doesNotContainNull().doesNotHaveDuplicates();
     }
 
     @Test
