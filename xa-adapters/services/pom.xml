@@ -20,6 +20,7 @@
       io/nemcon/services/CalledServices.java,
       io/nemcon/services/CarriedTransaction.java,
       io/nemcon/services/JoinedCalls.java,
+      io/nemcon/services/ThreadHandOff.java,
       io/nemcon/services/dubbo/package-info.java,
       io/nemcon/services/dubbo/JoiningDubboFilter.java,
       io/nemcon/services/dubbo/PropagatingDubboFilter.java,

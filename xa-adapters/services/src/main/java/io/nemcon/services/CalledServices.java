@@ -94,11 +94,11 @@ public final class CalledServices {
      * @throws IllegalStateException if the transaction's end has begun, or it is marked for rollback
      */
     public @Nullable CarriedTransaction carriedTo(String... names) {
-        Transaction own = onThread();
-        if (own != null) {
+        Source source = source();
+        if (source != null) {
             for (String name : names) {
                 if (isNamed(name)) {
-                    return carried(own, name);
+                    return carried(source, name);
                 }
             }
         }
@@ -110,8 +110,20 @@ public final class CalledServices {
      * the transaction before that.
      */
     public Sender ofThisThread() {
-        Transaction own = onThread();
-        return address -> own == null || !isNamed(authority(address)) ? null : carried(own, String.valueOf(address));
+        Source source = source();
+        return address ->
+                source == null || !isNamed(authority(address)) ? null : carried(source, String.valueOf(address));
+    }
+
+    /**
+     * Lets other threads call services in the calling thread's transaction, until the result is closed. Has no effect
+     * if the thread has no transaction.
+     */
+    public ThreadHandOff handOff() {
+        Source source = source();
+        return source == null
+                ? new ThreadHandOff(transactions, null, null)
+                : new ThreadHandOff(transactions, source.transaction(), source.handOff());
     }
 
     /** Carries one thread's transaction from other threads. Thread-safe. */
@@ -127,6 +139,23 @@ public final class CalledServices {
         CarriedTransaction carriedTo(URI address);
     }
 
+    /**
+     * The transaction that a thread's calls belong to.
+     *
+     * @param handOff by which the thread has it; null if it is the thread's own
+     */
+    private record Source(Transaction transaction, @Nullable ThreadHandOff handOff) {}
+
+    private @Nullable Source source() {
+        Transaction own = onThread();
+        if (own != null) {
+            return new Source(own, null);
+        }
+        ThreadHandOff handOff = ThreadHandOff.ofThread(transactions);
+        Transaction handed = handOff == null ? null : handOff.transaction();
+        return handed == null ? null : new Source(handed, handOff);
+    }
+
     private @Nullable Transaction onThread() {
         try {
             return transactions.getTransaction();
@@ -135,7 +164,12 @@ public final class CalledServices {
         }
     }
 
-    private CarriedTransaction carried(Transaction own, String service) {
+    private CarriedTransaction carried(Source source, String service) {
+        Transaction own = source.transaction();
+        ThreadHandOff handOff = source.handOff();
+        if (handOff != null) {
+            handOff.calls(service);
+        }
         try {
             if (own.getStatus() == Status.STATUS_MARKED_ROLLBACK) {
                 throw new IllegalStateException(own + " can only roll back, so " + service

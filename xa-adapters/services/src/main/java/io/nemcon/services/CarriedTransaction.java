@@ -1,5 +1,6 @@
 package io.nemcon.services;
 
+import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.TransactionContext;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Synchronization;
@@ -8,6 +9,9 @@ import jakarta.transaction.Transaction;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,8 +22,12 @@ public final class CarriedTransaction {
     private static final Logger LOG = LoggerFactory.getLogger(CarriedTransaction.class);
     private static final int CAUSES_MAX = 20;
 
+    /** Bad Gateway, Service Unavailable and Gateway Timeout: what a proxy sends in place of an answer that it lost. */
+    private static final Set<Integer> STATUSES_OF_PROXIES = Set.of(502, 503, 504);
+
     private final Transaction transaction;
     private final TransactionContext context;
+    private final NumberedCall numbered;
 
     private volatile boolean sent;
     private volatile boolean answered;
@@ -27,11 +35,18 @@ public final class CarriedTransaction {
     CarriedTransaction(Transaction transaction, TransactionContext context) {
         this.transaction = transaction;
         this.context = context;
+        this.numbered = new NumberedCall(context, ThreadLocalRandom.current().nextLong());
     }
 
-    /** Returns the transaction's context. Its {@code toHeader()} is what the call has to send. */
+    /** Returns the transaction's context. */
     public TransactionContext context() {
         return context;
+    }
+
+    /** Gives name and value of each header that the call has to send: the transaction, and the call's number. */
+    public void forEachHeader(BiConsumer<String, String> header) {
+        header.accept(TransactionContext.HEADER, numbered.transactionHeader());
+        header.accept(NumberedCall.HEADER, numbered.numberHeader());
     }
 
     /**
@@ -76,6 +91,19 @@ public final class CarriedTransaction {
     }
 
     /**
+     * Notes the status of an HTTP answer. After 502, 503 and 504 the call counts as {@link #failed}: a proxy may have
+     * lost the service's answer, and whoever repeats the call then gives it a new number.
+     *
+     * @param call names the call, for the log
+     */
+    public void answered(String call, int status) {
+        if (STATUSES_OF_PROXIES.contains(status)) {
+            markForRollback(call, "it was answered with the status " + status);
+        }
+        answered = true;
+    }
+
+    /**
      * Marks the transaction for rollback, because the call has failed: nobody knows whether its work was done there,
      * and whoever repeats the call may have it done twice. Does nothing if the service was not reached at all.
      *
@@ -83,11 +111,13 @@ public final class CarriedTransaction {
      * @param failure null if it was given up
      */
     public void failed(String call, @Nullable Throwable failure) {
-        answered = true;
-        if (!sent && wasNotSent(failure)) {
-            return;
+        if (sent || !wasNotSent(failure)) {
+            markForRollback(call, failure == null ? "it was cancelled" : failure.toString());
         }
-        String why = failure == null ? "it was cancelled" : failure.toString();
+        answered = true; // last, so that no commit comes in between
+    }
+
+    private void markForRollback(String call, String why) {
         try {
             transaction.setRollbackOnly();
             LOG.warn(

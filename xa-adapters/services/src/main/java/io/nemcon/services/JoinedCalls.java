@@ -2,6 +2,7 @@ package io.nemcon.services;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.Propagation;
 import org.jspecify.annotations.Nullable;
 
@@ -40,5 +41,16 @@ public final class JoinedCalls {
      */
     public JoinedScope join(@Nullable String header) {
         return required ? propagation.joinRequired(header) : propagation.joinIfPresent(header);
+    }
+
+    /**
+     * Like {@link #join(String)}, but refuses a call that was served before, and marks its transaction for rollback.
+     *
+     * @param number what the call sent as {@value NumberedCall#HEADER}, or null
+     * @param target what is called; the same at every instance of the service
+     */
+    public JoinedScope join(@Nullable String header, @Nullable String number, String target) {
+        NumberedCall call = NumberedCall.parse(header, number);
+        return call == null ? join(header) : propagation.joinOnce(call, target);
     }
 }

@@ -2,8 +2,10 @@ package io.nemcon.servlet;
 
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.Propagation;
 import io.nemcon.client.context.TransactionContext;
+import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -12,7 +14,6 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +27,8 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  *
  * <p>A refused request is answered without the chain: 400 if the header can't be parsed, 409 if the transaction is
- * over, 428 if a header is required and there is none, 503 if the group does not answer or a limit is reached.
+ * over or the request is a repeat of a {@link NumberedCall}, 428 if a header is required and there is none, 503 if the
+ * group does not answer or a limit is reached.
  *
  * <p>Work that a servlet hands to another thread is not part of the transaction. So {@code startAsync} throws in a
  * request with a transaction, unless the filter is {@link #allowingAsync}.
@@ -74,7 +76,7 @@ public final class TransactionFilter implements Filter {
         }
         JoinedScope joined;
         try {
-            joined = join(http.getHeader(TransactionContext.HEADER));
+            joined = join(http);
         } catch (JoinRefusedException refused) {
             LOG.warn("{} {} is refused: {}", http.getMethod(), http.getRequestURI(), refused.getMessage());
             answer.sendError(statusOf(refused.kind()), refused.getMessage());
@@ -86,7 +88,12 @@ public final class TransactionFilter implements Filter {
         JoinedWork.<IOException, ServletException>run(joined, () -> chain.doFilter(passedOn, response));
     }
 
-    private JoinedScope join(@Nullable String header) {
+    private JoinedScope join(HttpServletRequest request) {
+        String header = request.getHeader(TransactionContext.HEADER);
+        NumberedCall call = NumberedCall.parse(header, request.getHeader(NumberedCall.HEADER));
+        if (call != null && request.getDispatcherType() == DispatcherType.REQUEST) { // a dispatch is no repeat
+            return propagation.joinOnce(call, request.getMethod() + " " + request.getRequestURI());
+        }
         return required ? propagation.joinRequired(header) : propagation.joinIfPresent(header);
     }
 

@@ -2,6 +2,7 @@ package io.nemcon.servlet;
 
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.Propagation;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.core.id.GroupId;
@@ -23,6 +24,12 @@ final class KnownTransactions implements Propagation {
     @Override
     public @Nullable TransactionContext current() {
         return null;
+    }
+
+    @Override
+    public JoinedScope joinOnce(NumberedCall call, String target) {
+        done.add("checked " + call.number() + " of " + target);
+        return join(call.context());
     }
 
     @Override

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.client.context.JoinRefusedException.Kind;
+import io.nemcon.client.context.NumberedCall;
 import jakarta.servlet.AsyncContext;
+import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletRequest;
@@ -72,6 +74,23 @@ class TransactionFilterTest {
     void workIsDoneInTheCallersTransactionAndNothingStaysBehind() throws Exception {
         TransactionFilter.required(propagation).doFilter(request(CONTEXT), response(), work);
         assertThat(propagation.done).containsExactly("joined 3", "work", "left");
+    }
+
+    @Test
+    void aNumberedRequestIsCheckedForARepeatButNotItsDispatches() throws Exception {
+        NumberedCall numbered = new NumberedCall(KnownTransactions.CONTEXT, 17);
+        for (DispatcherType dispatch : List.of(DispatcherType.REQUEST, DispatcherType.ASYNC)) {
+            HttpServletRequest request = fake(HttpServletRequest.class, (call, arguments) -> switch (call) {
+                case "getHeader" ->
+                    arguments[0].equals(NumberedCall.HEADER) ? numbered.numberHeader() : numbered.transactionHeader();
+                case "getDispatcherType" -> dispatch;
+                case "getMethod" -> "POST";
+                default -> "/take";
+            });
+            TransactionFilter.required(propagation).doFilter(request, response(), work);
+        }
+        assertThat(propagation.done)
+                .containsExactly("checked 17 of POST /take", "joined 3", "work", "left", "joined 3", "work", "left");
     }
 
     @Test

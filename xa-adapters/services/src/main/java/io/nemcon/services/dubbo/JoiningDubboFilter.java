@@ -2,6 +2,7 @@ package io.nemcon.services.dubbo;
 
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.JoinedCalls;
 import io.nemcon.services.internal.RollbackMark;
@@ -28,7 +29,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>This holds for the thread that runs the service's method. If the method throws, the transaction is marked for
  * rollback. Methods that go on after they have returned are refused in a transaction: what other threads do would
- * commit by itself. A call with a transaction is refused too if nothing is registered.
+ * commit by itself. So are methods with a stream of requests, and calls that were served before. A call with a
+ * transaction is refused too if nothing is registered.
  */
 @Activate(group = CommonConstants.PROVIDER)
 public final class JoiningDubboFilter implements Filter {
@@ -57,10 +59,15 @@ public final class JoiningDubboFilter implements Filter {
                                     + " JoinedCalls, or don't name the service in the caller's CalledServices",
                             invocation);
         }
+        if (header != null && Streams.takesRequests(invocation)) {
+            return refused(Streams.requestsRefused(call), invocation);
+        }
+        String number = invocation.getAttachment(NumberedCall.HEADER);
         RpcContext.getServerAttachment().removeAttachment(TransactionContext.HEADER); // or further calls would send it
+        RpcContext.getServerAttachment().removeAttachment(NumberedCall.HEADER);
         JoinedScope scope;
         try {
-            scope = joined.join(header);
+            scope = joined.join(header, number, call);
         } catch (JoinRefusedException refusal) {
             return refused(call + " is refused: " + refusal.getMessage(), invocation);
         }

@@ -1,5 +1,6 @@
 package io.nemcon.services.dubbo;
 
+import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.CarriedTransaction;
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>In a transaction Dubbo does not repeat a call that has failed, because its work may be done already; the
- * transaction can only roll back then. Calls that are not answered ({@code return=false}) are refused, and so are the
- * clusters {@code failback}, {@code forking} and {@code failsafe}.
+ * transaction can only roll back then. Calls that are not answered ({@code return=false}) are refused, and so are
+ * methods with a stream of requests and the clusters {@code failback}, {@code forking} and {@code failsafe}.
  */
 @Activate(group = CommonConstants.CONSUMER)
 public final class PropagatingDubboFilter implements ClusterFilter {
@@ -46,16 +47,20 @@ public final class PropagatingDubboFilter implements ClusterFilter {
         }
         String call = invoker.getInterface().getName() + "." + invocation.getMethodName();
         refuseWhatNobodyCanWaitFor(invoker.getUrl(), invocation, call);
-        invocation.setAttachment(TransactionContext.HEADER, carried.context().toHeader());
+        carried.forEachHeader(invocation::setAttachment);
+        if (invoker.getUrl().getParameter(CommonConstants.CLUSTER_KEY, "").equals("broadcast")) {
+            invocation.getObjectAttachments().remove(NumberedCall.HEADER); // every instance is meant to serve it
+        }
+        boolean answersLater = Streams.watchAnswers(invocation, carried, call);
         RpcContext.getClientAttachment().setObjectAttachment(CommonConstants.RETRIES_KEY, 0);
         carried.awaitAnswer(call);
         try {
             return invoker.invoke(invocation).whenCompleteWithContext((answer, failure) -> {
                 Throwable thrown = failure == null ? answer.getException() : failure;
-                if (thrown == null) {
-                    carried.answered();
-                } else {
+                if (thrown != null) {
                     carried.failed(call, thrown);
+                } else if (!answersLater) {
+                    carried.answered();
                 }
             });
         } catch (RpcException failed) {
@@ -69,6 +74,9 @@ public final class PropagatingDubboFilter implements ClusterFilter {
         if (RpcUtils.isOneway(service, invocation)) {
             throw new RpcException(call + " is not answered (return=false), so it can't be part of a transaction:"
                     + " nobody would know whether its work was done before the commit");
+        }
+        if (Streams.takesRequests(invocation)) {
+            throw new RpcException(Streams.requestsRefused(call));
         }
         if (cluster.equals("failback") || cluster.equals("forking") || cluster.equals("failsafe")) {
             throw new RpcException(call + " can't be part of a transaction with cluster=" + cluster + ", which may do"

@@ -17,8 +17,8 @@ import java.util.Map;
 
 /**
  * Sends the calling thread's transaction with the requests of Feign's clients, in the header
- * {@value TransactionContext#HEADER}. If a request gets no answer, or half of one, the transaction can only
- * roll back, and Feign's attempt to repeat it is refused. Redirects are not followed.
+ * {@value TransactionContext#HEADER}. If a request gets no answer, half of one, or the status 502, 503 or 504, the
+ * transaction can only roll back, and Feign's attempt to repeat it is refused. Redirects are not followed.
  *
  * <pre>{@code
  * StockService stock = Feign.builder()
@@ -26,8 +26,7 @@ import java.util.Map;
  *         .target(StockService.class, "http://stock.internal");
  * }</pre>
  *
- * <p>Give each request a body: below Feign's default client the JDK repeats those without one when the connection
- * breaks, and their work could be done twice.
+ * <p>If the HTTP library or a load balancer below Feign repeats a request, the service refuses the repeat.
  */
 public final class PropagatingFeign implements Capability {
 
@@ -49,7 +48,8 @@ public final class PropagatingFeign implements Capability {
         }
         String call = request.httpMethod() + " " + request.url();
         try {
-            Response answer = client.execute(carrying(request, carried.context()), withoutRedirects(options));
+            Response answer = client.execute(carrying(request, carried), withoutRedirects(options));
+            carried.answered(call, answer.status());
             Response.Body body = answer.body();
             return body == null || body.isRepeatable()
                     ? answer
@@ -74,9 +74,9 @@ public final class PropagatingFeign implements Capability {
                 false);
     }
 
-    private static Request carrying(Request request, TransactionContext context) {
+    private static Request carrying(Request request, CarriedTransaction carried) {
         Map<String, Collection<String>> headers = new LinkedHashMap<>(request.headers());
-        headers.put(TransactionContext.HEADER, List.of(context.toHeader()));
+        carried.forEachHeader((name, value) -> headers.put(name, List.of(value)));
         return Request.create(
                 request.httpMethod(),
                 request.url(),

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>methods that return before they have answered: what other threads do would commit by itself
  *   <li>methods with a stream of requests: the vote could be asked for between two of them
- *   <li>calls that gRPC repeats by a retry or hedging policy: their work could be done twice
+ *   <li>calls that gRPC or a proxy repeats, by a retry or hedging policy: their work could be done twice
  * </ul>
  */
 public final class JoiningGrpcCalls implements ServerInterceptor {
@@ -60,6 +60,7 @@ public final class JoiningGrpcCalls implements ServerInterceptor {
             refuse(call, Status.FAILED_PRECONDITION.withDescription(refusal));
             return new ServerCall.Listener<>() {};
         }
+        String number = headers.get(PropagatingGrpcCalls.NUMBER);
         AnsweredCall<Q, A> answered = new AnsweredCall<>(call);
         return new SimpleForwardingServerCallListener<>(next.startCall(answered, headers)) {
             /** The service's method runs in here. */
@@ -67,7 +68,8 @@ public final class JoiningGrpcCalls implements ServerInterceptor {
             public void onHalfClose() {
                 JoinedScope scope;
                 try {
-                    scope = joined.join(header);
+                    scope = joined.join(
+                            header, number, call.getMethodDescriptor().getFullMethodName());
                 } catch (JoinRefusedException refused) {
                     refuse(call, statusOf(refused.kind()).withDescription(refused.getMessage()));
                     return;

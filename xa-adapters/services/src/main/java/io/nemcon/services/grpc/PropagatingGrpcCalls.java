@@ -10,6 +10,7 @@ import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.CarriedTransaction;
@@ -31,8 +32,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class PropagatingGrpcCalls implements ClientInterceptor {
 
-    static final Metadata.Key<String> HEADER =
-            Metadata.Key.of(TransactionContext.HEADER, Metadata.ASCII_STRING_MARSHALLER);
+    static final Metadata.Key<String> HEADER = key(TransactionContext.HEADER);
+    static final Metadata.Key<String> NUMBER = key(NumberedCall.HEADER);
 
     private final CalledServices called;
 
@@ -61,10 +62,14 @@ public final class PropagatingGrpcCalls implements ClientInterceptor {
             @Override
             public void start(Listener<A> answers, Metadata headers) {
                 carried.awaitAnswer(method.getFullMethodName());
-                headers.put(HEADER, carried.context().toHeader());
+                carried.forEachHeader((name, value) -> headers.put(key(name), value));
                 super.start(watched(answers, method, carried), headers);
             }
         };
+    }
+
+    private static Metadata.Key<String> key(String name) {
+        return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
     }
 
     /** Notes when a call is sent: after a repeated attempt its status says nothing about the first one. */

@@ -16,8 +16,8 @@ import org.springframework.http.client.ClientHttpResponse;
 
 /**
  * Sends the calling thread's transaction with the requests of a {@code RestClient} or {@code RestTemplate}, in the
- * header {@value TransactionContext#HEADER}. If a request gets no answer, or half of one, the
- * transaction can only roll back.
+ * header {@value TransactionContext#HEADER}. If a request gets no answer, half of one, or the status 502, 503 or 504,
+ * the transaction can only roll back. If the HTTP library below repeats a request, the service refuses the repeat.
  *
  * <pre>{@code
  * RestClient http = RestClient.builder()
@@ -44,12 +44,24 @@ public final class PropagatingRequests implements ClientHttpRequestInterceptor {
         if (carried == null) {
             return execution.execute(request, body);
         }
-        request.getHeaders().set(TransactionContext.HEADER, carried.context().toHeader());
+        carried.forEachHeader(request.getHeaders()::set);
         String call = request.getMethod() + " " + request.getURI();
         try {
-            return new Answer(execution.execute(request, body), failure -> carried.failed(call, failure));
+            ClientHttpResponse answer = execution.execute(request, body);
+            carried.answered(call, statusOf(answer));
+            return new Answer(answer, failure -> carried.failed(call, failure));
         } catch (IOException | RuntimeException failed) {
             carried.failed(call, failed);
+            throw failed;
+        }
+    }
+
+    /** Some clients wait for the answer only here. */
+    private static int statusOf(ClientHttpResponse answer) throws IOException {
+        try {
+            return answer.getStatusCode().value();
+        } catch (IOException | RuntimeException failed) {
+            answer.close();
             throw failed;
         }
     }

@@ -53,15 +53,14 @@ public final class PropagatingWebClient implements Consumer<WebClient.Builder> {
         String call = request.method() + " " + request.url();
         carried.awaitAnswer(call);
         ClientRequest carrying = ClientRequest.from(request)
-                .headers(headers ->
-                        headers.set(TransactionContext.HEADER, carried.context().toHeader()))
+                .headers(headers -> carried.forEachHeader(headers::set))
                 .body(sentOnce(request.body(), carried, call))
                 .build();
         AtomicBoolean answered = new AtomicBoolean();
         return next.exchange(carrying)
                 .map(answer -> {
                     answered.set(true);
-                    carried.answered();
+                    carried.answered(call, answer.statusCode().value());
                     return answer.mutate()
                             .body(body -> body.doOnError(failure -> carried.failed(call, failure)))
                             .build();

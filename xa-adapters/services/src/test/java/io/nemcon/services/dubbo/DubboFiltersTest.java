@@ -7,9 +7,12 @@ import io.nemcon.services.CalledServices;
 import io.nemcon.services.JoinedCalls;
 import io.nemcon.services.testkit.OneLedger;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.dubbo.common.URL;
+import org.apache.dubbo.common.stream.StreamObserver;
 import org.apache.dubbo.metadata.MetadataService;
 import org.apache.dubbo.rpc.AppResponse;
 import org.apache.dubbo.rpc.AsyncRpcResult;
@@ -78,6 +81,88 @@ class DubboFiltersTest extends OneLedger {
 
         Result answer = joining.invoke(next(DubboFiltersTest::done), call);
         assertThat(answer.getValue()).isEqualTo("taken");
+        assertThat(rollsBack()).isFalse();
+    }
+
+    @Test
+    void aRepeatedCallIsRefused() throws Exception {
+        propagating.invoke(next(DubboFiltersTest::done), call);
+        assertThat(joining.invoke(next(DubboFiltersTest::done), call).getValue())
+                .isEqualTo("taken");
+        assertThat(joining.invoke(next(DubboFiltersTest::done), call).getException())
+                .hasMessageContaining("take was sent twice");
+        assertThat(rollsBack()).isTrue();
+    }
+
+    @Test
+    void aBroadcastIsServedByEveryInstance() throws Exception {
+        parameters = "cluster=broadcast";
+        propagating.invoke(next(DubboFiltersTest::done), call);
+        for (int instance = 0; instance < 2; instance++) {
+            assertThat(joining.invoke(next(DubboFiltersTest::done), call).getValue())
+                    .isEqualTo("taken");
+        }
+        assertThat(rollsBack()).isFalse();
+    }
+
+    private record Answers(List<String> heard) implements StreamObserver<String> {
+        @Override
+        public void onNext(String answer) {
+            heard.add(answer);
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            heard.add("failed");
+        }
+
+        @Override
+        public void onCompleted() {
+            heard.add("completed");
+        }
+    }
+
+    @Test
+    void aStreamOfRequestsIsRefusedByCallerAndService() {
+        call.setArguments(new Object[] {new Answers(new ArrayList<>())});
+        assertThatThrownBy(() -> propagating.invoke(next(DubboFiltersTest::done), call))
+                .isInstanceOf(RpcException.class)
+                .hasMessageContaining("take takes a stream of requests");
+
+        call.setAttachment("nemcon-tx", NEMCON.propagation().require().toHeader());
+        assertThat(joining.invoke(next(DubboFiltersTest::done), call).getException())
+                .hasMessageContaining("take takes a stream of requests");
+    }
+
+    /** Returns the observer that Dubbo gives the answers to. The call itself returns before there is any. */
+    @SuppressWarnings("unchecked")
+    private StreamObserver<String> callWithStreamOfAnswers(List<String> heard) {
+        call.setArguments(new Object[] {"42", new Answers(heard)});
+        propagating.invoke(next(DubboFiltersTest::done), call);
+        return (StreamObserver<String>) call.getArguments()[1];
+    }
+
+    @Test
+    void aStreamOfAnswersThatHasNotBegunAtTheCommitRollsBack() throws Exception {
+        callWithStreamOfAnswers(new ArrayList<>());
+        assertThat(rollsBack()).isTrue();
+    }
+
+    @Test
+    void aStreamOfAnswersThatFailsRollsBack() throws Exception {
+        StreamObserver<String> answers = callWithStreamOfAnswers(new ArrayList<>());
+        answers.onNext("first");
+        answers.onError(new RpcException("reset"));
+        assertThat(rollsBack()).isTrue();
+    }
+
+    @Test
+    void aStreamOfAnswersThatIsCompleteCommits() throws Exception {
+        List<String> heard = new ArrayList<>();
+        StreamObserver<String> answers = callWithStreamOfAnswers(heard);
+        answers.onNext("first");
+        answers.onCompleted();
+        assertThat(heard).containsExactly("first", "completed");
         assertThat(rollsBack()).isFalse();
     }
 

@@ -67,6 +67,17 @@ class PropagatingFeignTest extends OneLedger {
         assertThat(rollsBack()).isTrue();
     }
 
+    /** Feign repeats a request after this answer, with a new number. */
+    @Test
+    void aRequestThatAProxyAsksToRepeatIsNotRepeated() throws Exception {
+        try (ClosingServer server =
+                new ClosingServer("HTTP/1.1 503 No\r\nRetry-After: 0\r\nContent-Length: 0\r\n\r\n")) {
+            assertThatThrownBy(withTheJdk(server)::look).hasMessageContaining("can only roll back");
+            assertThat(server.requests()).isOne();
+        }
+        assertThat(rollsBack()).isTrue();
+    }
+
     @Test
     void halfAnAnswerRollsBack() throws Exception {
         try (ClosingServer server = new ClosingServer(ClosingServer.HALF)) {

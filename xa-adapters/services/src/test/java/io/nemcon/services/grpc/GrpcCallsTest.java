@@ -35,6 +35,7 @@ import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -185,6 +186,30 @@ class GrpcCallsTest extends OneLedger {
         ClientInterceptor repeating = MetadataUtils.newAttachHeadersInterceptor(second);
         assertThatThrownBy(() -> take(ClientInterceptors.intercept(propagating, repeating)))
                 .hasMessageContaining("repeated by gRPC in a transaction");
+    }
+
+    /** A proxy repeats a call with the same metadata, and does not say so. */
+    @Test
+    void aCallThatAProxyRepeatsIsRefused() throws Exception {
+        AtomicInteger served = new AtomicInteger();
+        work = (request, answers) -> {
+            answers.onNext("taken " + served.incrementAndGet());
+            answers.onCompleted();
+        };
+        Metadata sent = new Metadata();
+        CalledServices.all(NEMCON)
+                .carriedTo("shop.Stock")
+                .forEachHeader(
+                        (name, value) -> sent.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value));
+        Channel proxy = ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(sent));
+
+        assertThat(take(propagating)).isEqualTo("taken 1");
+        assertThat(take(propagating)).isEqualTo("taken 2");
+        assertThat(take(proxy)).isEqualTo("taken 3");
+        assertThatThrownBy(() -> take(proxy))
+                .hasMessageContaining("FAILED_PRECONDITION: shop.Stock/take was sent twice");
+        assertThat(served).hasValue(3);
+        assertThat(rollsBack()).isTrue();
     }
 
     @Test

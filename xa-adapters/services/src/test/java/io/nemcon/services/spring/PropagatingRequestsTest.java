@@ -8,6 +8,8 @@ import io.nemcon.services.testkit.ClosingServer;
 import io.nemcon.services.testkit.OneLedger;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
@@ -48,6 +50,20 @@ class PropagatingRequestsTest extends OneLedger {
                 .isInstanceOf(ResourceAccessException.class);
         assertThat(header).isNull();
         assertThat(rollsBack()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"404, false", "502, true", "503, true", "504, true"})
+    void aStatusThatAProxySendsForALostAnswerRollsBack(int status, boolean rollsBack) throws Exception {
+        RestClient http = RestClient.builder()
+                .requestFactory(new JdkClientHttpRequestFactory())
+                .requestInterceptor(new PropagatingRequests(CalledServices.all(NEMCON)))
+                .build();
+        try (ClosingServer server = new ClosingServer("HTTP/1.1 " + status + " No\r\nContent-Length: 0\r\n\r\n")) {
+            assertThatThrownBy(() -> http.get().uri(server.address()).retrieve().toBodilessEntity())
+                    .hasMessageContaining(String.valueOf(status));
+        }
+        assertThat(rollsBack()).isEqualTo(rollsBack);
     }
 
     @Test

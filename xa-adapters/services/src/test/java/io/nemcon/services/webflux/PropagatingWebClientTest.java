@@ -63,6 +63,14 @@ class PropagatingWebClientTest extends OneLedger {
     }
 
     @Test
+    void oneThatAProxyAnswersForIsNotRepeated() throws Exception {
+        answer = Mono.just(ClientResponse.create(HttpStatus.BAD_GATEWAY).build());
+        assertThatThrownBy(() -> call("http://stock/take").retry(3).block()).hasMessageContaining("can only roll back");
+        assertThat(headers).hasSize(1);
+        assertThat(rollsBack()).isTrue();
+    }
+
+    @Test
     void oneThatIsGivenUpRollsBack() throws Exception {
         answer = Mono.never();
         call("http://stock/take").subscribe().dispose();
