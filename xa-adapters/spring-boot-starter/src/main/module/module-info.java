@@ -7,6 +7,7 @@ open module io.nemcon.spring.boot {
     requires io.nemcon.servlet;
     requires transitive io.nemcon.xa;
     requires org.slf4j;
+    requires spring.aop;
     requires spring.beans;
     requires spring.boot;
     requires spring.boot.autoconfigure;
@@ -24,6 +25,7 @@ open module io.nemcon.spring.boot {
     requires static io.opentelemetry.api;
     requires static io.opentelemetry.context;
     requires static jakarta.messaging;
+    requires static jakarta.persistence;
     requires static jakarta.servlet;
     requires static liquibase.core;
     requires static micrometer.core;
@@ -32,6 +34,7 @@ open module io.nemcon.spring.boot {
     requires static spring.boot.health;
     requires static spring.grpc.core;
     requires static spring.jms;
+    requires static spring.orm;
     requires static spring.test;
     requires static spring.web;
     requires static spring.webflux;

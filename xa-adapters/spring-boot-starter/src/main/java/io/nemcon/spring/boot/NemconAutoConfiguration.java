@@ -2,6 +2,7 @@ package io.nemcon.spring.boot;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.metrics.MetricSink;
+import io.nemcon.spring.boot.joined.ParticipatingTransactionManager;
 import io.nemcon.xa.NemconDataSource;
 import java.nio.file.Path;
 import javax.sql.DataSource;
@@ -106,9 +107,8 @@ public class NemconAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(TransactionManager.class)
     public JtaTransactionManager transactionManager(Nemcon nemcon) {
-        JtaTransactionManager jta = new JtaTransactionManager(nemcon.userTransaction(), nemcon.transactionManager());
-        jta.setTransactionSynchronizationRegistry(nemcon.synchronizationRegistry());
-        return jta;
+        // Services with JPA need this class or a subclass of it, and do not start with another one.
+        return new ParticipatingTransactionManager(nemcon);
     }
 
     /** The only database of an application, by Spring Boot's own properties. */

@@ -6,6 +6,7 @@ import io.nemcon.services.feign.PropagatingFeign;
 import io.nemcon.services.grpc.PropagatingGrpcCalls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
@@ -47,6 +48,16 @@ class CallingConfiguration {
         @ConditionalOnMissingBean
         PropagatingFeign nemconFeignClients(CalledServices called) {
             return new PropagatingFeign(called);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = PropagatingCircuitBreakers.FACTORY)
+    static class CircuitBreakers {
+
+        @Bean
+        static PropagatingCircuitBreakers nemconCircuitBreakers(ConfigurableListableBeanFactory beans) {
+            return new PropagatingCircuitBreakers(beans);
         }
     }
 

@@ -5,11 +5,14 @@ import io.nemcon.services.JoinedCalls;
 import io.nemcon.services.grpc.JoiningGrpcCalls;
 import io.nemcon.servlet.TransactionFilter;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
+import io.nemcon.spring.boot.joined.ReadingEntityManagers;
 import io.nemcon.spring.boot.services.ServicesProperties.Join;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -45,6 +48,22 @@ public class ServicesAutoConfiguration {
         @ConditionalOnMissingBean
         JoinedCalls nemconJoinedCalls(Nemcon nemcon, ServicesProperties properties) {
             return properties.getJoin() == Join.REQUIRED ? JoinedCalls.required(nemcon) : JoinedCalls.supported(nemcon);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @Conditional(RequestsJoin.class)
+    @ConditionalOnClass(name = {"jakarta.persistence.EntityManagerFactory", "org.springframework.orm.jpa.JpaDialect"})
+    static class Jpa {
+
+        @Bean
+        static ReadingEntityManagers nemconReadingEntityManagers(BeanFactory beans) {
+            return new ReadingEntityManagers(() -> beans.getBean(Nemcon.class).propagation());
+        }
+
+        @Bean
+        JpaFlushCheck nemconJpaFlushCheck(ListableBeanFactory beans) {
+            return new JpaFlushCheck(beans);
         }
     }
 

@@ -9,6 +9,7 @@ import io.nemcon.services.JoinedCalls;
 import io.nemcon.services.feign.PropagatingFeign;
 import io.nemcon.services.grpc.PropagatingGrpcCalls;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
+import jakarta.persistence.EntityManagerFactory;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -16,6 +17,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.transaction.Status;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -23,11 +25,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.web.client.RestClientAutoConfiguration;
+import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.annotation.Bean;
 import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 
@@ -81,6 +86,37 @@ class ServicesAutoConfigurationTest {
         application.withPropertyValues("nemcon.services.called=http://stock").run(context -> assertThat(context)
                 .getFailure()
                 .hasStackTraceContaining("nemcon.services.called: 'http://stock' names no service"));
+    }
+
+    static class OwnManagerWithJpa {
+
+        @Bean
+        JtaTransactionManager ownManager(Nemcon nemcon) {
+            return new JtaTransactionManager(nemcon.userTransaction(), nemcon.transactionManager());
+        }
+
+        /** Only its presence counts. */
+        @Bean(destroyMethod = "")
+        EntityManagerFactory entityManagerFactory() {
+            return (EntityManagerFactory) Proxy.newProxyInstance(
+                    getClass().getClassLoader(),
+                    new Class<?>[] {EntityManagerFactory.class},
+                    (self, method, arguments) -> method.getReturnType() == int.class
+                            ? (Object) 0
+                            : method.getReturnType() == boolean.class ? false : null);
+        }
+    }
+
+    @Test
+    void aServiceWithJpaAndATransactionManagerThatDoesNotFlushDoesNotStart() {
+        application
+                .withPropertyValues("nemcon.services.join=supported")
+                .withUserConfiguration(OwnManagerWithJpa.class)
+                .run(context -> {
+                    FailureAnalysis analysis = new ServiceSetUpAnalyzer().analyze(context.getStartupFailure());
+                    assertThat(analysis.getDescription()).contains("'ownManager'", "does not flush JPA");
+                    assertThat(analysis.getAction()).contains("Remove the bean 'ownManager'");
+                });
     }
 
     @Test

@@ -1,0 +1,91 @@
+package io.nemcon.spring.boot.joined;
+
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.support.DataAccessUtils;
+import org.springframework.orm.jpa.DefaultJpaDialect;
+import org.springframework.orm.jpa.EntityManagerFactoryInfo;
+import org.springframework.orm.jpa.EntityManagerFactoryUtils;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.orm.jpa.JpaDialect;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** The entity managers that Spring has bound to the calling thread. Loaded only in applications with JPA. */
+final class BoundEntityManagers {
+
+    private BoundEntityManagers() {}
+
+    /** Writes the changes of those that take part in the transaction. Throws Spring's exceptions, as a commit does. */
+    static void flush() {
+        for (Bound bound : all()) {
+            try {
+                if (bound.manager().isJoinedToTransaction()) {
+                    bound.manager().flush();
+                }
+            } catch (RuntimeException failed) {
+                throw DataAccessUtils.translateIfNecessary(failed, bound.dialect());
+            }
+        }
+    }
+
+    /**
+     * Keeps them from writing at the commit of the caller's transaction what is changed outside of
+     * {@code @Transactional} methods. Spring lets them write again during each such method that is not read-only.
+     * Clearing them instead would also drop the checks of optimistic locks.
+     */
+    static void disableFlushing() {
+        for (Bound bound : all()) {
+            bound.dialect().prepareTransaction(bound.manager(), true, null);
+        }
+    }
+
+    /**
+     * Makes those that are open already part of the method that begins, even if it only changes entities and never
+     * calls them.
+     */
+    static void synchronize() {
+        for (Bound bound : all()) {
+            if (bound.manager().isJoinedToTransaction()) {
+                EntityManagerFactoryUtils.getTransactionalEntityManager(bound.factory());
+            }
+        }
+    }
+
+    /** Whether this is the synchronization by which Spring resets one of them. */
+    static boolean areResetBy(TransactionSynchronization synchronization) {
+        return synchronization.getClass().getEnclosingClass() == EntityManagerFactoryUtils.class;
+    }
+
+    private record Bound(EntityManagerFactory factory, EntityManager manager) {
+
+        JpaDialect dialect() {
+            JpaDialect dialect = factory instanceof EntityManagerFactoryInfo info ? info.getJpaDialect() : null;
+            return dialect == null ? new DefaultJpaDialect() : dialect;
+        }
+    }
+
+    private static List<Bound> all() {
+        List<Bound> all = new ArrayList<>(1);
+        TransactionSynchronizationManager.getResourceMap().forEach((key, value) -> {
+            if (key instanceof EntityManagerFactory factory && value instanceof EntityManagerHolder holder) {
+                EntityManager manager = managerOf(holder);
+                if (manager != null && manager.isOpen()) {
+                    all.add(new Bound(factory, manager));
+                }
+            }
+        });
+        return all;
+    }
+
+    private static @Nullable EntityManager managerOf(EntityManagerHolder holder) {
+        try {
+            return holder.getEntityManager();
+        } catch (IllegalStateException onlyAStatelessSession) {
+            return null;
+        }
+    }
+}
