@@ -90,6 +90,7 @@ class TwoServicesTest {
                         "127.0.0.1, shop.Stock, " + CalledStock.class.getName(),
                         "logging.level.org.apache.dubbo",
                         "error"))
+                .properties("spring.cloud.inetutils.ignored-interfaces=.*")
                 .properties(database("orders", orders.login("orders")))
                 .properties(
                         database("stock", stock.login("orders"))) // so that its agent finishes what a killed one left
