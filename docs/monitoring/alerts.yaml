@@ -127,6 +127,26 @@ groups:
         annotations:
           summary: The redo log of {{ $labels.resource }} lacks the last {{ $value | humanizeDuration }}
 
+  - name: nemcon-outboxes
+    rules:
+      - alert: NemconOutboxUnwell
+        expr: nemcon_outbox_healthy == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} can't deliver some messages of outbox {{ $labels.resource }}"
+      - alert: NemconOutboxBehind
+        expr: max by (resource) (nemcon_outbox_lag_seconds) > 600
+        labels: {severity: critical}
+        annotations:
+          summary: A message of outbox {{ $labels.resource }} has waited for {{ $value | humanizeDuration }}
+      - alert: NemconOutboxNotDelivered
+        expr: max by (resource) (nemcon_outbox_active) == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: No process delivers the messages of outbox {{ $labels.resource }}
+
   - name: nemcon-applications
     rules:
       - alert: NemconNoSession

@@ -1,5 +1,6 @@
 package io.nemcon.agent.outbox;
 
+import io.nemcon.agent.outbox.WaitingMessages.Selection;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.outbox.internal.OutboxTable;
 import io.nemcon.core.id.ForeignText;
@@ -8,6 +9,10 @@ import io.nemcon.node.host.Host;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
@@ -52,10 +57,15 @@ public final class OutboxDelivery implements AutoCloseable {
 
     private static final long INTERRUPTED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** Maximum number of threads that are in calls of the target. There is one unless calls are slow. */
+    private static final int THREADS_MAX = 256;
+
     private final Host host;
     private final String resource;
     private final WaitingMessages messages;
     private final OutboxTarget target;
+    private final TargetCalls calls;
+    private final Host.Workforce threads;
     private final DeliveryTurn turn;
     private volatile boolean closed;
     private volatile OutboxHealth health;
@@ -73,6 +83,9 @@ public final class OutboxDelivery implements AutoCloseable {
 
     private final PausedTopics paused = new PausedTopics();
 
+    /** The failing or slow topic whose turn it was last. */
+    private String troubledLast = "";
+
     private final Host.Worker worker;
 
     private OutboxDelivery(Nemcon nemcon, ResourceName resource, DataSource database, OutboxTarget target) {
@@ -80,6 +93,8 @@ public final class OutboxDelivery implements AutoCloseable {
         this.resource = resource.value();
         this.messages = new WaitingMessages(database);
         this.target = target;
+        this.calls = new TargetCalls(host, target);
+        this.threads = host.workforce("nemcon-outbox-" + resource + "-target", THREADS_MAX, 0);
         this.turn = new DeliveryTurn(host, nemcon.locks().election("outbox/" + resource), "");
         this.health = new OutboxHealth(this.resource, false, 0, 0, 0, 0, "");
         this.toldNanos = host.nanoTime() - TOLD_NANOS;
@@ -109,17 +124,35 @@ public final class OutboxDelivery implements AutoCloseable {
             while (!closed) {
                 host.sleep(step());
             }
+            finish();
         } catch (InterruptedException closing) {
             LOG.debug("the delivery of outbox {} was interrupted", resource);
         } finally {
+            calls.interruptAll();
+            threads.close();
             turn.end();
             target.close();
+        }
+    }
+
+    /** Waits for the messages that are on their way and removes their rows, until {@link #close} interrupts. */
+    private void finish() throws InterruptedException {
+        OutboxTable from = table;
+        try {
+            while (from != null && !calls.unsettled().isEmpty()) {
+                calls.expire();
+                settle(from);
+                host.sleep(calls.isIdle() ? 0 : IDLE_NANOS);
+            }
+        } catch (SQLException | RuntimeException away) {
+            LOG.debug("the last messages of outbox {} will be delivered again", resource, away);
         }
     }
 
     /** Delivers once if it is this process's turn. Returns the nanoseconds to wait before the next step. */
     private long step() throws InterruptedException {
         try {
+            calls.expire();
             if (!turn.has()) {
                 rest();
                 return 0;
@@ -159,41 +192,68 @@ public final class OutboxDelivery implements AutoCloseable {
             LOG.info("the messages of outbox {} are delivered by another process", resource);
             table = null;
         }
+        calls.takeResults();
         delivered.clear(); // the other process removes them
         if (health.active() || !health.fault().isEmpty()) {
             health = new OutboxHealth(resource, false, 0, 0, 0, deliveredCount, "");
         }
     }
 
-    /** Delivers one batch. Returns the nanoseconds to wait before the next one. */
+    /**
+     * Delivers one batch of the topics that are accepted promptly, and one of a single topic that fails or is slow. The
+     * latter take turns, so that no topic waits behind another one's failures. Returns the nanoseconds to wait before
+     * the next batch.
+     */
     private long deliver(OutboxTable from) throws SQLException, InterruptedException {
-        removeDelivered(from);
+        long before = deliveredCount;
+        settle(from);
+        NavigableSet<String> troubled = new TreeSet<>(paused.all(host.currentTimeMillis()));
+        troubled.addAll(calls.slowTopics());
+        troubled.addAll(calls.fullTopics());
+        send(from, new Selection(false, Set.copyOf(troubled), true, calls.unsettled()));
+
         long nowMs = host.currentTimeMillis();
-        List<WaitingMessage> batch = messages.read(from, guarded, paused, nowMs);
+        troubled.removeAll(calls.fullTopics());
+        troubled.removeIf(topic -> !paused.sends(topic, nowMs));
+        if (!troubled.isEmpty()) {
+            String topic = Objects.requireNonNullElse(troubled.higher(troubledLast), troubled.first());
+            troubledLast = topic;
+            send(from, new Selection(true, Set.of(topic), paused.retries(topic, nowMs), calls.unsettled()));
+        }
+        return deliveredCount == before ? IDLE_NANOS : 0; // there may be more
+    }
+
+    private void send(OutboxTable from, Selection wanted) throws SQLException, InterruptedException {
+        if (closed || calls.isFull()) {
+            return;
+        }
+        List<WaitingMessage> batch = messages.read(from, guarded, wanted, host.currentTimeMillis());
         if (batch.isEmpty()) {
-            return IDLE_NANOS;
+            return;
         }
         if (!guarded && messages.isGuarded(from)) { // since the last look, so some of these may be undecided
             guarded = true;
-            return 0;
+            return;
         }
         long untilNanos = host.nanoTime() + BATCH_NANOS;
-        OrderedSending sending = new OrderedSending(
-                host, target, paused, () -> closed || turn.isOver() || host.nanoTime() - untilNanos > 0);
-        try {
-            sending.send(batch);
-        } finally {
-            delivered.addAll(sending.delivered());
-            deliveredCount += sending.delivered().size();
-        }
+        new OrderedSending(host, threads, calls, () -> closed || turn.isOver() || host.nanoTime() - untilNanos > 0)
+                .send(batch);
+        settle(from);
+    }
+
+    /** Writes the results of the calls that have ended into the table. */
+    private void settle(OutboxTable from) throws SQLException {
+        TargetCalls.Results results = calls.takeResults();
+        delivered.addAll(results.delivered());
+        deliveredCount += results.delivered().size();
         removeDelivered(from);
-        nowMs = host.currentTimeMillis();
-        sending.pause(nowMs);
-        messages.failed(from, sending.failed(), paused, nowMs);
-        for (WaitingMessages.Failed one : sending.failed()) {
+        long nowMs = host.currentTimeMillis();
+        results.failed().forEach(one -> paused.refused(one.message().message().topic(), nowMs));
+        results.delivered().forEach(one -> paused.accepted(one.message().topic()));
+        messages.failed(from, results.failed(), paused, nowMs);
+        for (WaitingMessages.Failed one : results.failed()) {
             tellNowAndThen(one.message().message() + " is not delivered, and tried again: " + one.why());
         }
-        return sending.delivered().isEmpty() ? IDLE_NANOS : 0; // there may be more
     }
 
     /** Before anything else is read: else it would be delivered again. */
@@ -218,7 +278,11 @@ public final class OutboxDelivery implements AutoCloseable {
         }
     }
 
-    private static String fault(OutboxTable in, WaitingMessages.Count count) {
+    private String fault(OutboxTable in, WaitingMessages.Count count) {
+        String stuck = calls.fault();
+        if (!stuck.isEmpty()) {
+            return stuck;
+        }
         if (count.failing() > 0) {
             return count.failing() + " messages in " + in.table() + " are refused, and later ones of their keys wait:"
                     + " nemcon outbox list says why";

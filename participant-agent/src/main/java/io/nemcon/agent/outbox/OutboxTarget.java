@@ -1,5 +1,6 @@
 package io.nemcon.agent.outbox;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -12,6 +13,9 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>A message that fails is tried again, with growing pauses, until it is accepted. The later ones of its topic and
  * key wait for it, all others go on.
+ *
+ * <p>A delivery makes one call at a time. Only when a call has not returned after a second does it go on with other
+ * messages on another thread.
  */
 @FunctionalInterface
 public interface OutboxTarget extends AutoCloseable {
@@ -32,6 +36,14 @@ public interface OutboxTarget extends AutoCloseable {
     default CompletionStage<?> begin(OutboxMessage message) throws Exception {
         deliver(message);
         return CompletableFuture.completedFuture(message);
+    }
+
+    /**
+     * Returns how long the delivery of one message may take: three minutes, unless this is overridden. After that time
+     * its thread is interrupted, and the message is tried again like a refused one.
+     */
+    default Duration timeout() {
+        return Duration.ofMinutes(3);
     }
 
     /** Called once, when the delivery ends. */

@@ -1,14 +1,13 @@
 package io.nemcon.agent.outbox;
 
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
- * Topics that nobody accepts at the moment, because the receiver is away or has no such topic. They are tried again
- * after growing pauses, and do not hold up others meanwhile. If only messages were refused that had been refused
- * before, it may be because of them, so new ones are tried all the same. Used by the delivery's thread.
+ * Topics of which nothing was accepted the last time, because the receiver is away or has no such topic, or because of
+ * their messages. Messages that were refused are tried again after growing pauses. New ones pause only briefly, since
+ * they may well be accepted. Used by the delivery's thread.
  */
 final class PausedTopics {
 
@@ -18,22 +17,26 @@ final class PausedTopics {
     private static final long PAUSE_MIN_MS = 500;
     private static final long PAUSE_MAX_MS = 15_000;
 
-    private record Pause(long untilMs, long lengthMs, boolean forNew) {}
+    /** Time without a failure after which a topic is forgotten: its refused messages have been dropped. */
+    private static final long FORGET_MS = 300_000;
+
+    private record Pause(long sinceMs, long lengthMs, long lastMs) {}
 
     private final Map<String, Pause> pauses = new HashMap<>();
 
-    /** Whether nothing was accepted of this topic the last time. */
-    boolean isDoubtful(String topic) {
-        return pauses.containsKey(topic);
+    /** A failure during a pause does not prolong it, or new messages that keep failing would put off all retries. */
+    void refused(String topic, long nowMs) {
+        Pause last = pauses.get(topic);
+        if (last != null && !retries(topic, nowMs)) {
+            pauses.put(topic, new Pause(last.sinceMs(), last.lengthMs(), nowMs));
+        } else if (last != null || pauses.size() < TOPICS_MAX) {
+            long lengthMs = last == null ? PAUSE_MIN_MS : Math.min(PAUSE_MAX_MS, 2 * last.lengthMs());
+            pauses.put(topic, new Pause(nowMs, lengthMs, nowMs));
+        }
     }
 
-    /** @param forNew whether a message was refused that had never been tried before */
-    void refused(String topic, long nowMs, boolean forNew) {
-        Pause last = pauses.get(topic);
-        long lengthMs = last == null ? PAUSE_MIN_MS : Math.min(PAUSE_MAX_MS, 2 * last.lengthMs());
-        if (last != null || pauses.size() < TOPICS_MAX) {
-            pauses.put(topic, new Pause(nowMs + lengthMs, lengthMs, forNew));
-        }
+    void accepted(String topic) {
+        pauses.remove(topic);
     }
 
     /** The length of a topic's latest pause; 0 if it has none. */
@@ -42,22 +45,21 @@ final class PausedTopics {
         return last == null ? 0 : last.lengthMs();
     }
 
-    void accepted(String topic) {
-        pauses.remove(topic);
+    /** Returns the topics of which nothing was accepted the last time. */
+    Set<String> all(long nowMs) {
+        pauses.values().removeIf(pause -> Math.abs(nowMs - pause.lastMs()) > FORGET_MS);
+        return Set.copyOf(pauses.keySet());
     }
 
-    /**
-     * Returns the topics that are left alone now.
-     *
-     * @param forNew whether only those are asked for of which new messages are left alone too
-     */
-    List<String> at(long nowMs, boolean forNew) {
-        List<String> paused = new ArrayList<>();
-        pauses.forEach((topic, pause) -> {
-            if (nowMs < pause.untilMs() && (pause.forNew() || !forNew)) {
-                paused.add(topic);
-            }
-        });
-        return paused;
+    /** Whether new messages of this topic may be sent now. */
+    boolean sends(String topic, long nowMs) {
+        Pause last = pauses.get(topic);
+        return last == null || nowMs >= last.lastMs() + PAUSE_MIN_MS;
+    }
+
+    /** Whether refused messages of this topic may be tried again now. */
+    boolean retries(String topic, long nowMs) {
+        Pause last = pauses.get(topic);
+        return last == null || nowMs >= last.sinceMs() + last.lengthMs();
     }
 }

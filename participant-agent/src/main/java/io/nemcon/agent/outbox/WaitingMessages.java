@@ -1,15 +1,19 @@
 package io.nemcon.agent.outbox;
 
+import io.nemcon.agent.outbox.WaitingMessage.Line;
 import io.nemcon.client.outbox.internal.HeaderText;
 import io.nemcon.client.outbox.internal.OutboxTable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +54,14 @@ final class WaitingMessages {
                 throw new SQLException(
                         "the URL names no database: add the one that has " + table.table() + ", as applications do");
             }
-            return table.exists(connection) ? table : null;
+            if (!table.exists(connection)) {
+                return null;
+            }
+            try (Statement statement = connection.createStatement()) {
+                // Fails on a standby, whose messages would be delivered a second time and could never be removed.
+                statement.executeUpdate("DELETE FROM " + table.table() + " WHERE 1 = 0");
+            }
+            return table;
         }
     }
 
@@ -59,26 +70,28 @@ final class WaitingMessages {
     }
 
     /**
+     * Says which messages are read.
+     *
+     * @param only whether those of the topics are read, or those of all other topics
+     * @param retries whether refused messages are read when their time has come; else their keys are left out
+     * @param busy messages that are left out, with all others of their topics and keys
+     */
+    record Selection(boolean only, Collection<String> topics, boolean retries, Collection<WaitingMessage> busy) {}
+
+    /**
      * Reads the first messages in their order, in one statement: a message that was sent after another one had been
      * committed is never seen without it. Leaves out those that wait after a failure, and all others of their topics
      * and keys.
-     *
-     * @param paused topics whose messages are left out
      */
-    List<WaitingMessage> read(OutboxTable table, boolean guarded, PausedTopics paused, long nowMs) throws SQLException {
+    List<WaitingMessage> read(OutboxTable table, boolean guarded, Selection wanted, long nowMs) throws SQLException {
         List<WaitingMessage> found = new ArrayList<>();
-        List<String> topics = paused.at(nowMs, true);
-        List<String> tried = paused.at(nowMs, false);
+        long dueMs = wanted.retries() ? nowMs : Long.MIN_VALUE;
+        List<Object> values = new ArrayList<>(List.of(dueMs, dueMs));
+        String sql = select(table, guarded, conditions(wanted, values));
         try (LimitedConnection limited = new LimitedConnection(database);
-                PreparedStatement select =
-                        limited.get().prepareStatement(select(table, guarded, topics.size(), tried.size()))) {
-            select.setLong(1, nowMs);
-            select.setLong(2, nowMs);
-            int place = 2;
-            for (List<String> some : List.of(topics, tried, tried)) {
-                for (String topic : some) {
-                    select.setString(++place, topic);
-                }
+                PreparedStatement select = limited.get().prepareStatement(sql)) {
+            for (int i = 0; i < values.size(); i++) {
+                select.setObject(i + 1, values.get(i));
             }
             try (ResultSet rows = select.executeQuery()) {
                 while (rows.next()) {
@@ -89,27 +102,49 @@ final class WaitingMessages {
         return found;
     }
 
-    /** Leaves out messages that have failed and are of these topics, and the later ones of their keys. */
-    private static String withoutTried(OutboxTable table, int topics) {
-        return topics == 0
-                ? ""
-                : " AND (w.retry_at IS NULL OR w.topic NOT IN " + places(topics) + ") AND NOT EXISTS (SELECT 1 FROM "
-                        + table.table() + " g WHERE g.retry_at IS NOT NULL AND g.topic IN " + places(topics)
-                        + " AND g.topic = w.topic AND g.message_key = w.message_key)";
+    /** Returns the SQL of a selection, and adds the values of its parameters. */
+    private static String conditions(Selection wanted, List<Object> values) {
+        StringBuilder sql = new StringBuilder();
+        if (!wanted.topics().isEmpty()) {
+            sql.append(wanted.only() ? " AND w.topic IN " : " AND w.topic NOT IN ");
+            sql.append(places(wanted.topics(), values));
+        }
+        List<Long> withoutKey = new ArrayList<>();
+        Map<String, List<String>> keys = new TreeMap<>();
+        for (WaitingMessage one : wanted.busy()) {
+            Line line = one.line();
+            if (wanted.only() != wanted.topics().contains(one.message().topic())) {
+                continue; // its topic is not read
+            }
+            if (line == null) {
+                withoutKey.add(one.seq());
+            } else {
+                keys.computeIfAbsent(line.topic(), topic -> new ArrayList<>()).add(line.key());
+            }
+        }
+        if (!withoutKey.isEmpty()) {
+            sql.append(" AND w.seq NOT IN ").append(places(withoutKey, values));
+        }
+        keys.forEach((topic, some) -> {
+            values.add(topic);
+            sql.append(" AND (w.topic <> ? OR w.message_key IS NULL OR w.message_key NOT IN ");
+            sql.append(places(some, values)).append(')');
+        });
+        return sql.toString();
     }
 
-    private static String places(int count) {
-        return "(" + "?, ".repeat(count - 1) + "?)";
+    private static String places(Collection<?> some, List<Object> values) {
+        values.addAll(some);
+        return "(" + "?, ".repeat(some.size() - 1) + "?)";
     }
 
-    private static String select(OutboxTable table, boolean guarded, int paused, int tried) {
+    private static String select(OutboxTable table, boolean guarded, String conditions) {
         return "SELECT o.seq, o.id, o.topic, o.message_key, o.headers, o.body, o.written_at, o.failures"
                 + (guarded ? ", s.seq" : "") + " FROM (SELECT n.seq, SUM(n.bytes) OVER (ORDER BY n.seq) - n.bytes AS"
                 + " bytes_before FROM (SELECT w.seq, COALESCE(OCTET_LENGTH(w.body), 0) AS bytes FROM " + table.table()
                 + " w WHERE (w.retry_at IS NULL OR w.retry_at <= ?) AND NOT EXISTS (SELECT 1 FROM " + table.table()
                 + " f WHERE f.retry_at > ? AND f.topic = w.topic AND f.message_key = w.message_key)"
-                + (paused == 0 ? "" : " AND w.topic NOT IN " + places(paused))
-                + withoutTried(table, tried) + " ORDER BY w.seq LIMIT " + BATCH_MAX + ") n) b JOIN " + table.table()
+                + conditions + " ORDER BY w.seq LIMIT " + BATCH_MAX + ") n) b JOIN " + table.table()
                 + " o ON o.seq = b.seq"
                 + (guarded ? " LEFT JOIN " + table.settledView() + " s ON s.seq = o.seq" : "")
                 + " WHERE b.bytes_before < " + BATCH_BYTES_MAX + " ORDER BY o.seq";

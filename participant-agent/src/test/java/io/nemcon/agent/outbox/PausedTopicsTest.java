@@ -11,26 +11,36 @@ class PausedTopicsTest {
     private final PausedTopics paused = new PausedTopics();
 
     @Test
-    void aTopicThatRefusesNewMessagesIsLeftAloneForGrowingTimes() {
-        paused.refused(TOPIC, 0, true);
-        assertThat(paused.at(499, true)).containsExactly(TOPIC);
-        assertThat(paused.at(500, true)).isEmpty();
+    void refusedMessagesAreTriedAgainAfterGrowingPauses() {
+        paused.refused(TOPIC, 0);
+        assertThat(paused.retries(TOPIC, 499)).isFalse();
+        assertThat(paused.retries(TOPIC, 500)).isTrue();
 
-        paused.refused(TOPIC, 500, true);
-        assertThat(paused.at(1_499, true)).containsExactly(TOPIC);
-        assertThat(paused.at(1_500, false)).isEmpty();
+        paused.refused(TOPIC, 500);
+        assertThat(paused.retries(TOPIC, 1_499)).isFalse();
+        assertThat(paused.retries(TOPIC, 1_500)).isTrue();
 
         paused.accepted(TOPIC);
-        assertThat(paused.isDoubtful(TOPIC)).isFalse();
+        assertThat(paused.all(1_500)).isEmpty();
         assertThat(paused.lengthMs(TOPIC)).isZero();
     }
 
     @Test
-    void aMessageThatIsRefusedAgainAndAgainDoesNotHoldUpNewOnes() {
-        paused.refused(TOPIC, 0, true);
-        paused.refused(TOPIC, 500, false);
+    void newMessagesPauseBrieflyAndTheirFailuresDoNotPutOffRetries() {
+        paused.refused(TOPIC, 0);
+        paused.refused(TOPIC, 500);
+        assertThat(paused.sends(TOPIC, 999)).isFalse();
+        assertThat(paused.sends(TOPIC, 1_000)).isTrue();
 
-        assertThat(paused.at(501, true)).isEmpty();
-        assertThat(paused.at(501, false)).containsExactly(TOPIC);
+        paused.refused(TOPIC, 1_000);
+        assertThat(paused.retries(TOPIC, 1_500)).isTrue();
+    }
+
+    @Test
+    void aTopicWhoseRefusedMessagesWereDroppedIsForgotten() {
+        paused.refused(TOPIC, 0);
+
+        assertThat(paused.all(60_000)).containsExactly(TOPIC);
+        assertThat(paused.all(600_000)).isEmpty();
     }
 }

@@ -4,18 +4,12 @@ import io.nemcon.agent.outbox.OutboxMessage;
 import io.nemcon.agent.outbox.OutboxTarget;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,28 +27,7 @@ public final class KafkaTarget implements OutboxTarget {
 
     private static final Duration CLOSE_WAIT = Duration.ofSeconds(5);
 
-    /**
-     * Settings for a short wait where nobody answers, since the message is tried again anyway, and without a pause for
-     * more messages to come.
-     */
-    private static final Map<String, String> DEFAULTS = Map.of(
-            ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, "30000",
-            ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, "10000",
-            ProducerConfig.MAX_BLOCK_MS_CONFIG, "3000",
-            ProducerConfig.LINGER_MS_CONFIG, "0");
-
-    /** Settings without which messages could be lost, or change their order. */
-    private static final Map<String, String> FIXED = Map.of(
-            ProducerConfig.ACKS_CONFIG,
-            "all",
-            ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG,
-            "true",
-            ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG,
-            StringSerializer.class.getName(),
-            ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG,
-            ByteArraySerializer.class.getName());
-
-    private final Map<String, Object> settings;
+    private final ProducerSettings settings;
 
     /** Guards the fields below. */
     private final Object lock = new Object();
@@ -67,33 +40,26 @@ public final class KafkaTarget implements OutboxTarget {
 
     private boolean closed;
 
-    private KafkaTarget(Map<String, Object> settings) {
+    private KafkaTarget(ProducerSettings settings) {
         this.settings = settings;
     }
 
     /**
-     * Returns a target that connects with the first message.
+     * Returns a target, after it has tried the settings on a producer. The brokers may be unreachable at this moment.
      *
      * @param settings of Kafka's producer: {@code bootstrap.servers}, and what the brokers ask for. {@code acks},
      *     {@code enable.idempotence} and the serializers are set here
      * @throws IllegalArgumentException if a setting is missing or wrong
      */
     public static KafkaTarget of(Map<String, String> settings) {
-        FIXED.forEach((name, value) -> {
-            if (!value.equals(settings.getOrDefault(name, value))) {
-                throw new IllegalArgumentException("Kafka's setting " + name + "=" + settings.get(name)
-                        + " is not possible here: messages could be lost or change their order; leave it out");
-            }
-        });
-        Map<String, Object> all = new HashMap<>(DEFAULTS);
-        all.putAll(settings);
-        all.putAll(FIXED);
-        try {
-            new ProducerConfig(all);
-        } catch (ConfigException wrong) {
-            throw new IllegalArgumentException("Kafka's settings: " + wrong.getMessage(), wrong);
-        }
-        return new KafkaTarget(all);
+        return new KafkaTarget(new ProducerSettings(settings));
+    }
+
+    @Override
+    public Duration timeout() {
+        Duration usual = OutboxTarget.super.timeout();
+        Duration ofProducer = settings.longestSend().plus(CLOSE_WAIT);
+        return ofProducer.compareTo(usual) > 0 ? ofProducer : usual;
     }
 
     @Override
@@ -143,7 +109,7 @@ public final class KafkaTarget implements OutboxTarget {
                 current = null;
             }
             if (current == null) {
-                current = new KafkaProducer<>(settings);
+                current = settings.newProducer();
                 producer = current;
                 failed = false;
             }

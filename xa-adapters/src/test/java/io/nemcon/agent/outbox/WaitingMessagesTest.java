@@ -2,6 +2,7 @@ package io.nemcon.agent.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.agent.outbox.WaitingMessages.Selection;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.outbox.Outbox;
@@ -18,11 +19,14 @@ class WaitingMessagesTest {
     private static final String TOPIC = "orders";
 
     private final JdbcDataSource database = new JdbcDataSource();
-    private final PausedTopics paused = new PausedTopics();
 
     private List<String> read(long nowMs) throws SQLException {
+        return read(new Selection(false, List.of(), true, List.of()), nowMs);
+    }
+
+    private List<String> read(Selection wanted, long nowMs) throws SQLException {
         return new WaitingMessages(database)
-                .read(OutboxTable.H2, false, paused, nowMs).stream()
+                .read(OutboxTable.H2, false, wanted, nowMs).stream()
                         .map(one -> one.message().text())
                         .toList();
     }
@@ -41,11 +45,10 @@ class WaitingMessagesTest {
             assertThat(read(399)).containsExactly("b1");
             assertThat(read(400)).containsExactly("a1", "a2", "b1");
 
-            paused.refused(TOPIC, 0, true);
-            assertThat(read(499)).isEmpty();
-            paused.refused(TOPIC, 500, false);
-            assertThat(read(501)).containsExactly("b1");
-            assertThat(read(1_500)).containsExactly("a1", "a2", "b1");
+            assertThat(read(new Selection(false, List.of(TOPIC), true, List.of()), 400))
+                    .isEmpty();
+            assertThat(read(new Selection(true, List.of(TOPIC), false, List.of()), 400))
+                    .containsExactly("b1");
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nemcon.agent.outbox.OutboxDelivery;
 import io.nemcon.agent.outbox.OutboxMessage;
+import io.nemcon.agent.outbox.OutboxTarget;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.outbox.Outbox;
@@ -216,6 +217,40 @@ abstract class OutboxConformance {
     }
 
     @Test
+    void messagesWithoutAnAnswerHoldUpTheirOwnKeysAloneAndAreNotSentTwice() throws Exception {
+        nemcon.userTransaction().begin();
+        outbox.send("orders", "a", "slow with a key");
+        outbox.send("orders", null, "slow without a key");
+        nemcon.userTransaction().commit();
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        delivery = OutboxDelivery.start(nemcon, "orders", orders, new OutboxTarget() {
+            @Override
+            public void deliver(OutboxMessage message) {
+                received.add(message);
+            }
+
+            @Override
+            public CompletableFuture<?> begin(OutboxMessage message) {
+                deliver(message);
+                return message.text().startsWith("slow") ? answer : CompletableFuture.completedFuture(message);
+            }
+        });
+        try {
+            awaitTexts("slow with a key", "slow without a key");
+            committed("a2", "b1");
+            outbox.alsoWithoutTransaction().send("orders", null, "no key");
+            outbox.alsoWithoutTransaction().send("mails", "a", "another topic");
+            awaitTexts("b1", "no key", "another topic");
+            assertThat(texts()).doesNotContain("a2");
+        } finally {
+            answer.complete(null);
+        }
+
+        awaitTexts("a2");
+        assertThat(texts()).doesNotHaveDuplicates();
+    }
+
+    @Test
     void theReceiverSeesAllThatWasSent() throws Exception {
         nemcon.userTransaction().begin();
         String id = outbox.send("orders", null, null, Map.of("type", "a=b&c", "empty", ""));
@@ -253,6 +288,9 @@ abstract class OutboxConformance {
         assertThatThrownBy(() -> outbox.send("orders", "a", new byte[Outbox.BODY_MAX + 1]))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("bodyMax");
+        assertThatThrownBy(() -> outbox.send("orders", "a", new byte[Outbox.BODY_MAX], Map.of("h", "x".repeat(50_000))))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("with its key and headers");
         nemcon.userTransaction().rollback();
         assertThat(texts()).isEqualTo(List.of("a2"));
     }

@@ -36,6 +36,12 @@ public interface Outbox {
     int BODY_MAX = 1_000_000;
 
     /**
+     * Maximum number of bytes that key and headers may add to a body of {@link #BODY_MAX} bytes, or to a larger limit
+     * of {@link #bodyMax}. A whole message then fits into the mebibyte that Kafka accepts by default.
+     */
+    int OVERHEAD_MAX = 45_000;
+
+    /**
      * Sends a text, as UTF-8.
      *
      * @param key messages of one key stay in order; null if order does not matter

@@ -1,7 +1,10 @@
 package io.nemcon.spring.boot;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
@@ -15,11 +18,19 @@ public final class ClosedLast implements DisposableBean {
     private static final Logger LOG = LoggerFactory.getLogger(ClosedLast.class);
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final List<Consumer<AutoCloseable>> observers = new ArrayList<>();
 
     /** Adds a resource to be closed. The last one is closed first. */
     public synchronized <T extends AutoCloseable> T add(T resource) {
         opened.push(resource);
+        observers.forEach(observer -> observer.accept(resource));
         return resource;
+    }
+
+    /** Calls the observer with each resource, also with those that are added later. */
+    public synchronized void onEach(Consumer<AutoCloseable> observer) {
+        observers.add(observer);
+        opened.forEach(observer);
     }
 
     @Override

@@ -154,6 +154,13 @@ final class TableOutbox implements Outbox {
         limit("the key of a message to " + topic, key == null ? 0 : key.length(), KEY_MAX, "characters (KEY_MAX)");
         limit("the headers of a message to " + topic, encoded.length(), HEADERS_MAX, "characters (HEADERS_MAX)");
         limit("the body of a message to " + topic, body == null ? 0 : body.length, bodyMax, "bytes (bodyMax)");
+        limit(
+                "a message to " + topic + " with its key and headers",
+                (body == null ? 0L : body.length)
+                        + (key == null ? 0 : key.getBytes(StandardCharsets.UTF_8).length)
+                        + encoded.length(),
+                (long) Math.max(bodyMax, BODY_MAX) + OVERHEAD_MAX,
+                "bytes (bodyMax and OVERHEAD_MAX)");
         for (String name : headers.keySet()) {
             if (name.isEmpty() || name.startsWith(RESERVED)) {
                 throw new IllegalArgumentException("a header of a message to " + topic + " is named '" + name
@@ -162,7 +169,7 @@ final class TableOutbox implements Outbox {
         }
     }
 
-    private static void limit(String what, int length, int max, String unit) {
+    private static void limit(String what, long length, long max, String unit) {
         if (length > max) {
             throw new IllegalArgumentException(what + " has " + length + " of at most " + max + " " + unit);
         }

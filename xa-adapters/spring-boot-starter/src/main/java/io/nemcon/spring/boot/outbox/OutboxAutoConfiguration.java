@@ -1,21 +1,30 @@
 package io.nemcon.spring.boot.outbox;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import io.nemcon.agent.outbox.OutboxTarget;
 import io.nemcon.agent.outbox.TargetProvider;
 import io.nemcon.client.Nemcon;
+import io.nemcon.spring.boot.ClosedLast;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
-import io.nemcon.xa.NemconDataSource;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /** Starts a delivery for each database of the application, if there is a target for messages. */
@@ -25,6 +34,11 @@ public class OutboxAutoConfiguration {
 
     private static final String TARGET = "nemcon.outbox.target";
     private static final String SETTINGS = "nemcon.outbox.settings";
+
+    private static final String HEALTH_WANTED =
+            "${management.health.nemcon.enabled:${management.health.defaults.enabled:true}}";
+
+    private static final String HEALTH_4 = "org.springframework.boot.health.contributor.HealthIndicator";
 
     @Bean
     @ConditionalOnMissingBean
@@ -45,9 +59,75 @@ public class OutboxAutoConfiguration {
                 .open(settings);
     }
 
+    /** Is never lazy, because no other bean would ever ask for it. */
     @Bean
+    @Lazy(false)
     OutboxDeliveries nemconOutboxDeliveries(
-            Nemcon nemcon, ObjectProvider<OutboxTarget> target, ObjectProvider<NemconDataSource> databases) {
-        return new OutboxDeliveries(nemcon, target, databases);
+            Nemcon nemcon, ObjectProvider<OutboxTarget> target, ListableBeanFactory beans, ClosedLast opened) {
+        return new OutboxDeliveries(nemcon, target.getIfAvailable(), beans, opened);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterRegistry.class)
+    @ConditionalOnBean(Nemcon.class)
+    static class Metrics {
+
+        @Bean
+        static OutboxMeters nemconOutboxMeters(OutboxDeliveries deliveries, ObjectProvider<MeterRegistry> registry) {
+            return new OutboxMeters(deliveries, registry);
+        }
+    }
+
+    /** Holds for an application that delivers messages. */
+    static final class HasTarget extends AnyNestedCondition {
+
+        HasTarget() {
+            super(ConfigurationPhase.REGISTER_BEAN);
+        }
+
+        @ConditionalOnBean(OutboxTarget.class)
+        static final class OwnTarget {}
+
+        @ConditionalOnProperty(TARGET)
+        static final class NamedTarget {}
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
+    @ConditionalOnMissingClass(HEALTH_4)
+    @ConditionalOnExpression(HEALTH_WANTED)
+    @ConditionalOnBean(Nemcon.class)
+    @Conditional(HasTarget.class)
+    static class HealthOfSpringBoot3 {
+
+        @Bean
+        org.springframework.boot.actuate.health.HealthIndicator nemconOutboxHealthIndicator(
+                ObjectProvider<OutboxDeliveries> deliveries) {
+            return () -> {
+                OutboxReport report = OutboxReport.of(deliveries.getObject().health());
+                return org.springframework.boot.actuate.health.Health.status(report.status())
+                        .withDetails(report.details())
+                        .build();
+            };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = HEALTH_4)
+    @ConditionalOnExpression(HEALTH_WANTED)
+    @ConditionalOnBean(Nemcon.class)
+    @Conditional(HasTarget.class)
+    static class HealthOfSpringBoot4 {
+
+        @Bean
+        org.springframework.boot.health.contributor.HealthIndicator nemconOutboxHealthIndicator(
+                ObjectProvider<OutboxDeliveries> deliveries) {
+            return () -> {
+                OutboxReport report = OutboxReport.of(deliveries.getObject().health());
+                return org.springframework.boot.health.contributor.Health.status(report.status())
+                        .withDetails(report.details())
+                        .build();
+            };
+        }
     }
 }
