@@ -134,9 +134,9 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
      */
     private Branch begin(BranchId id, BranchContext context) throws SQLException {
         for (int left = pool.getMaximumPoolSize(); ; left--) {
-            Connection connection = borrowIntact();
+            BorrowedConnection borrowed = new BorrowedConnection(pool, borrowIntact());
             try {
-                return database.begin(id, context, new BorrowedConnection(pool, connection));
+                return BranchStart.begin(database, id, context, borrowed);
             } catch (SQLException e) {
                 if (left <= 0 || !String.valueOf(e.getSQLState()).startsWith(CONNECTION_LOST)) {
                     throw e;

@@ -20,7 +20,7 @@ public record SqlText(String sql, boolean onlyReads, boolean mayEnd) {
     /** Work without SQL of the application, which may write. */
     static final SqlText NONE = new SqlText("", false, false);
 
-    private static final Pattern READS = caseless("(?:select|with|values|show|table)\\b");
+    private static final Pattern READS = caseless("(?:select|with|values|show|table|set\\s+transaction)\\b");
 
     /**
      * Words with which a SELECT does more than read: locks, data-changing WITH, sequences, messages, a second

@@ -172,6 +172,11 @@ public final class LocalDatabase implements AdaptedDatabase {
     }
 
     @Override
+    public boolean allowsReadOnlyBranches() {
+        return true;
+    }
+
+    @Override
     public void useAlone(Connection pooled) throws SQLException {
         pooled.setAutoCommit(true);
     }

@@ -244,6 +244,16 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
     }
 
     @Override
+    public boolean setsIsolationInTransaction() {
+        return true;
+    }
+
+    @Override
+    public boolean allowsReadOnlyBranches() {
+        return true;
+    }
+
+    @Override
     public void useAlone(Connection connection) throws SQLException {
         connection.setAutoCommit(true);
     }

@@ -140,6 +140,16 @@ final class PostgresUndoDatabase implements AdaptedDatabase, ChangingServer {
     }
 
     @Override
+    public boolean setsIsolationInTransaction() {
+        return true;
+    }
+
+    @Override
+    public boolean allowsReadOnlyBranches() {
+        return true;
+    }
+
+    @Override
     public void useAlone(Connection connection) throws SQLException {
         settler.settle();
         plain.useAlone(connection);

@@ -29,6 +29,19 @@ public interface AdaptedDatabase {
      */
     WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection connection) throws SQLException;
 
+    /**
+     * Whether a branch gets its isolation level by {@code SET TRANSACTION} as its first statement. Otherwise it is set
+     * on the connection before the branch begins, and the pool resets it.
+     */
+    default boolean setsIsolationInTransaction() {
+        return false;
+    }
+
+    /** Whether a branch may run on a read-only connection. It may not if its vote has to write a row there. */
+    default boolean allowsReadOnlyBranches() {
+        return false;
+    }
+
     /** Puts a connection of the pool into auto-commit mode, for use outside of transactions. */
     void useAlone(Connection connection) throws SQLException;
 

@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.jta.OutcomeUnknownException;
+import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.xa.NemconDataSource;
@@ -120,6 +122,100 @@ public abstract class ClientConformance extends Conformance {
         assertThat(balance(2)).isEqualTo(99);
         assertThat(query(audit, "select string_agg(text, ',') from entry")).isEqualTo("first");
         assertThat(database.prepared()).isEmpty();
+    }
+
+    private TransactionControl beginWithSettings(int isolation, boolean readOnly) throws Exception {
+        transaction.begin();
+        TransactionControl control =
+                TransactionControl.of(nemcon.transactionManager().getTransaction());
+        control.configure(new BranchSettings(isolation, readOnly));
+        return control;
+    }
+
+    private static int isolationOf(NemconDataSource source) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            return connection.getTransactionIsolation();
+        }
+    }
+
+    @Test
+    void theSettingsOfATransactionGiveItAnIsolationLevelThatTheNextOneLacks() throws Exception {
+        require(Trait.ISOLATION_OF_DATA_SOURCE, "its driver sets the level of each branch");
+        NemconDataSource orders = open(ofClient("orders", database.url()).maximumPoolSize(1));
+        int usual = isolationOf(orders);
+        int other = usual == Connection.TRANSACTION_REPEATABLE_READ
+                ? Connection.TRANSACTION_READ_COMMITTED
+                : Connection.TRANSACTION_REPEATABLE_READ;
+
+        beginWithSettings(other, false);
+        update(orders, WITHDRAW_TEN);
+        assertThat(isolationOf(orders)).isEqualTo(other);
+        transaction.commit();
+
+        transaction.begin();
+        assertThat(isolationOf(orders)).isEqualTo(usual);
+        transaction.rollback();
+        assertThat(balance(1)).isEqualTo(90);
+    }
+
+    @Test
+    void theSettingsOfAReadOnlyTransactionLetItCommitAndTheNextOneWrite() throws Exception {
+        NemconDataSource orders = open(ofClient("orders", database.url()).maximumPoolSize(1));
+        NemconDataSource stock = open(ofClient("stock", database.url()).maximumPoolSize(1));
+        for (List<NemconDataSource> sources : List.of(List.of(orders), List.of(orders, stock))) {
+            beginWithSettings(BranchSettings.DEFAULT_ISOLATION, true);
+            for (NemconDataSource source : sources) {
+                // the literal keeps the text from showing that the query only reads
+                assertThat(query(source, "select count(*) from account where 'for' = 'for'"))
+                        .isEqualTo("2");
+            }
+            transaction.commit();
+        }
+
+        transaction.begin();
+        update(orders, WITHDRAW_TEN);
+        transaction.commit();
+
+        assertThat(balance(1)).isEqualTo(90);
+    }
+
+    @Test
+    void aSavepointOfTheTransactionCoversBranchesThatBeginLaterAndRemovesTheMarkOfAFailedPart() throws Exception {
+        require(Trait.SAVEPOINTS, "its driver refuses them there");
+        NemconDataSource orders = open(ofClient("orders", database.url()));
+        NemconDataSource stock = open(ofClient("stock", database.url()));
+        TransactionControl control = beginWithSettings(BranchSettings.DEFAULT_ISOLATION, false);
+        update(orders, WITHDRAW_TEN);
+
+        TransactionControl.Point point = control.setSavepoint();
+        update(orders, WITHDRAW_TEN);
+        update(stock, "update account set balance = 0 where id = 2");
+        assertThatThrownBy(() -> update(orders, "insert into account values (1, 0)"))
+                .isInstanceOf(SQLException.class);
+        control.setRollbackOnlyUntilSavepoint();
+        control.rollbackTo(point);
+        control.release(point);
+        update(stock, "update account set balance = balance + 10 where id = 2");
+        transaction.commit();
+
+        assertThat(balance(1)).isEqualTo(90);
+        assertThat(balance(2)).isEqualTo(110);
+    }
+
+    @Test
+    void aSavepointOfTheTransactionLeavesTheApplicationsOwnMarkWhichStillAllowsStatements() throws Exception {
+        require(Trait.SAVEPOINTS, "its driver refuses them there");
+        NemconDataSource orders = open(ofClient("orders", database.url()));
+        TransactionControl control = beginWithSettings(BranchSettings.DEFAULT_ISOLATION, false);
+        TransactionControl.Point point = control.setSavepoint();
+
+        transaction.setRollbackOnly();
+        control.rollbackTo(point);
+        update(orders, WITHDRAW_TEN);
+
+        assertThat(query(orders, "select balance from account where id = 1")).isEqualTo("90");
+        assertThatThrownBy(transaction::commit).isInstanceOf(RollbackException.class);
+        assertThat(balance(1)).isEqualTo(100);
     }
 
     private void beginWith(NemconDataSource orders, NemconDataSource audit, String entry) throws Exception {

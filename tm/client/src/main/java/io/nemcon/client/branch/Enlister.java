@@ -52,6 +52,11 @@ public interface Enlister {
          */
         void requireActive() throws SQLException;
 
+        /** Returns the isolation level and access mode with which the branch has to begin. */
+        default BranchSettings settings() {
+            return BranchSettings.DEFAULTS;
+        }
+
         /**
          * Whether the transaction's end has begun and relies on locks. The thread loses these locks if the result of a
          * branch is not known, so a branch that its agent has to finish should wait for the agent.

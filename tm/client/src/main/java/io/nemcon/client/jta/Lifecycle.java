@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A thread that waits for the end also waits until the synchronizations have been told.
  *
  * <p>Before ENDING the transaction may be marked: then it can only roll back, for the first reason given. An exception
- * that comes later is added to a reason without one.
+ * that comes later is added to a reason without one. Only the rollback to a savepoint removes a mark, see {@link Mark}.
  */
 final class Lifecycle {
 
@@ -32,6 +32,17 @@ final class Lifecycle {
         BEFORE_COMPLETION,
         ENDING,
         DONE
+    }
+
+    /** How binding a mark for rollback is. The strongest one that was set counts. */
+    enum Mark {
+        NONE,
+        /** A part of the transaction has failed, and a rollback to the savepoint before it removes the mark. */
+        UNTIL_SAVEPOINT,
+        /** The application asked for it. All branches are intact, so further work is harmless. */
+        BY_APPLICATION,
+        /** A timeout or a failure: a further statement might run outside of the transaction. */
+        FINAL
     }
 
     /** Answer to a thread that wants to end the transaction. */
@@ -60,6 +71,8 @@ final class Lifecycle {
     /** Whether another thread rolls it back while the committing one still calls synchronizations. */
     private boolean taken;
 
+    private Mark mark = Mark.NONE;
+    private volatile boolean worksWhenMarked;
     private @Nullable RollbackCause cause;
     private @Nullable Told told;
     private volatile int status = Status.STATUS_ACTIVE;
@@ -80,18 +93,52 @@ final class Lifecycle {
 
     /** Marks it for rollback; false if its end has begun. */
     boolean mark(RollbackCause why) {
+        return mark(why, Mark.FINAL);
+    }
+
+    boolean mark(RollbackCause why, Mark how) {
         lock.lock();
         try {
-            return markLocked(why);
+            return markLocked(why, how);
         } finally {
             lock.unlock();
         }
     }
 
-    private boolean markLocked(RollbackCause why) {
+    /** Removes a mark that was set {@link Mark#UNTIL_SAVEPOINT}, unless a stronger one was set too. */
+    void unmark() {
+        lock.lock();
+        try {
+            if (mark == Mark.UNTIL_SAVEPOINT && stage == Stage.ACTIVE) {
+                mark = Mark.NONE;
+                cause = null;
+                status = Status.STATUS_ACTIVE;
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Lets it accept work although the application has marked it. */
+    void allowWorkWhenMarked() {
+        worksWhenMarked = true;
+    }
+
+    /** Whether it is marked, by nobody but the application, and its end has not begun. */
+    boolean isMarkedByApplication() {
+        lock.lock();
+        try {
+            return stage == Stage.ACTIVE && (mark == Mark.UNTIL_SAVEPOINT || mark == Mark.BY_APPLICATION);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean markLocked(RollbackCause why, Mark how) {
         if (stage != Stage.ACTIVE && stage != Stage.BEFORE_COMPLETION) {
             return false;
         }
+        mark = how.compareTo(mark) > 0 ? how : mark;
         if (cause == null) {
             cause = why;
             status = Status.STATUS_MARKED_ROLLBACK;
@@ -185,12 +232,12 @@ final class Lifecycle {
         lock.lock();
         try {
             if (stage == Stage.ACTIVE) {
-                markLocked(why);
+                markLocked(why, Mark.FINAL);
                 becomeEnding(Status.STATUS_ROLLING_BACK);
                 return Claim.MINE;
             }
             if (stage == Stage.BEFORE_COMPLETION && endedBy != Thread.currentThread()) {
-                markLocked(why);
+                markLocked(why, Mark.FINAL);
                 take();
                 return Claim.MINE;
             }
@@ -321,6 +368,10 @@ final class Lifecycle {
         }
         lock.lock();
         try {
+            if (status == Status.STATUS_ACTIVE
+                    || isMarkedByApplication() && (worksWhenMarked || mark == Mark.UNTIL_SAVEPOINT)) {
+                return "";
+            }
             if (cause != null) {
                 return "tx " + gtrid + " takes no more work: " + cause.inWords();
             }

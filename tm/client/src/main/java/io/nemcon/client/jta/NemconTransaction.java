@@ -1,6 +1,7 @@
 package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.Branch;
+import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.branch.Enlister.BranchFactory;
 import io.nemcon.client.context.TransactionContext;
@@ -54,6 +55,8 @@ public class NemconTransaction implements Transaction {
 
     /** Whether the application was told how it ended. After that no thread has it as its own. */
     private volatile boolean acknowledged;
+
+    private volatile @Nullable TransactionControl control;
 
     /** Whether other processes may have joined it. */
     private volatile boolean handedOut;
@@ -176,8 +179,12 @@ public class NemconTransaction implements Transaction {
     /** Marks it for rollback. Does nothing if it is being rolled back already. */
     @Override
     public void setRollbackOnly() {
+        mark(Lifecycle.Mark.BY_APPLICATION);
+    }
+
+    void mark(Lifecycle.Mark how) {
         RollbackCause why = new RollbackCause(Reason.APPLICATION, "it was marked for rollback by the application");
-        if (!lifecycle.mark(why) && (acknowledged || !lifecycle.isRollingBack())) {
+        if (!lifecycle.mark(why, how) && (acknowledged || !lifecycle.isRollingBack())) {
             throw new IllegalStateException(
                     "tx " + gtrid() + " can't be marked for rollback: its commit or rollback has begun");
         }
@@ -237,7 +244,27 @@ public class NemconTransaction implements Transaction {
     /** Returns the branch of this resource, opened if there is none. */
     Branch enlist(ResourceName resource, BranchFactory factory) throws SQLException {
         context.requireActive();
-        return branches.enlist(resource, resource, factory, context).branch();
+        Branch branch = branches.enlist(resource, resource, factory, context).branch();
+        TransactionControl known = control;
+        if (known != null) {
+            known.enlisted(branch);
+        }
+        return branch;
+    }
+
+    /** Returns its control, which is created when it is first needed. */
+    TransactionControl control() {
+        lock.lock();
+        try {
+            TransactionControl known = control;
+            if (known == null) {
+                known = new TransactionControl(this, lifecycle, branches);
+                control = known;
+            }
+            return known;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -364,13 +391,20 @@ public class NemconTransaction implements Transaction {
 
         @Override
         public void requireActive() throws SQLException {
-            if (deadline.nanosLeft() <= 0 && lifecycle.status() == Status.STATUS_ACTIVE) {
+            if (deadline.nanosLeft() <= 0
+                    && (lifecycle.status() == Status.STATUS_ACTIVE || lifecycle.isMarkedByApplication())) {
                 ending.timeUp();
             }
             String refusal = lifecycle.refusalOfWork();
             if (!refusal.isEmpty()) {
                 throw new SQLTransactionRollbackException(refusal, "40000");
             }
+        }
+
+        @Override
+        public BranchSettings settings() {
+            TransactionControl known = control;
+            return known == null ? BranchSettings.DEFAULTS : known.settings();
         }
 
         @Override

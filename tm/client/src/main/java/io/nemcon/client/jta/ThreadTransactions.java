@@ -8,17 +8,16 @@ import org.jspecify.annotations.Nullable;
 /** The transaction of each thread, and the timeout that the thread asked for. Thread-safe. */
 final class ThreadTransactions {
 
-    private static final class Own {
-        @Nullable
-        NemconTransaction transaction;
-
-        /** 0 for the default. */
-        int timeoutSeconds;
-    }
-
-    /** Not static: each client has its own transactions, and a thread may have one of each. */
+    /**
+     * Not static: each client has its own transactions, and a thread may have one of each. Null between transactions,
+     * so that a thread of a container does not keep the application's class loader.
+     */
     @SuppressWarnings("ThreadLocalUsage")
-    private final ThreadLocal<@Nullable Own> owns = new ThreadLocal<>();
+    private final ThreadLocal<@Nullable NemconTransaction> transactions = new ThreadLocal<>();
+
+    /** Null or 0 for the default. */
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<@Nullable Integer> timeoutsSeconds = new ThreadLocal<>();
 
     /** Null until {@link #keepLocksOf} is called. */
     private volatile @Nullable ThreadHolds locks;
@@ -40,16 +39,13 @@ final class ThreadTransactions {
      */
     @Nullable
     NemconTransaction current() {
-        Own own = owns.get();
-        if (own == null || own.transaction == null) {
+        NemconTransaction transaction = transactions.get();
+        if (transaction != null && transaction.isBehind()) {
+            transaction.metrics().left();
+            transactions.set(null);
             return null;
         }
-        if (own.transaction.isBehind()) {
-            own.transaction.metrics().left();
-            own.transaction = null;
-            return null;
-        }
-        return own.transaction;
+        return transaction;
     }
 
     /**
@@ -62,9 +58,8 @@ final class ThreadTransactions {
 
     /** Sets the calling thread's transaction; null for none. */
     void set(@Nullable NemconTransaction transaction) {
-        Own own = own();
-        NemconTransaction left = own.transaction;
-        own.transaction = transaction;
+        NemconTransaction left = transactions.get();
+        transactions.set(transaction);
         if (left != transaction) {
             tell(left, transaction);
         }
@@ -105,12 +100,12 @@ final class ThreadTransactions {
     }
 
     int timeoutSeconds() {
-        Own own = owns.get();
-        return own == null ? 0 : own.timeoutSeconds;
+        Integer seconds = timeoutsSeconds.get();
+        return seconds == null ? 0 : seconds;
     }
 
     void timeoutSeconds(int seconds) {
-        own().timeoutSeconds = seconds;
+        timeoutsSeconds.set(seconds);
     }
 
     /** An open transaction, as locks see it. */
@@ -125,14 +120,5 @@ final class ThreadTransactions {
         public void whenOver(Runnable action) {
             transaction.whenOver(action);
         }
-    }
-
-    private Own own() {
-        Own own = owns.get();
-        if (own == null) {
-            own = new Own();
-            owns.set(own);
-        }
-        return own;
     }
 }

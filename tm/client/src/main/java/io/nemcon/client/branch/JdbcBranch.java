@@ -1,0 +1,15 @@
+package io.nemcon.client.branch;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** A branch that has a JDBC connection, on which the transaction can set savepoints. */
+public interface JdbcBranch extends Branch {
+
+    /**
+     * Returns a new handle on the branch's one connection. Closing it leaves the branch as it is.
+     *
+     * @throws SQLException if the branch takes no more work
+     */
+    Connection newHandle() throws SQLException;
+}

@@ -1,0 +1,188 @@
+package io.nemcon.client.jta;
+
+import io.nemcon.client.branch.Branch;
+import io.nemcon.client.branch.BranchSettings;
+import io.nemcon.client.branch.JdbcBranch;
+import io.nemcon.core.protocol.Reason;
+import jakarta.transaction.Transaction;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.sql.Savepoint;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * What a framework's transaction manager needs of a transaction, and Jakarta Transactions lacks: an isolation level, a
+ * read-only mode and savepoints. They apply to the JDBC branches of this process, not to messages or other services.
+ * Thread-safe.
+ */
+public final class TransactionControl {
+
+    /** Savepoints that are open in one transaction at the same time. */
+    static final int SAVEPOINTS_MAX = 1_000;
+
+    /** A savepoint of the transaction, which consists of one in each branch. */
+    public static final class Point {
+        private final Map<JdbcBranch, Savepoint> inBranches = new LinkedHashMap<>();
+
+        private Point() {}
+    }
+
+    private final NemconTransaction transaction;
+    private final Lifecycle lifecycle;
+    private final BranchList branches;
+    private final ReentrantLock lock = new ReentrantLock();
+
+    /** The oldest comes first. Guarded by the lock. */
+    private final List<Point> open = new ArrayList<>(0);
+
+    private volatile BranchSettings settings = BranchSettings.DEFAULTS;
+
+    TransactionControl(NemconTransaction transaction, Lifecycle lifecycle, BranchList branches) {
+        this.transaction = transaction;
+        this.lifecycle = lifecycle;
+        this.branches = branches;
+    }
+
+    /**
+     * Returns the control of a transaction.
+     *
+     * @throws IllegalArgumentException if it is not one of Nemcon's
+     */
+    public static TransactionControl of(Transaction transaction) {
+        if (transaction instanceof NemconTransaction ours) {
+            return ours.control();
+        }
+        throw new IllegalArgumentException(transaction + " is not a transaction of Nemcon");
+    }
+
+    /**
+     * Sets how branches begin, and lets the transaction accept statements after {@code setRollbackOnly()}, as a local
+     * transaction does. Call it before the first connection is taken.
+     */
+    public void configure(BranchSettings wanted) {
+        settings = wanted;
+        lifecycle.allowWorkWhenMarked();
+    }
+
+    BranchSettings settings() {
+        return settings;
+    }
+
+    /** Whether the transaction is marked for rollback only because the application asked for that. */
+    public boolean isMarkedByApplication() {
+        return lifecycle.isMarkedByApplication();
+    }
+
+    /** Marks the transaction for rollback. If a savepoint is open, a rollback to it removes the mark. */
+    public void setRollbackOnlyUntilSavepoint() {
+        lock.lock();
+        try {
+            transaction.mark(open.isEmpty() ? Lifecycle.Mark.BY_APPLICATION : Lifecycle.Mark.UNTIL_SAVEPOINT);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Sets a savepoint in every branch. A branch that begins later gets it before its first statement.
+     *
+     * @throws SQLException if the transaction is marked for rollback, or a database refuses
+     */
+    public Point setSavepoint() throws SQLException {
+        lock.lock();
+        try {
+            if (lifecycle.isRollingBack()) {
+                throw new SQLException(transaction + " is marked for rollback, so no savepoint can be set", "25000");
+            }
+            if (open.size() >= SAVEPOINTS_MAX) {
+                throw new SQLException(
+                        transaction + ": limit savepointsMax of " + SAVEPOINTS_MAX + " reached", "54000");
+            }
+            Point point = new Point();
+            for (Enlistment enlisted : branches.all()) {
+                extend(point, enlisted.branch());
+            }
+            open.add(point);
+            return point;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Called before the application gets a connection of this branch. */
+    void enlisted(Branch branch) throws SQLException {
+        lock.lock();
+        try {
+            for (Point point : open) {
+                extend(point, branch);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static void extend(Point point, Branch branch) throws SQLException {
+        if (branch instanceof JdbcBranch jdbc && !point.inBranches.containsKey(jdbc)) {
+            try (Connection connection = jdbc.newHandle()) {
+                point.inBranches.put(jdbc, connection.setSavepoint());
+            }
+        }
+    }
+
+    /**
+     * Undoes the work of every branch since the savepoint, which stays open. Later savepoints end.
+     *
+     * @throws SQLException if that fails in any branch. The whole transaction can then only roll back
+     */
+    public void rollbackTo(Point point) throws SQLException {
+        lock.lock();
+        try {
+            open.subList(indexOf(point) + 1, open.size()).clear();
+            for (Map.Entry<JdbcBranch, Savepoint> one : point.inBranches.entrySet()) {
+                try (Connection connection = one.getKey().newHandle()) {
+                    connection.rollback(one.getValue());
+                }
+            }
+            lifecycle.unmark();
+        } catch (SQLException | RuntimeException failed) {
+            lifecycle.mark(new RollbackCause(Reason.APPLICATION, "its rollback to a savepoint failed", failed));
+            throw failed;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Ends the savepoint and all later ones. The work stays. */
+    public void release(Point point) throws SQLException {
+        lock.lock();
+        try {
+            open.subList(indexOf(point), open.size()).clear();
+            for (Map.Entry<JdbcBranch, Savepoint> one : point.inBranches.entrySet()) {
+                release(one.getKey(), one.getValue());
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static void release(JdbcBranch branch, Savepoint savepoint) throws SQLException {
+        try (Connection connection = branch.newHandle()) {
+            connection.releaseSavepoint(savepoint);
+        } catch (SQLFeatureNotSupportedException keptUntilTheEnd) {
+            // some databases release savepoints only with their transaction
+        }
+    }
+
+    private int indexOf(Point point) throws SQLException {
+        int index = open.indexOf(point);
+        if (index < 0) {
+            throw new SQLException("this savepoint is not open in " + transaction, "3B001");
+        }
+        return index;
+    }
+}

@@ -1,0 +1,73 @@
+package io.nemcon.xa;
+
+import io.nemcon.client.branch.BranchSettings;
+import io.nemcon.client.branch.Enlister.BranchContext;
+import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.spi.AdaptedDatabase;
+import io.nemcon.xa.spi.BorrowedConnection;
+import io.nemcon.xa.spi.WorkBranch;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/** Begins a branch with the isolation level and access mode that its transaction asks for. */
+final class BranchStart {
+
+    private BranchStart() {}
+
+    /** See {@link AdaptedDatabase#begin}. */
+    static WorkBranch begin(AdaptedDatabase database, BranchId id, BranchContext context, BorrowedConnection borrowed)
+            throws SQLException {
+        BranchSettings settings = context.settings();
+        boolean isolated = settings.isolation() != BranchSettings.DEFAULT_ISOLATION;
+        boolean inTransaction = isolated && database.setsIsolationInTransaction();
+        try {
+            if (isolated && !inTransaction) {
+                borrowed.connection().setTransactionIsolation(settings.isolation());
+            }
+            if (settings.readOnly() && database.allowsReadOnlyBranches()) {
+                setReadOnly(borrowed.connection());
+            }
+        } catch (SQLException e) {
+            borrowed.discard();
+            throw e;
+        }
+        WorkBranch branch = database.begin(id, context, borrowed);
+        if (inTransaction) {
+            setIsolation(branch, settings.isolation());
+        }
+        return branch;
+    }
+
+    /** The mode is only a hint, which some drivers refuse once a connection is open. */
+    private static void setReadOnly(Connection connection) throws SQLException {
+        try {
+            connection.setReadOnly(true);
+        } catch (SQLException refused) {
+            if (connection.isClosed()) {
+                throw refused;
+            }
+        }
+    }
+
+    private static void setIsolation(WorkBranch branch, int level) throws SQLException {
+        try (Connection handle = branch.newHandle();
+                Statement statement = handle.createStatement()) {
+            statement.execute("set transaction isolation level " + nameOf(level));
+        } catch (SQLException e) {
+            branch.rollback();
+            branch.release();
+            throw e;
+        }
+    }
+
+    private static String nameOf(int level) throws SQLException {
+        return switch (level) {
+            case Connection.TRANSACTION_READ_UNCOMMITTED -> "read uncommitted";
+            case Connection.TRANSACTION_READ_COMMITTED -> "read committed";
+            case Connection.TRANSACTION_REPEATABLE_READ -> "repeatable read";
+            case Connection.TRANSACTION_SERIALIZABLE -> "serializable";
+            default -> throw new SQLException(level + " is not an isolation level of java.sql.Connection", "22023");
+        };
+    }
+}
