@@ -79,6 +79,7 @@
     <pooled-jms.version>3.1.9</pooled-jms.version>
     <jakarta.servlet.version>6.0.0</jakarta.servlet.version>
     <kafka.version>4.4.0</kafka.version>
+    <hibernate.oldest.version>6.6.53.Final</hibernate.oldest.version>
     <hikari.version>7.1.0</hikari.version>
     <h2.version>2.5.252</h2.version>
     <postgresql.version>42.7.13</postgresql.version>

@@ -6,12 +6,14 @@ module io.nemcon.xa {
     requires java.logging;
     requires org.slf4j;
 
-    // The application brings the drivers that it uses.
+    // The application brings the drivers that it uses, and Hibernate.
     requires static com.h2database;
+    requires static org.hibernate.orm.core;
     requires static org.mariadb.jdbc;
     requires static org.postgresql.jdbc;
 
     exports io.nemcon.xa;
+    exports io.nemcon.xa.hibernate;
     exports io.nemcon.xa.spi;
     exports io.nemcon.xa.undo;
     exports io.nemcon.xa.undo.install;

@@ -1,6 +1,7 @@
 package io.nemcon.frameworks.hibernate;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.xa.hibernate.NemconJtaPlatform;
 import jakarta.persistence.PersistenceUnitTransactionType;
 import javax.sql.DataSource;
 import org.hibernate.SessionFactory;
