@@ -234,6 +234,7 @@ public final class NemconDataSourceBuilder {
      * @throws IllegalStateException if there is no URL, or the agent already has a database of this name
      */
     public NemconDataSource build() throws SQLException {
+        DataSource source = plainSource();
         PoolSettings given = new PoolSettings(name, poolConfig, source == null ? urlOrNone() : urlOf(source));
         boolean local = Mode.of(properties.get(Mode.PROPERTY)) == Mode.LOCAL;
         DatabaseAdapter adapter = source == null ? adapter(given.url()) : null;
@@ -278,6 +279,22 @@ public final class NemconDataSourceBuilder {
         }
         return new NemconDataSource(
                 name, enlister, registrar, database, pool, admission, intactness, transactionRequired);
+    }
+
+    /** The Spring Boot starter may have enlisted the given pool already. Then the pool underneath is used. */
+    private @Nullable DataSource plainSource() throws SQLException {
+        DataSource given = source;
+        return given != null && wrapsOneOfOurs(given)
+                ? given.unwrap(NemconDataSource.class).unwrap(HikariDataSource.class)
+                : given;
+    }
+
+    private static boolean wrapsOneOfOurs(DataSource given) {
+        try {
+            return given.isWrapperFor(NemconDataSource.class);
+        } catch (SQLException | RuntimeException doesNotTell) {
+            return false;
+        }
     }
 
     private void logWhoDecides(AdaptedDatabase database) throws SQLException {

@@ -73,6 +73,11 @@ public final class TransactionControl {
         return settings;
     }
 
+    /** Whether any resource of this process takes part in the transaction. */
+    public boolean hasBranches() {
+        return !branches.all().isEmpty();
+    }
+
     /** Whether the transaction is marked for rollback only because the application asked for that. */
     public boolean isMarkedByApplication() {
         return lifecycle.isMarkedByApplication();

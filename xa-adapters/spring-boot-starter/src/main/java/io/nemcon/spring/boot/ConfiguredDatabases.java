@@ -8,14 +8,20 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.DatabaseResourceAdapter;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
+import org.springframework.util.StringUtils;
 
 /** Opens databases by their properties, and migrates their tables. */
 final class ConfiguredDatabases {
@@ -46,52 +52,84 @@ final class ConfiguredDatabases {
      * @throws DatabaseRefusedException if it does not answer, or can't take part in transactions
      */
     NemconDataSource open(String resource, String prefix) {
-        DatabaseProperties wanted = binder.bindOrCreate(prefix, DatabaseProperties.class);
-        NemconDataSourceBuilder builder =
-                builder(resource, prefix).mode(wanted.getMode()).pool(pool -> bindPool(prefix, pool));
-        if (wanted.getUrl() != null) {
-            builder.url(wanted.getUrl());
-        }
-        if (wanted.getXaDataSource() != null) {
-            builder.xaDataSource(wanted.getXaDataSource());
-        }
-        if (wanted.getUsername() != null) {
-            builder.user(wanted.getUsername());
-        }
-        if (wanted.getPassword() != null) {
-            builder.password(wanted.getPassword());
-        }
-        wanted.getProperties().forEach(builder::property);
-        NemconDataSource database = open(resource, prefix, builder);
-        recoverables.add(() -> new DatabaseResourceAdapter().open(addressOf(resource, wanted)));
+        DatabaseProperties wanted = propertiesOf(prefix);
+        NemconDataSource database = open(resource, prefix, wanted, pool -> configure(pool, prefix, wanted));
         migrations.run(resource, wanted, database);
         return database;
     }
 
-    private static ResourceAddress addressOf(String resource, DatabaseProperties wanted) {
+    /** Opens a read-only pool that takes no part in transactions, such as that of a standby. */
+    HikariDataSource openReadOnly(String name, String prefix) {
+        DatabaseProperties wanted = propertiesOf(prefix);
+        HikariDataSource pool = new HikariDataSource();
+        pool.setPoolName(name);
+        configure(pool, prefix, wanted);
+        wanted.getProperties().forEach(pool::addDataSourceProperty);
+        pool.setReadOnly(true);
+        return closedLast.add(pool);
+    }
+
+    DatabaseProperties propertiesOf(String prefix) {
+        return binder.bindOrCreate(prefix, DatabaseProperties.class);
+    }
+
+    /** Opens a database in place of a pool, with the settings that were read from that pool. */
+    NemconDataSource inPlaceOf(HikariConfig settings, String resource, String prefix) {
+        return open(resource, prefix, propertiesOf(prefix), pool -> {
+            String name = pool.getPoolName();
+            settings.copyStateTo(pool);
+            if (pool.getPoolName() == null) {
+                pool.setPoolName(name);
+            }
+        });
+    }
+
+    /** Opens a database that takes its connections from a pool of the application, and so can't prepare. */
+    NemconDataSource over(DataSource pool, int size, String resource, String prefix) {
+        return build(
+                resource, prefix, builder(resource, prefix).dataSource(pool).maximumPoolSize(size));
+    }
+
+    private NemconDataSource open(
+            String resource, String prefix, DatabaseProperties wanted, Consumer<HikariConfig> settings) {
         Map<String, String> properties = new HashMap<>(wanted.getProperties());
-        properties.put(Mode.PROPERTY, wanted.getMode().label());
         if (wanted.getXaDataSource() != null) {
             properties.put(ResourceAddress.DRIVER_CLASS, wanted.getXaDataSource());
         }
-        String url = wanted.getUrl() == null ? wanted.getHikari().getJdbcUrl() : wanted.getUrl();
-        return new ResourceAddress(
-                new ResourceName(resource),
-                url == null ? "" : url,
-                wanted.getUsername() == null ? wanted.getHikari().getUsername() : wanted.getUsername(),
-                wanted.getPassword() == null ? wanted.getHikari().getPassword() : wanted.getPassword(),
-                properties);
+        HikariConfig pool = new HikariConfig();
+        NemconDataSourceBuilder builder =
+                builder(resource, prefix).pool(settings).pool(set -> set.copyStateTo(pool));
+        String url = pool.getJdbcUrl();
+        if (url != null) {
+            builder.url(url);
+        }
+        properties.putIfAbsent(Mode.PROPERTY, modeOf(wanted, url).label());
+        properties.forEach(builder::property);
+        NemconDataSource database = build(resource, prefix, builder);
+        ResourceAddress address = new ResourceAddress(
+                new ResourceName(resource), url == null ? "" : url, pool.getUsername(), pool.getPassword(), properties);
+        recoverables.add(() -> new DatabaseResourceAdapter().open(address));
+        return database;
     }
 
-    /** Opens a database in place of a pool that has not been started, with that pool's settings. */
-    NemconDataSource inPlaceOf(HikariDataSource pool, String resource, String prefix) {
-        return open(resource, prefix, builder(resource, prefix).pool(config -> {
-            String name = config.getPoolName();
-            pool.copyStateTo(config);
-            if (config.getPoolName() == null) {
-                config.setPoolName(name);
-            }
-        }));
+    private static Mode modeOf(DatabaseProperties wanted, @Nullable String url) {
+        if (wanted.getMode() != null) {
+            return wanted.getMode();
+        }
+        boolean byDriver =
+                wanted.getXaDataSource() != null || wanted.getProperties().containsKey(ResourceAddress.DRIVER_CLASS);
+        return byDriver || url == null || Adapters.forUrl(url) != null ? Mode.TWO_PHASE : Mode.LOCAL;
+    }
+
+    /** Binds the properties onto the pool's settings, so that those without a property stay as they are. */
+    private void configure(HikariConfig pool, String prefix, DatabaseProperties wanted) {
+        binder.bind(prefix + ".hikari", Bindable.ofInstance(pool));
+        Optional.ofNullable(wanted.getUrl()).ifPresent(pool::setJdbcUrl);
+        Optional.ofNullable(wanted.getUsername()).ifPresent(pool::setUsername);
+        Optional.ofNullable(wanted.getPassword()).ifPresent(pool::setPassword);
+        Optional.ofNullable(wanted.getDriverClassName())
+                .filter(StringUtils::hasText)
+                .ifPresent(pool::setDriverClassName);
     }
 
     private NemconDataSourceBuilder builder(String resource, String prefix) {
@@ -102,16 +140,11 @@ final class ConfiguredDatabases {
         }
     }
 
-    private NemconDataSource open(String resource, String prefix, NemconDataSourceBuilder builder) {
+    private NemconDataSource build(String resource, String prefix, NemconDataSourceBuilder builder) {
         try {
             return closedLast.add(builder.build());
         } catch (SQLException | IllegalStateException | IllegalArgumentException refused) {
             throw new DatabaseRefusedException(resource, prefix, refused);
         }
-    }
-
-    /** Binds the properties onto the pool's settings, so that those without a property stay as they are. */
-    private void bindPool(String prefix, HikariConfig pool) {
-        binder.bind(prefix + ".hikari", Bindable.ofInstance(pool));
     }
 }

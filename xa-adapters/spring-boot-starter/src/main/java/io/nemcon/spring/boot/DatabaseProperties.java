@@ -25,8 +25,20 @@ public class DatabaseProperties {
     /** Login password of the database. */
     private @Nullable String password;
 
-    /** Mode of the database in transactions: two-phase, or undo for a database that can't prepare. */
-    private Mode mode = Mode.TWO_PHASE;
+    /** Class of the JDBC driver, if that does not register itself. */
+    private @Nullable String driverClassName;
+
+    /**
+     * Mode of the database in transactions: two-phase, undo, or local. Default: two-phase, or local if Nemcon has no
+     * adapter for the URL.
+     */
+    private @Nullable Mode mode;
+
+    /**
+     * Whether the database takes part in transactions. Turn it off for a read replica, or for a DataSource bean of this
+     * name whose statements are meant to commit by themselves.
+     */
+    private boolean enlist = true;
 
     /** Additional properties for the JDBC driver. */
     private Map<String, String> properties = new LinkedHashMap<>();
@@ -74,12 +86,28 @@ public class DatabaseProperties {
         this.password = password;
     }
 
-    public Mode getMode() {
+    public @Nullable String getDriverClassName() {
+        return driverClassName;
+    }
+
+    public void setDriverClassName(@Nullable String driverClassName) {
+        this.driverClassName = driverClassName;
+    }
+
+    public @Nullable Mode getMode() {
         return mode;
     }
 
-    public void setMode(Mode mode) {
+    public void setMode(@Nullable Mode mode) {
         this.mode = mode;
+    }
+
+    public boolean isEnlist() {
+        return enlist;
+    }
+
+    public void setEnlist(boolean enlist) {
+        this.enlist = enlist;
     }
 
     public Map<String, String> getProperties() {

@@ -1,21 +1,19 @@
 package io.nemcon.spring.boot;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.xa.NemconDataSource;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionBuilder;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
@@ -28,8 +26,8 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
 
     static final String PREFIX = "nemcon.datasource";
 
-    /** Name of the bean that Spring Boot makes for an only database. */
-    private static final String ONLY = "dataSource";
+    /** Keys, in Spring Boot's uniform notation, that may also be about a data source of the application's own. */
+    private static final Set<String> OF_OWN_DATA_SOURCES = Set.of("enlist", "mode");
 
     private final Environment environment;
     private final ConfigurableListableBeanFactory beans;
@@ -49,14 +47,22 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
                 }
                 continue; // the application has made it itself
             }
+            boolean enlisted = Binder.get(environment)
+                    .bind(prefixOf(name) + ".enlist", Boolean.class)
+                    .orElse(true);
+            BeanDefinitionBuilder definition = enlisted
+                    ? BeanDefinitionBuilder.genericBeanDefinition(
+                            NemconDataSource.class, () -> databases().open(name, prefixOf(name)))
+                    : BeanDefinitionBuilder.genericBeanDefinition(
+                            HikariDataSource.class, () -> databases().openReadOnly(name, prefixOf(name)));
             registry.registerBeanDefinition(
                     name,
-                    BeanDefinitionBuilder.genericBeanDefinition(NemconDataSource.class, () -> open(name))
-                            .setPrimary(primary)
+                    definition
+                            .setPrimary(primary && enlisted)
                             .addDependsOn(NemconAutoConfiguration.CLIENT)
                             .setDestroyMethodName("") // ClosedLast does it
                             .getBeanDefinition());
-            primary = false;
+            primary &= !enlisted;
         }
     }
 
@@ -65,18 +71,11 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
      * argument may override a password, say, of any of them: that makes it neither the primary one nor another one.
      */
     private Iterable<String> names() {
-        List<ConfigurationPropertySource> sources = new ArrayList<>();
-        // What overrides others comes last.
-        ConfigurationPropertySources.get(environment).forEach(source -> sources.add(0, source));
-        ConfigurationPropertyName prefix = ConfigurationPropertyName.of(PREFIX);
-        int level = prefix.getNumberOfElements();
+        int level = ConfigurationPropertyName.of(PREFIX).getNumberOfElements();
         Map<String, String> names = new LinkedHashMap<>();
-        for (ConfigurationPropertySource source : sources) {
-            if (source instanceof IterableConfigurationPropertySource properties) {
-                properties.stream()
-                        .filter(prefix::isAncestorOf)
-                        .forEach(property -> names.putIfAbsent(
-                                property.getElement(level, Form.UNIFORM), property.getElement(level, Form.ORIGINAL)));
+        for (ConfigurationPropertyName property : PropertyNames.below(environment, PREFIX)) {
+            if (!OF_OWN_DATA_SOURCES.contains(property.getLastElement(Form.UNIFORM))) {
+                names.putIfAbsent(property.getElement(level, Form.UNIFORM), property.getElement(level, Form.ORIGINAL));
             }
         }
         return names.values();
@@ -89,7 +88,7 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
     private boolean hasPrimary(BeanDefinitionRegistry registry) {
         for (String there : beans.getBeanNamesForType(DataSource.class, true, false)) {
             BeanDefinition known = registry.getBeanDefinition(there);
-            if (there.equals(ONLY)) {
+            if (there.equals(OnlyDatabase.BEAN)) {
                 known.setPrimary(true);
             }
             if (known.isPrimary()) {
@@ -99,10 +98,13 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
         return false;
     }
 
-    private NemconDataSource open(String name) {
-        // As Spring Boot writes it: a bean name may have capital letters, and what properties are bound by may not.
-        String prefix =
-                ConfigurationPropertyName.adapt(PREFIX + "." + name, '.').toString();
-        return beans.getBean(ConfiguredDatabases.class).open(name, prefix);
+    /** Returns the prefix of a database's properties. A bean name may have capital letters, and a prefix may not. */
+    static String prefixOf(String name) {
+        return ConfigurationPropertyName.adapt(PREFIX + "." + name.replace('.', '-'), '.')
+                .toString();
+    }
+
+    private ConfiguredDatabases databases() {
+        return beans.getBean(ConfiguredDatabases.class);
     }
 }

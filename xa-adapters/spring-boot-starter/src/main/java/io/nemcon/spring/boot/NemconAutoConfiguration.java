@@ -1,18 +1,25 @@
 package io.nemcon.spring.boot;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.metrics.MetricSink;
-import io.nemcon.spring.boot.joined.ParticipatingTransactionManager;
-import io.nemcon.xa.NemconDataSource;
+import io.nemcon.spring.boot.transaction.SpringTransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import jakarta.transaction.UserTransaction;
 import java.nio.file.Path;
-import javax.sql.DataSource;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -28,22 +35,26 @@ import org.springframework.transaction.jta.JtaTransactionManager;
  */
 @AutoConfiguration(
         beforeName = {
-            "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
+            BootTypes.DATA_SOURCE_3,
             "org.springframework.boot.autoconfigure.transaction.jta.JtaAutoConfiguration",
             "org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration",
-            "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+            BootTypes.DATA_SOURCE_4,
             "org.springframework.boot.transaction.jta.autoconfigure.JtaAutoConfiguration",
             "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration"
         })
 @ConditionalOnProperty(prefix = "nemcon", name = "enabled", matchIfMissing = true)
 @EnableConfigurationProperties(NemconProperties.class)
-@Import(NamedDatabases.class)
+@Import({OnlyDatabase.class, NamedDatabases.class})
 public class NemconAutoConfiguration {
 
     /** Name of the client's bean. */
     static final String CLIENT = "nemcon";
 
-    @Bean
+    static final String CLOSED_LAST = "nemconClosedLast";
+
+    private static final Logger LOG = LoggerFactory.getLogger(NemconAutoConfiguration.class);
+
+    @Bean(name = CLOSED_LAST)
     static ClosedLast nemconClosedLast() {
         return new ClosedLast();
     }
@@ -95,8 +106,8 @@ public class NemconAutoConfiguration {
     }
 
     @Bean
-    static PoolOfSpringBoot nemconPoolOfSpringBoot(ConfigurableListableBeanFactory beans) {
-        return new PoolOfSpringBoot(beans);
+    static OwnDataSources nemconOwnDataSources(ConfigurableListableBeanFactory beans) {
+        return new OwnDataSources(beans);
     }
 
     @Bean
@@ -104,22 +115,49 @@ public class NemconAutoConfiguration {
         return new OtherTransactionManagers(beans);
     }
 
-    @Bean
+    @Bean(name = "transactionManager")
     @ConditionalOnMissingBean(TransactionManager.class)
-    public JtaTransactionManager transactionManager(Nemcon nemcon) {
-        // Services with JPA need this class or a subclass of it, and do not start with another one.
-        return new ParticipatingTransactionManager(nemcon);
+    JtaTransactionManager customizedTransactionManager(
+            Nemcon nemcon, ListableBeanFactory beans, Environment environment) {
+        List<ConfigurationPropertyName> ignored = PropertyNames.below(environment, "spring.jta");
+        if (!ignored.isEmpty()) {
+            LOG.warn("{} have no effect: Nemcon manages transactions, and is configured by nemcon.*", ignored);
+        }
+        JtaTransactionManager manager = new SpringTransactionManager(nemcon, beans);
+        BootTypes.customize(manager, beans);
+        return manager;
     }
 
-    /** The only database of an application, by Spring Boot's own properties. */
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnMissingBean(DataSource.class)
-    @ConditionalOnProperty("spring.datasource.url")
-    static class OneDatabase {
+    /** Creates a transaction manager like that of the bean, without the application's customizers and translators. */
+    public JtaTransactionManager transactionManager(Nemcon nemcon) {
+        return new SpringTransactionManager(nemcon, new StaticListableBeanFactory());
+    }
 
-        @Bean(destroyMethod = "")
-        NemconDataSource dataSource(ConfiguredDatabases databases, ResourceNames names) {
-            return databases.open(names.database(), "spring.datasource");
+    @Bean(destroyMethod = "")
+    @ConditionalOnMissingBean(UserTransaction.class)
+    LockingTransaction nemconUserTransaction(Nemcon nemcon) {
+        return nemcon.userTransaction();
+    }
+
+    @Bean(destroyMethod = "")
+    @ConditionalOnMissingBean
+    jakarta.transaction.TransactionManager nemconJakartaTransactionManager(Nemcon nemcon) {
+        return nemcon.transactionManager();
+    }
+
+    @Bean(destroyMethod = "")
+    @ConditionalOnMissingBean
+    TransactionSynchronizationRegistry nemconSynchronizationRegistry(Nemcon nemcon) {
+        return nemcon.synchronizationRegistry();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean")
+    static class Jpa {
+
+        @Bean
+        static OwnPersistenceUnits nemconOwnPersistenceUnits(ConfigurableListableBeanFactory beans) {
+            return new OwnPersistenceUnits(beans);
         }
     }
 }

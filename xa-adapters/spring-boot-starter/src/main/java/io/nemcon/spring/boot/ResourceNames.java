@@ -11,6 +11,11 @@ public final class ResourceNames {
 
     private static final String SPRING_NAME = "spring.datasource.name";
 
+    private static final String NOT_IN_NAMES = "[^A-Za-z0-9._-]";
+
+    /** Characters of a bean's name that a resource's name keeps. A hash stands for the rest. */
+    private static final int BEAN_LENGTH_MAX = 36;
+
     private final Environment environment;
 
     ResourceNames(Environment environment) {
@@ -23,6 +28,19 @@ public final class ResourceNames {
         return said == null ? of("") : said;
     }
 
+    /** Returns the name of the database behind a DataSource bean of the application's own. */
+    String ofDataSource(String bean) {
+        if (bean.equals(OnlyDatabase.BEAN)) {
+            return database();
+        }
+        String plain = bean.replaceAll(NOT_IN_NAMES, "-");
+        return of(
+                plain.equals(bean) && plain.length() <= BEAN_LENGTH_MAX
+                        ? "-" + plain
+                        : "-" + plain.substring(0, Math.min(plain.length(), BEAN_LENGTH_MAX)) + "-"
+                                + Integer.toHexString(bean.hashCode()));
+    }
+
     /**
      * Returns a name made from the application's.
      *
@@ -32,7 +50,7 @@ public final class ResourceNames {
         String application =
                 environment.getProperty("nemcon.name", environment.getProperty("spring.application.name", ""));
         String name =
-                application.isBlank() ? "application" : application.strip().replaceAll("[^A-Za-z0-9._-]", "-");
+                application.isBlank() ? "application" : application.strip().replaceAll(NOT_IN_NAMES, "-");
         return name.substring(0, Math.min(name.length(), ResourceName.LENGTH_MAX - what.length())) + what;
     }
 }

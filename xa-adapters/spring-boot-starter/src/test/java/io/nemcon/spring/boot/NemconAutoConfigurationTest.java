@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nemcon.client.Nemcon;
 import io.nemcon.xa.NemconDataSource;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,19 +22,27 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
+import org.springframework.boot.autoconfigure.jdbc.JdbcConnectionDetails;
 import org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration;
 import org.springframework.boot.autoconfigure.transaction.jta.JtaAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -223,11 +233,89 @@ class NemconAutoConfigurationTest {
     }
 
     @Test
-    void whatTheApplicationMadeItselfStays() {
+    void aDataSourceOfTheApplicationGoesBeforeTheUrlAndTakesPart() {
         application
-                .withBean("orders", DataSource.class, () -> new org.h2.jdbcx.JdbcDataSource())
-                .withPropertyValues("spring.datasource.url=" + url("boot_own"))
-                .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(NemconDataSource.class));
+                .withBean("orders", DataSource.class, () -> new DriverManagerDataSource(url("boot_own")))
+                .withPropertyValues("spring.datasource.url=" + url("boot_unused"))
+                .run(context -> {
+                    assertThat(context).hasNotFailed().hasSingleBean(DataSource.class);
+                    assertThat(context.getBean(DriverManagerDataSource.class)
+                                    .unwrap(NemconDataSource.class)
+                                    .name())
+                            .hasToString("shop-orders");
+                });
+    }
+
+    @Test
+    void aDataSourceStaysAsItIsUnderATransactionManagerOfTheApplication() {
+        DataSource own = new DriverManagerDataSource(url("boot_own_manager"));
+        application
+                .withBean(DataSource.class, () -> own)
+                .withBean(JdbcTransactionManager.class, () -> new JdbcTransactionManager(own))
+                .run(context -> assertThat(context.getBean(DataSource.class)).isSameAs(own));
+    }
+
+    /** Testcontainers and Docker Compose provide them, and the URL is then that of the developer's real database. */
+    @Test
+    void connectionDetailsGoBeforeTheUrl() {
+        application
+                .withBean(JdbcConnectionDetails.class, () -> new ContainerDetails(url("boot_container")))
+                .withPropertyValues("spring.datasource.url=" + url("boot_real"))
+                .run(context -> assertThat(new JdbcTemplate(context.getBean(NemconDataSource.class))
+                                .queryForObject("SELECT DATABASE()", String.class))
+                        .isEqualTo("BOOT_CONTAINER"));
+    }
+
+    private record ContainerDetails(String getJdbcUrl) implements JdbcConnectionDetails {
+        @Override
+        public String getUsername() {
+            return "sa";
+        }
+
+        @Override
+        public String getPassword() {
+            return "";
+        }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void propertiesThatHaveNoEffectAreNamed(CapturedOutput output) {
+        application
+                .withPropertyValues(
+                        "spring.datasource.url=" + url("boot_ignored"),
+                        "spring.datasource.hikari.minimum-idle=1",
+                        "spring.datasource.tomcat.max-active=3",
+                        "spring.jta.enabled=false")
+                .run(context -> assertThat(output)
+                        .contains(
+                                "[spring.datasource.tomcat.max-active] have no effect",
+                                "[spring.jta.enabled] have no effect"));
+    }
+
+    @Test
+    void aDatabaseWithoutAnAdapterTakesPartInLocalModeByItsUrl() throws SQLException {
+        System.setProperty(
+                "derby.stream.error.file", Path.of("target", "derby.log").toString());
+        DriverManager.getConnection("jdbc:derby:memory:boot_local;create=true").close();
+        application
+                .withPropertyValues("spring.datasource.url=jdbc:derby:memory:boot_local")
+                .run(context -> assertThat(context).hasNotFailed().hasSingleBean(NemconDataSource.class));
+    }
+
+    @Test
+    void anApplicationWithoutAJdbcDriverStartsWithoutADataSource() {
+        ClassLoader noDrivers = new FilteredClassLoader(
+                FilteredClassLoader.PackageFilter.of("org.h2", "org.apache.derby"),
+                FilteredClassLoader.ClassPathResourceFilter.of(
+                        new ClassPathResource("META-INF/services/java.sql.Driver")));
+        SpringApplication caller = new SpringApplication(new DefaultResourceLoader(noDrivers), WithSpringJdbc.class);
+        caller.setWebApplicationType(WebApplicationType.NONE);
+
+        try (ConfigurableApplicationContext context = caller.run("--nemcon.in-memory=true")) {
+            assertThat(context.getBeanNamesForType(DataSource.class)).isEmpty();
+            assertThat(context.getBeanNamesForType(JtaTransactionManager.class)).hasSize(1);
+        }
     }
 
     @Test
@@ -269,6 +357,9 @@ class NemconAutoConfigurationTest {
     @Configuration
     @EnableAutoConfiguration
     static class Empty {}
+
+    @ImportAutoConfiguration({NemconAutoConfiguration.class, DataSourceAutoConfiguration.class})
+    static class WithSpringJdbc {}
 
     /** Changes two databases, or neither. */
     @Configuration

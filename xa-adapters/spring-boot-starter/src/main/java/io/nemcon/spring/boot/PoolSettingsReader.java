@@ -1,0 +1,129 @@
+package io.nemcon.spring.boot;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.xa.NemconDataSourceBuilder;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
+import org.springframework.util.ClassUtils;
+
+/** Reads from a data source of the application how it connects. Other pools than HikariCP are read by their getters. */
+final class PoolSettingsReader {
+
+    private static final String DRUID = "com.alibaba.druid.pool.DruidDataSource";
+
+    /** Libraries whose data sources always lead to the same database, so that their connections may be pooled again. */
+    private static final List<String> PLAIN = List.of(
+            "com.zaxxer.hikari.",
+            "org.apache.tomcat.",
+            "org.apache.commons.dbcp2.",
+            "com.mchange.",
+            "io.agroal.",
+            "oracle.",
+            "org.postgresql.",
+            "org.mariadb.",
+            "com.mysql.",
+            "com.microsoft.sqlserver.",
+            "com.ibm.db2.",
+            "org.h2.",
+            "org.hsqldb.",
+            "org.apache.derby.",
+            "org.sqlite.",
+            DRUID);
+
+    private PoolSettingsReader() {}
+
+    /** Returns the settings of an equivalent pool; null if the data source does anything that they would not cover. */
+    static @Nullable HikariConfig settingsOf(DataSource source) throws SQLException {
+        if (source instanceof HikariDataSource pool) {
+            boolean byUrl =
+                    pool.getJdbcUrl() != null && pool.getDataSource() == null && pool.getDataSourceClassName() == null;
+            return byUrl && pool.getClass() == HikariDataSource.class ? pool : null;
+        }
+        if (source instanceof EmbeddedDatabase) {
+            return source.isWrapperFor(SimpleDriverDataSource.class)
+                    ? ofDriver(source.unwrap(SimpleDriverDataSource.class))
+                    : null;
+        }
+        if (source instanceof AbstractDriverBasedDataSource driver) {
+            return source.getClass().getName().startsWith("org.springframework.") ? ofDriver(driver) : null;
+        }
+        return implementer(source).equals(DRUID)
+                ? ofDruid(PropertyAccessorFactory.forBeanPropertyAccess(source))
+                : null;
+    }
+
+    /** Whether the data source is a known pool or driver, and no subclass has changed how it connects. */
+    static boolean isPlain(DataSource source) {
+        return PLAIN.stream().anyMatch(implementer(source)::startsWith);
+    }
+
+    /** Returns the name of the class that implements {@code getConnection()}. */
+    static String implementer(DataSource source) {
+        return ClassUtils.getMethod(source.getClass(), "getConnection", new Class<?>[0])
+                .getDeclaringClass()
+                .getName();
+    }
+
+    /** Returns the pool's maximum number of connections, or Nemcon's default if it does not tell. */
+    static int sizeOf(DataSource source) {
+        BeanWrapper pool = PropertyAccessorFactory.forBeanPropertyAccess(source);
+        return Stream.of("maximumPoolSize", "maxActive", "maxTotal", "maxPoolSize")
+                .filter(pool::isReadableProperty)
+                .map(pool::getPropertyValue)
+                .filter(size -> size instanceof Integer positive && positive > 0 && positive < Integer.MAX_VALUE)
+                .map(Integer.class::cast)
+                .findFirst()
+                .orElse(NemconDataSourceBuilder.POOL_SIZE);
+    }
+
+    private static HikariConfig ofDriver(AbstractDriverBasedDataSource driver) {
+        HikariConfig pool = new HikariConfig();
+        pool.setJdbcUrl(driver.getUrl());
+        pool.setUsername(driver.getUsername());
+        pool.setPassword(driver.getPassword());
+        pool.setCatalog(driver.getCatalog());
+        pool.setSchema(driver.getSchema());
+        Optional.ofNullable(driver.getConnectionProperties()).ifPresent(pool::setDataSourceProperties);
+        pool.setMaximumPoolSize(NemconDataSourceBuilder.POOL_SIZE);
+        pool.setMinimumIdle(1);
+        return pool;
+    }
+
+    /** Druid's filters and callbacks work only on its own connections. */
+    private static @Nullable HikariConfig ofDruid(BeanWrapper druid) {
+        boolean hasExtras = Stream.of(
+                        "proxyFilters",
+                        "connectionInitSqls",
+                        "passwordCallback",
+                        "userCallback",
+                        "defaultTransactionIsolation",
+                        "defaultReadOnly")
+                .map(druid::getPropertyValue)
+                .anyMatch(value -> value instanceof Collection<?> all ? !all.isEmpty() : value != null);
+        if (hasExtras) {
+            return null;
+        }
+        HikariConfig pool = new HikariConfig();
+        pool.setJdbcUrl((String) druid.getPropertyValue("url"));
+        pool.setUsername((String) druid.getPropertyValue("username"));
+        pool.setPassword((String) druid.getPropertyValue("password"));
+        pool.setCatalog((String) druid.getPropertyValue("defaultCatalog"));
+        if (druid.getPropertyValue("connectProperties") instanceof Properties properties) {
+            pool.setDataSourceProperties(properties);
+        }
+        pool.setMaximumPoolSize(sizeOf((DataSource) druid.getWrappedInstance()));
+        return pool;
+    }
+}
