@@ -3,9 +3,7 @@ package io.nemcon.xa.handle;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.sql.Wrapper;
 import org.jspecify.annotations.Nullable;
 
@@ -46,10 +44,10 @@ abstract class HandleProxy<T extends Wrapper> implements InvocationHandler {
         return type.isInstance(proxy) ? proxy : target.unwrap(type);
     }
 
-    /** Forwards the call, and throws what the target throws. */
-    final @Nullable Object pass(Method method, Object[] args) throws SQLException {
+    /** Forwards the call, and throws what the receiver throws. */
+    static @Nullable Object call(Object receiver, Method method, Object[] args) throws SQLException {
         try {
-            return method.invoke(target, args);
+            return method.invoke(receiver, args);
         } catch (InvocationTargetException thrown) {
             throw asSqlException(method, thrown.getCause());
         } catch (IllegalAccessException e) {
@@ -68,10 +66,5 @@ abstract class HandleProxy<T extends Wrapper> implements InvocationHandler {
             throw error;
         }
         return new SQLException("the driver threw what JDBC does not know in " + method.getName(), cause);
-    }
-
-    /** Wraps a result set for the application; returns anything else as it is. */
-    final @Nullable Object wrapped(@Nullable Statement statement, @Nullable Object result) {
-        return result instanceof ResultSet rows ? HandleProxies.resultSet(handle, statement, rows) : result;
     }
 }

@@ -21,8 +21,8 @@ final class MetaDataProxy extends HandleProxy<DatabaseMetaData> {
             return handle;
         }
         if (method.getReturnType() != ResultSet.class) {
-            return pass(method, args);
+            return call(target, method, args);
         }
-        return handle.gate().run(true, () -> wrapped(null, pass(method, args)));
+        return handle.gate().run(true, () -> EnlistedResultSet.wrap(handle, null, call(target, method, args)));
     }
 }

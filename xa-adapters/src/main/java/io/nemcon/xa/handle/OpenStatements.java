@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The open statements of one handle. The application gets a proxy of each; all are closed with the handle. Thread-safe.
+ * The open statements of one handle. The application gets a wrapper of each; all are closed with the handle. Thread-safe.
  */
 final class OpenStatements {
 
@@ -21,12 +21,12 @@ final class OpenStatements {
 
     Statement plain(Statement statement) {
         remember(statement);
-        return HandleProxies.statement(handle, statement);
+        return new EnlistedStatement<>(handle, statement, SqlText.NONE);
     }
 
     PreparedStatement prepared(String sql, PreparedStatement statement) {
         remember(statement);
-        return HandleProxies.prepared(handle, statement, sql);
+        return new EnlistedPreparedStatement(handle, statement, sql);
     }
 
     CallableStatement callable(String sql, CallableStatement statement) {

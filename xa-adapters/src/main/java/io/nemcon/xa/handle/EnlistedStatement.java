@@ -1,0 +1,177 @@
+package io.nemcon.xa.handle;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A statement of a handle. Whatever runs SQL passes the gate. */
+class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implements DelegatedStatement {
+
+    /** A call of the driver that runs SQL. */
+    interface Call<R> {
+        R run() throws SQLException;
+    }
+
+    /** The SQL that runs if a call has none: what was prepared, or a batch. */
+    private SqlText kept;
+
+    /** What the application knows this statement as: itself, or the proxy that makes it callable. */
+    private Statement visible = this;
+
+    EnlistedStatement(EnlistedConnection handle, S target, SqlText prepared) {
+        super(handle, target);
+        this.kept = prepared;
+    }
+
+    final void standBehind(Statement proxy) {
+        visible = proxy;
+    }
+
+    final SqlText kept() {
+        return kept;
+    }
+
+    @Override
+    public S delegate() throws SQLException {
+        handle.requireUsable();
+        return target;
+    }
+
+    @Override
+    public void close() throws SQLException {
+        handle.forget(target);
+        target.close();
+    }
+
+    @Override
+    public boolean isClosed() throws SQLException {
+        return handle.isClosed() || target.isClosed();
+    }
+
+    @Override
+    public void cancel() throws SQLException {
+        target.cancel();
+    }
+
+    @Override
+    public Connection getConnection() throws SQLException {
+        handle.requireUsable();
+        return handle;
+    }
+
+    @Override
+    public @Nullable ResultSet getResultSet() throws SQLException {
+        return wrap(delegate().getResultSet());
+    }
+
+    @Override
+    public @Nullable ResultSet getGeneratedKeys() throws SQLException {
+        return wrap(delegate().getGeneratedKeys());
+    }
+
+    @Override
+    public void addBatch(String sql) throws SQLException {
+        SqlText added = allowed(sql);
+        kept = kept.mayEnd() ? kept : added;
+        target.addBatch(sql);
+    }
+
+    @Override
+    public @Nullable ResultSet executeQuery(String sql) throws SQLException {
+        return query(allowed(sql), () -> target.executeQuery(sql));
+    }
+
+    @Override
+    public boolean execute(String sql) throws SQLException {
+        return run(allowed(sql), () -> target.execute(sql));
+    }
+
+    @Override
+    public boolean execute(String sql, int generatedKeys) throws SQLException {
+        return run(allowed(sql), () -> target.execute(sql, generatedKeys));
+    }
+
+    @Override
+    public boolean execute(String sql, int[] keyColumns) throws SQLException {
+        return run(allowed(sql), () -> target.execute(sql, keyColumns));
+    }
+
+    @Override
+    public boolean execute(String sql, String[] keyColumns) throws SQLException {
+        return run(allowed(sql), () -> target.execute(sql, keyColumns));
+    }
+
+    @Override
+    public int executeUpdate(String sql) throws SQLException {
+        return run(allowed(sql).thatWrites(), () -> target.executeUpdate(sql));
+    }
+
+    @Override
+    public int executeUpdate(String sql, int generatedKeys) throws SQLException {
+        return run(allowed(sql).thatWrites(), () -> target.executeUpdate(sql, generatedKeys));
+    }
+
+    @Override
+    public int executeUpdate(String sql, int[] keyColumns) throws SQLException {
+        return run(allowed(sql).thatWrites(), () -> target.executeUpdate(sql, keyColumns));
+    }
+
+    @Override
+    public int executeUpdate(String sql, String[] keyColumns) throws SQLException {
+        return run(allowed(sql).thatWrites(), () -> target.executeUpdate(sql, keyColumns));
+    }
+
+    @Override
+    public long executeLargeUpdate(String sql) throws SQLException {
+        return run(allowed(sql).thatWrites(), () -> target.executeLargeUpdate(sql));
+    }
+
+    @Override
+    public long executeLargeUpdate(String sql, int generatedKeys) throws SQLException {
+        return run(allowed(sql).thatWrites(), () -> target.executeLargeUpdate(sql, generatedKeys));
+    }
+
+    @Override
+    public long executeLargeUpdate(String sql, int[] keyColumns) throws SQLException {
+        return run(allowed(sql).thatWrites(), () -> target.executeLargeUpdate(sql, keyColumns));
+    }
+
+    @Override
+    public long executeLargeUpdate(String sql, String[] keyColumns) throws SQLException {
+        return run(allowed(sql).thatWrites(), () -> target.executeLargeUpdate(sql, keyColumns));
+    }
+
+    @Override
+    public int[] executeBatch() throws SQLException {
+        return run(kept.thatWrites(), target::executeBatch);
+    }
+
+    @Override
+    public long[] executeLargeBatch() throws SQLException {
+        return run(kept.thatWrites(), target::executeLargeBatch);
+    }
+
+    private SqlText allowed(String sql) throws SQLException {
+        handle.requireUsable();
+        handle.gate().requireAllowed(sql);
+        return SqlText.of(sql);
+    }
+
+    @SuppressWarnings("unchecked") // the gate returns what the call does
+    final <R> R run(SqlText text, Call<R> call) throws SQLException {
+        handle.requireUsable();
+        return (R) Objects.requireNonNull(handle.gate().execute(target, text, call::run));
+    }
+
+    final @Nullable ResultSet query(SqlText text, WorkGate.Work query) throws SQLException {
+        handle.requireUsable();
+        return wrap((ResultSet) handle.gate().execute(target, text, query));
+    }
+
+    private @Nullable ResultSet wrap(@Nullable ResultSet rows) {
+        return rows == null ? null : new EnlistedResultSet(handle, visible, rows);
+    }
+}
