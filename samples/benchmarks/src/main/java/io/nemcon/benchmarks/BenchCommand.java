@@ -14,6 +14,7 @@ import picocli.CommandLine.HelpCommand;
         subcommands = {
             TmBenchmark.class,
             PgBenchmark.class,
+            LocalBenchmark.class,
             GuardedBenchmark.class,
             UndoBenchmark.class,
             CrashBenchmark.class,
