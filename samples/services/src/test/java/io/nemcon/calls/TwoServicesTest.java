@@ -2,6 +2,7 @@ package io.nemcon.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
@@ -194,6 +195,27 @@ class TwoServicesTest {
         assertThatThrownBy(() -> way.take(-failed, port, application)).isNotNull();
         assertThatThrownBy(transaction::commit).isInstanceOf(RollbackException.class);
         assertDone(failed, 0);
+    }
+
+    @Test
+    void aTransactionWhoseServicesWriteTheSameRowIsToldThatItWaitsForItself() throws Exception {
+        int port = service(CalledBy.REST_CLIENT).port();
+        int order = ORDERS.incrementAndGet();
+        transaction.setTransactionTimeout(5);
+        transaction.begin();
+        transaction.setTransactionTimeout(0);
+        execute(application.getBean("stock", DataSource.class), "INSERT INTO taken VALUES (" + order + ")");
+
+        // It ends at the timeout: with an error, or with an answer if the caller's rollback frees the row first.
+        catchThrowable(() -> CalledBy.REST_CLIENT.take(order, port, application));
+        Transaction own = application.getBean(Nemcon.class).transactionManager().getTransaction();
+        await().atMost(PATIENCE).until(() -> own.getStatus() == Status.STATUS_ROLLEDBACK);
+
+        assertThatThrownBy(transaction::commit)
+                .isInstanceOf(RollbackException.class)
+                .hasMessageContaining("if two of them write the same row, the transaction waits for itself")
+                .hasMessageNotContaining("setTransactionTimeout");
+        assertDone(order, 0);
     }
 
     /** Comes last, because Dubbo prefers what is registered by hand to the beans of Spring. */

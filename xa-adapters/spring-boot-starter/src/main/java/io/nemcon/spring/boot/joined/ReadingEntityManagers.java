@@ -63,8 +63,8 @@ public final class ReadingEntityManagers implements BeanPostProcessor {
     }
 
     /**
-     * Whether Spring asks the factory, not the application. An entity manager that the application opens itself is meant
-     * to write at the commit, and nothing but the caller tells the two apart.
+     * Whether Spring asks the factory, not the application. An entity manager that the application opens itself is
+     * meant to write at the commit, and nothing but the caller tells the two apart.
      */
     private static boolean isOpenedBySpring() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
