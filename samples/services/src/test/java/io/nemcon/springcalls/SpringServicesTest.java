@@ -121,7 +121,7 @@ class SpringServicesTest {
     static void start() throws Exception {
         teardown = new Teardown();
         String group = "nemcon.group=" + teardown.add(TmGroup.start(folder, 1)).endpoints();
-        String joins = "nemcon.services.join=required";
+        String joins = "nemcon.services.join=supported";
         withoutNemcon = Stock.start("plain", "nemcon.enabled=false");
         withOpenInView = Stock.start("open", group, joins);
         withoutOpenInView = Stock.start("closed", group, joins, "spring.jpa.open-in-view=false");
@@ -182,6 +182,10 @@ class SpringServicesTest {
         List<String> answers = withoutNemcon.call(steps);
         assertThat(withoutNemcon.pieces()).as("without Nemcon").isEqualTo(pieces);
 
+        assertThat(withOpenInView.call(steps)).isEqualTo(answers);
+        assertThat(withOpenInView.pieces()).as("in transactions of its own").isEqualTo(pieces);
+        fillShelves();
+
         transaction.begin();
         assertThat(withOpenInView.call(steps)).isEqualTo(answers);
         assertThat(withoutOpenInView.call(steps)).isEqualTo(answers);
@@ -209,6 +213,13 @@ class SpringServicesTest {
         transaction.commit();
 
         assertThat(withOpenInView.pieces()).isEqualTo(9);
+    }
+
+    /** Spring gives such a method a savepoint but no entity manager, so nothing would write its changes. */
+    @Test
+    void anOutermostMethodThatIsNestedIsRefused() throws Exception {
+        transaction.begin();
+        assertThat(withoutOpenInView.call("take-nested")).containsExactly("NestedTransactionNotSupportedException");
     }
 
     @Test

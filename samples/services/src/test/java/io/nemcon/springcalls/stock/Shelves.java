@@ -36,6 +36,11 @@ class Shelves {
         items.findById(1).orElseThrow().pieces--;
     }
 
+    @Transactional(propagation = Propagation.NESTED)
+    void takeNested() {
+        items.findById(1).orElseThrow().pieces--;
+    }
+
     @Transactional
     void takeByListener() {
         events.publishEvent(items.findById(1).orElseThrow());

@@ -4,6 +4,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.TransactionException;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -27,7 +28,7 @@ public class StockApplication {
     String serve(@PathVariable("step") String step) {
         try {
             return run(step);
-        } catch (DataAccessException failed) {
+        } catch (DataAccessException | TransactionException failed) {
             return failed.getClass().getSimpleName();
         }
     }
@@ -48,6 +49,7 @@ public class StockApplication {
                 items.findById(1);
                 shelves.takeInNewTransaction();
             }
+            case "take-nested" -> shelves.takeNested();
             case "take-by-listener" -> shelves.takeByListener();
             case "take-read-only" -> shelves.takeInReadOnlyMethod();
             case "take-then-hide" -> shelves.take().pieces = -1;

@@ -2,6 +2,7 @@ package io.nemcon.spring.boot.joined;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.spi.PersistenceUnitInfo;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,11 +46,11 @@ final class BoundEntityManagers {
 
     /**
      * Makes those that are open already part of the method that begins, even if it only changes entities and never
-     * calls them.
+     * calls them. With JTA, Spring lets an entity manager join the transaction only when it is called.
      */
     static void synchronize() {
         for (Bound bound : all()) {
-            if (bound.manager().isJoinedToTransaction()) {
+            if (bound.usesJta() || bound.manager().isJoinedToTransaction()) {
                 EntityManagerFactoryUtils.getTransactionalEntityManager(bound.factory());
             }
         }
@@ -61,6 +62,12 @@ final class BoundEntityManagers {
     }
 
     private record Bound(EntityManagerFactory factory, EntityManager manager) {
+
+        boolean usesJta() {
+            PersistenceUnitInfo unit =
+                    factory instanceof EntityManagerFactoryInfo info ? info.getPersistenceUnitInfo() : null;
+            return unit != null && unit.getJtaDataSource() != null;
+        }
 
         JpaDialect dialect() {
             JpaDialect dialect = factory instanceof EntityManagerFactoryInfo info ? info.getJpaDialect() : null;

@@ -3,6 +3,7 @@ package io.nemcon.spring.boot.joined;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.Propagation;
 import java.util.List;
+import org.springframework.transaction.NestedTransactionNotSupportedException;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
@@ -47,9 +48,29 @@ public class ParticipatingTransactionManager extends JtaTransactionManager {
     @Override
     protected void prepareSynchronization(DefaultTransactionStatus status, TransactionDefinition definition) {
         super.prepareSynchronization(status, definition);
-        if (flushes(status) && propagation.isJoined()) {
-            BoundEntityManagers.disableFlushing();
+        if (!hasJpa || !status.isNewSynchronization() || !status.hasTransaction()) {
+            return;
+        }
+        try {
+            if (propagation.isJoined()) {
+                BoundEntityManagers.disableFlushing();
+            }
             BoundEntityManagers.synchronize();
+        } catch (RuntimeException failed) { // if it were thrown here, Spring would leave the transaction on the thread
+            logger.error("An open entity manager can't join the transaction, which can only roll back", failed);
+            doSetRollbackOnly(status);
+        }
+    }
+
+    /**
+     * Refuses a savepoint for the outermost method of a joined request, where there is JPA. Spring opens no entity
+     * manager for a savepoint, so the method's changes would be lost.
+     */
+    protected final void requireMethodAroundSavepoint() {
+        if (hasJpa && propagation.isJoined() && !TransactionSynchronizationManager.isSynchronizationActive()) {
+            throw new NestedTransactionNotSupportedException("In a request that joins its caller's transaction, the"
+                    + " outermost @Transactional method can't be NESTED, because JPA would not write its changes: call"
+                    + " it from a method with the propagation REQUIRED");
         }
     }
 

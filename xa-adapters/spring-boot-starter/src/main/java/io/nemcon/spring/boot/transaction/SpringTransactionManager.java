@@ -44,6 +44,7 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
 
     @Override
     protected boolean useSavepointForNestedTransaction() {
+        requireMethodAroundSavepoint();
         return true;
     }
 
