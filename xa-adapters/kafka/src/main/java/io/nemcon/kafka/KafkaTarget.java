@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +27,7 @@ public final class KafkaTarget implements OutboxTarget {
     private static final Duration CLOSE_WAIT = Duration.ofSeconds(5);
 
     private final ProducerSettings settings;
+    private final TopicLookups topics = new TopicLookups(this::lookUp);
 
     /** Guards the fields below. */
     private final Object lock = new Object();
@@ -38,7 +38,7 @@ public final class KafkaTarget implements OutboxTarget {
     /** Whether a message has failed. Some failures are for ever, so the next one gets a new producer. */
     private boolean failed;
 
-    private boolean closed;
+    private volatile boolean closed;
 
     private KafkaTarget(ProducerSettings settings) {
         this.settings = settings;
@@ -69,10 +69,33 @@ public final class KafkaTarget implements OutboxTarget {
 
     @Override
     public CompletionStage<?> begin(OutboxMessage message) throws InterruptedException {
+        requireOpen();
         ProducerRecord<String, byte[]> record = new ProducerRecord<>(message.topic(), message.key(), message.body());
         message.headers().forEach((name, value) -> record.headers().add(name, bytes(value)));
         record.headers().add(ID, bytes(message.id()));
         CompletableFuture<OutboxMessage> arrived = new CompletableFuture<>();
+        return topics.whenKnown(message.topic(), () -> send(record, message, arrived))
+                .thenCompose(sent -> arrived)
+                .whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        topics.forget(message.topic());
+                    }
+                });
+    }
+
+    private void lookUp(String topic) {
+        Producer<String, byte[]> current = next();
+        boolean found = false;
+        try {
+            current.partitionsFor(topic);
+            found = true;
+        } finally {
+            ended(!found);
+        }
+    }
+
+    private void send(
+            ProducerRecord<String, byte[]> record, OutboxMessage message, CompletableFuture<OutboxMessage> arrived) {
         Producer<String, byte[]> current = next();
         try {
             current.send(record, (place, failure) -> {
@@ -83,15 +106,10 @@ public final class KafkaTarget implements OutboxTarget {
                     arrived.completeExceptionally(failure);
                 }
             });
-        } catch (InterruptException closing) {
-            ended(true);
-            throw (InterruptedException)
-                    new InterruptedException("interrupted while " + message + " was sent").initCause(closing);
         } catch (RuntimeException refused) {
             ended(true);
             throw refused;
         }
-        return arrived;
     }
 
     private static byte[] bytes(String text) {
@@ -100,9 +118,7 @@ public final class KafkaTarget implements OutboxTarget {
 
     private Producer<String, byte[]> next() {
         synchronized (lock) {
-            if (closed) {
-                throw new IllegalStateException("this target is closed");
-            }
+            requireOpen();
             Producer<String, byte[]> current = producer;
             if (current != null && failed && onTheirWay == 0) {
                 current.close(Duration.ZERO);
@@ -115,6 +131,12 @@ public final class KafkaTarget implements OutboxTarget {
             }
             onTheirWay++;
             return current;
+        }
+    }
+
+    private void requireOpen() {
+        if (closed) {
+            throw new IllegalStateException("this target is closed");
         }
     }
 
@@ -133,6 +155,7 @@ public final class KafkaTarget implements OutboxTarget {
             last = producer;
             producer = null;
         }
+        topics.close();
         if (last != null) {
             last.close(CLOSE_WAIT);
         }

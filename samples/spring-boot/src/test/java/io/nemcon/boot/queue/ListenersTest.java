@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.apache.activemq.artemis.api.core.ActiveMQNotConnectedException;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
@@ -28,6 +29,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.connection.CachingConnectionFactory;
+import org.springframework.jms.support.destination.DestinationResolver;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
@@ -86,6 +88,14 @@ class ListenersTest {
         @Bean
         CachingConnectionFactory broker() {
             return new CachingConnectionFactory(new ActiveMQConnectionFactory(URL));
+        }
+    }
+
+    static class OnlyTopics {
+
+        @Bean
+        DestinationResolver destinations() {
+            return (session, name, topic) -> session.createTopic(name);
         }
     }
 
@@ -157,6 +167,30 @@ class ListenersTest {
             await().atMost(SOON).until(() -> consumers() == 0);
             send(true);
             listeners.start();
+
+            awaitRows(application);
+        }
+    }
+
+    @Test
+    void aDurableListenerSubscribesAgainAfterItsConnectionBroke() {
+        try (ConfigurableApplicationContext application =
+                start(List.of(Shop.class), TOPIC, DURABLE, "spring.jms.client-id=shop")) {
+            broker.getActiveMQServer()
+                    .getRemotingService()
+                    .getConnections()
+                    .forEach(connection -> connection.fail(new ActiveMQNotConnectedException("the network broke")));
+            send(true);
+
+            awaitRows(application);
+        }
+    }
+
+    @Test
+    void aListenerOfABrokerWithoutXaHearsATopicThatItsResolverReturns() {
+        try (ConfigurableApplicationContext application =
+                start(List.of(BrokerWithoutXa.class, OnlyTopics.class, Shop.class))) {
+            send(true);
 
             awaitRows(application);
         }

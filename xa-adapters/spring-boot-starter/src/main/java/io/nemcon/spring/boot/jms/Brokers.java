@@ -23,6 +23,7 @@ final class Brokers {
     private final Binder binder;
     private final Recoverables recoverables;
     private final ClosedLast closedLast;
+    private volatile boolean any;
 
     Brokers(
             Nemcon nemcon,
@@ -35,6 +36,11 @@ final class Brokers {
         this.binder = Binder.get(environment);
         this.recoverables = recoverables;
         this.closedLast = closedLast;
+    }
+
+    /** Whether a broker has been enlisted. */
+    boolean hasAny() {
+        return any;
     }
 
     /**
@@ -51,6 +57,7 @@ final class Brokers {
                 .build();
         recoverables.add(() -> BrokerRecovery.of(resource, broker, null, null));
         closedLast.add(connections);
+        any = true;
         return new EnlistedConnections(connections, broker);
     }
 }

@@ -129,7 +129,8 @@ final class ListenerContainers implements BeanPostProcessor, SmartLifecycle {
             set.transacted().accept(true); // Spring commits it after the JTA transaction; an XA session ignores it
         }
         boolean ignoresId = container.getClientId() != null && container.getCacheLevel() != CACHE_CONNECTION;
-        if (keepsSession || (topic && (ignoresId || !container.isSubscriptionDurable()))) {
+        boolean mayBeTopic = topic || (mayResolveTopics(container) && !hasEnlistedBroker());
+        if (keepsSession || (mayBeTopic && (ignoresId || !container.isSubscriptionDurable()))) {
             set.transactions().accept(null);
             set.cacheLevel().accept(CACHE_CONSUMER);
             LOG.warn(
@@ -139,6 +140,12 @@ final class ListenerContainers implements BeanPostProcessor, SmartLifecycle {
                     name,
                     container.getConnectionFactory());
         }
+    }
+
+    /** If not, the factory of a container can't be a wrapper around one whose messages take part in transactions. */
+    private boolean hasEnlistedBroker() {
+        return beans.getBean(Brokers.class).hasAny()
+                || beans.getBeanNamesForType(NemconConnectionFactory.class, true, false).length > 0;
     }
 
     /** Returns the factory whose sessions can outlive a transaction; null if this is not a factory of Nemcon's. */

@@ -3,20 +3,24 @@ package io.nemcon.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.agent.outbox.OutboxMessage;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Settings with which no message could be sent are refused at once, although no broker answers. */
-class KafkaSettingsTest {
+/** What a target does while no broker answers: it refuses wrong settings at once, and blocks nobody. */
+class KafkaTargetTest {
 
     private static KafkaTarget target(Map<String, String> more) throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
@@ -55,5 +59,18 @@ class KafkaSettingsTest {
         try (KafkaTarget target = target(Map.of("request.timeout.ms", "300000", "linger.ms", "5"))) {
             assertThat(target.timeout()).isGreaterThan(Duration.ofMinutes(5));
         }
+    }
+
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void theCallerDoesNotWaitForATopicThatIsUnknown() throws Exception {
+        OutboxMessage message = new OutboxMessage("id", "missing", null, null, Map.of(), Instant.EPOCH);
+        CompletableFuture<?> arrived;
+        try (KafkaTarget target = target(Map.of("max.block.ms", "300000"))) {
+            arrived = target.begin(message).toCompletableFuture();
+            assertThat(arrived).isNotDone();
+        }
+
+        assertThat(arrived).failsWithin(Duration.ofSeconds(30)).withThrowableOfType(ExecutionException.class);
     }
 }
