@@ -10,6 +10,7 @@ import jakarta.jms.QueueSender;
 import jakarta.jms.QueueSession;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
+import jakarta.jms.Topic;
 import jakarta.jms.TopicPublisher;
 import jakarta.jms.TopicSession;
 import jakarta.jms.TopicSubscriber;
@@ -20,6 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A physical session for transactions, which sends nothing while it is in none. A transaction may be ended by another
@@ -27,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * transactions, and deliver them at once. Thread-safe.
  */
 final class GuardedSession {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GuardedSession.class);
 
     /**
      * How long the end of a transaction waits for a message that is being sent. A broker may block senders for long.
@@ -53,6 +58,7 @@ final class GuardedSession {
     private final ReentrantLock working = new ReentrantLock();
 
     private volatile boolean open;
+    private volatile boolean warned;
 
     /**
      * Guards a session of the pool. Its consumers need no guard, because they are closed before the transaction ends.
@@ -79,10 +85,24 @@ final class GuardedSession {
             if (returned instanceof TemporaryQueue || returned instanceof TemporaryTopic) {
                 requests.createdTemporary(returned);
             } else if (returned instanceof MessageConsumer consumer) {
-                return guarded(consumer, Objects.requireNonNull(arguments)[0]);
+                Object destination = Objects.requireNonNull(arguments)[0];
+                warnOfShortSubscription(method.getName(), destination);
+                return guarded(consumer, destination);
             }
             return returned instanceof MessageProducer producer ? guarded(producer) : returned;
         });
+    }
+
+    private void warnOfShortSubscription(String method, Object destination) {
+        boolean topic = destination instanceof Topic && !(destination instanceof TemporaryTopic);
+        if (joining == null && topic && !method.contains("Durable") && !warned) {
+            warned = true;
+            LOG.warn(
+                    "the subscription to {} ends with its transaction, so messages between two transactions are missed:"
+                            + " make it durable, or give its listener container the factory of forListeners() and the"
+                            + " cache level CACHE_CONSUMER",
+                    destination);
+        }
     }
 
     private Object guarded(MessageProducer producer) {
