@@ -55,6 +55,17 @@ public interface Position<X extends Exception> {
         return false;
     }
 
+    /**
+     * Returns evidence, in words, that the database lacks commits of this process although its numbers do not show it;
+     * empty if there is none.
+     */
+    default String lostCommits() throws X {
+        return "";
+    }
+
+    /** Called when an incident says that the database was set back. */
+    default void setBackIsKnown() {}
+
     /** Called when the group's ledger accepts witnesses with a timeline, as it does from then on. */
     default void timelinesTaken() {}
 }

@@ -76,10 +76,18 @@ final class SetBack {
         if (run != 0) { // refused by a group before version 7, which then does without
             group.requestIfKnown(new DeciderCommand.Admitted(resource, run, number));
         }
-        if (standing.incident() != 0) {
-            return new Finding("", suspended(resource, standing.incident()));
+        long incident = standing.incident();
+        if (incident == 0) {
+            String evidence = goesOn ? position.lostCommits() : missingNumbers(number, standing.mark());
+            if (evidence.isEmpty()) {
+                return Finding.WELL;
+            }
+            incident = report(resource, evidence);
         }
-        return goesOn ? Finding.WELL : new Finding("", report(resource, number, standing.mark()));
+        if (incident != 0) {
+            position.setBackIsKnown();
+        }
+        return new Finding("", suspended(resource, incident));
     }
 
     /** Whether an incident says that the resource was set back. For one that has nothing by which to check that. */
@@ -138,17 +146,18 @@ final class SetBack {
                 + way;
     }
 
-    private String report(ResourceName resource, long number, long mark)
-            throws GroupUnreachableException, InterruptedException {
-        Result result = group.request(new SessionCommand.OpenIncident(
-                IncidentKind.RESOURCE_SET_BACK,
-                resource,
-                "",
-                "its next transaction has number " + number + ", but a branch that was decided COMMIT had number "
-                        + mark + ": the changes of its transactions " + number + " to " + mark
-                        + " are missing, and all that it committed later. Transactions with slightly lower numbers that"
-                        + " were still open may be missing too"));
-        return suspended(resource, result instanceof Result.IncidentOpened opened ? opened.incident() : 0);
+    private static String missingNumbers(long number, long mark) {
+        return "its next transaction has number " + number + ", but a branch that was decided COMMIT had number "
+                + mark + ": the changes of its transactions " + number + " to " + mark
+                + " are missing, and all that it committed later. Transactions with slightly lower numbers that"
+                + " were still open may be missing too";
+    }
+
+    /** Returns the number of the incident; 0 if the group has opened none. */
+    private long report(ResourceName resource, String evidence) throws GroupUnreachableException, InterruptedException {
+        Result result =
+                group.request(new SessionCommand.OpenIncident(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence));
+        return result instanceof Result.IncidentOpened opened ? opened.incident() : 0;
     }
 
     private String suspended(ResourceName resource, long incident) {

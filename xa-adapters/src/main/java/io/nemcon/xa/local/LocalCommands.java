@@ -161,8 +161,9 @@ final class LocalCommands implements BranchCommands {
     public void decide(List<DecidedBranch> prepared) throws SQLException {
         limitAnswers();
         decision.store(prepared);
+        PlainPostgresNumbers.Insert numbered = numbers == null ? null : numbers.insert();
         try {
-            DriverCalls.run(this::insertDecision);
+            DriverCalls.run(() -> insertDecision(numbered));
         } catch (SQLException e) {
             decision.tableRefused();
             throw e;
@@ -174,22 +175,25 @@ final class LocalCommands implements BranchCommands {
             decision.requireReplicated(connection.getWarnings());
         });
         decisionFailed = false;
+        if (numbered != null) {
+            numbered.committed();
+        }
     }
 
-    private void insertDecision() throws SQLException {
-        String sql = numbers == null ? decision.insert() : decision.insert() + PlainPostgresNumbers.RETURNING;
+    private void insertDecision(PlainPostgresNumbers.@Nullable Insert numbered) throws SQLException {
+        String sql = numbered == null ? decision.insert() : decision.insert() + numbered.returning();
         try (PreparedStatement insert = connection.prepareStatement(sql)) {
             decision.bind(insert);
-            if (!(numbers == null ? insert.executeUpdate() == 1 : insertNumbered(insert, numbers))) {
+            if (!(numbered == null ? insert.executeUpdate() == 1 : insertNumbered(insert, numbered))) {
                 throw new SQLException("the row that decides " + id.gtrid() + " was not accepted");
             }
         }
     }
 
-    private boolean insertNumbered(PreparedStatement insert, PlainPostgresNumbers of) throws SQLException {
+    private boolean insertNumbered(PreparedStatement insert, PlainPostgresNumbers.Insert numbered) throws SQLException {
         try (ResultSet row = insert.executeQuery()) {
             boolean inserted = row.next();
-            decidedBy = inserted ? of.witness(row.getLong(1)) : Witness.NONE;
+            decidedBy = inserted ? numbered.read(row) : Witness.NONE;
             return inserted;
         }
     }

@@ -4,6 +4,7 @@ import io.nemcon.agent.Position;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,13 +19,40 @@ public final class PlainPostgresNumbers {
 
     private static final Logger LOG = LoggerFactory.getLogger(PlainPostgresNumbers.class);
 
-    /** Appended to the insert of a decision, so that it returns the id of its transaction. */
-    public static final String RETURNING = " returning pg_catalog.txid_current()";
-
     private final ResourceName resource;
 
     /** Whether the group knows another database by this name, whose numbers would be mixed up with these. */
     private volatile boolean stranger;
+
+    private final NewestCommit newestCommit = new NewestCommit();
+
+    /** That of the newest connection; unknown if the role may not read positions in the log. */
+    private volatile long timeline = PostgresTimelines.UNKNOWN;
+
+    /** The insert of one decision, which returns its transaction id and its position in the log. */
+    public final class Insert {
+
+        private final NewestCommit.OfBranch newest = newestCommit.ofBranch(timeline);
+        private @Nullable String position;
+
+        private Insert() {}
+
+        /** Returns what is appended to its SQL. */
+        public String returning() {
+            return " returning pg_catalog.txid_current(), " + newest.expression();
+        }
+
+        /** Reads the row that it has returned, and returns the witness of the decision. */
+        public Witness read(ResultSet row) throws SQLException {
+            position = row.getString(2);
+            return stranger ? Witness.NONE : new Witness(Long.toString(row.getLong(1)));
+        }
+
+        /** Called when its transaction is committed. */
+        public void committed() {
+            newest.committed(stranger ? null : position);
+        }
+    }
 
     private PlainPostgresNumbers(ResourceName resource) {
         this.resource = resource;
@@ -39,13 +67,16 @@ public final class PlainPostgresNumbers {
 
     /** See {@link io.nemcon.xa.spi.AdaptedDatabase#lifeOf}. */
     public String lifeOf(Connection pooled) throws SQLException {
-        String question = "select concat(pg_postmaster_start_time(), ' ', " + PostgresTimelines.TIMELINE + ")";
-        return String.valueOf(PostgresTimelines.ask(pooled, question, 1)[0]);
+        String question =
+                "select pg_postmaster_start_time()::text, " + PostgresTimelines.TIMELINE + ", " + NewestCommit.ALLOWED;
+        String[] answer = PostgresTimelines.ask(pooled, question, 3);
+        timeline = "t".equals(answer[2]) ? PostgresTimelines.parse(answer[1]) : PostgresTimelines.UNKNOWN;
+        return answer[0] + " " + answer[1];
     }
 
-    /** Returns the witness of a decision that had this transaction id. */
-    public Witness witness(long id) {
-        return stranger ? Witness.NONE : new Witness(Long.toString(id));
+    /** Begins the insert of a decision. */
+    public Insert insert() {
+        return new Insert();
     }
 
     /** See {@link io.nemcon.xa.spi.AdaptedDatabase#whereaboutsOf}. */
@@ -70,6 +101,16 @@ public final class PlainPostgresNumbers {
             @Override
             public boolean succeeds(String before) throws SQLException {
                 return PostgresIdentity.succeeds(server, before);
+            }
+
+            @Override
+            public String lostCommits() throws SQLException {
+                return newestCommit.lostBy(server);
+            }
+
+            @Override
+            public void setBackIsKnown() {
+                newestCommit.forget();
             }
 
             @Override

@@ -69,6 +69,11 @@ final class PostgresCommands implements BranchCommands {
 
     private Witness decidedBy = Witness.NONE;
 
+    private final NewestCommit.OfBranch newest;
+
+    /** Where the server's log stood when the branch was prepared; null if that was not read. */
+    private @Nullable String preparedAt;
+
     PostgresCommands(
             BranchId id,
             AdapterSettings settings,
@@ -78,7 +83,9 @@ final class PostgresCommands implements BranchCommands {
             Decision decision,
             boolean preparable,
             boolean tagged,
+            NewestCommit.OfBranch newest,
             @Nullable LeftReports reports) {
+        this.newest = newest;
         this.decision = decision;
         this.tagged = tagged && id.mayBeDecidedElsewhere();
         this.preparable = preparable;
@@ -157,8 +164,10 @@ final class PostgresCommands implements BranchCommands {
         ending = true;
         boolean records = tagged && !decider.equals(DeciderTag.UNKNOWN);
         try {
-            PostgresSession.Prepared prepared =
-                    session.prepare(gid(), records ? number + ", " + PostgresDeciderTags.record(decider) : number);
+            PostgresSession.Prepared prepared = session.prepare(
+                    gid(),
+                    number + ", " + newest.expression() + (records ? ", " + PostgresDeciderTags.record(decider) : ""));
+            preparedAt = prepared.position();
             // A synchronous standby has the id, so it proves the same on the timeline that a failover begins.
             return prepared.replicated() ? new Witness(prepared.xid()) : verifier.witness(prepared.xid());
         } catch (SQLException e) {
@@ -218,7 +227,7 @@ final class PostgresCommands implements BranchCommands {
         ending = true;
         decision.store(prepared);
         try {
-            decidedBy = verifier.witness(session.decide(decision, number));
+            decidedBy = verifier.witness(session.decide(decision, number, newest));
         } catch (SQLException e) {
             decisionFailed = !PostgresErrors.refusedByTable(e, decision);
             throw e;
@@ -272,6 +281,7 @@ final class PostgresCommands implements BranchCommands {
 
     @Override
     public void commitPrepared() throws SQLException {
+        newest.committed(preparedAt);
         session.commitPrepared(gid());
     }
 

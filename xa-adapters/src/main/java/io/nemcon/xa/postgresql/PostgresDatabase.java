@@ -58,6 +58,8 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
      */
     private volatile @Nullable String isolation;
 
+    private final NewestCommit newestCommit = new NewestCommit();
+
     private PostgresDatabase(AdapterSettings settings, boolean preparable) {
         this.settings = settings;
         this.preparable = preparable;
@@ -236,11 +238,17 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
                             decisions.of(id.gtrid()),
                             preparable,
                             timelines.areTagsAllowed(),
+                            newestCommitOn(connection.connection()),
                             timelines.isWorkKept() ? reports : null));
         } catch (SQLException e) {
             connection.discard();
             throw e;
         }
+    }
+
+    NewestCommit.OfBranch newestCommitOn(Connection pooled) throws SQLException {
+        return newestCommit.ofBranch(
+                timelines.arePositionsAllowed() ? timelines.of(pooled) : PostgresTimelines.UNKNOWN);
     }
 
     @Override
@@ -306,6 +314,16 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
             @Override
             public boolean succeeds(String before) throws SQLException {
                 return PostgresIdentity.succeeds(server, before);
+            }
+
+            @Override
+            public String lostCommits() throws SQLException {
+                return newestCommit.lostBy(server);
+            }
+
+            @Override
+            public void setBackIsKnown() {
+                newestCommit.forget();
             }
 
             @Override

@@ -229,7 +229,15 @@ final class PostgresFacts {
                     "fsync is off; a crash of the server may lose what it voted YES on",
                     "ALTER SYSTEM SET fsync = on and SELECT pg_reload_conf()"));
         }
-        if ("off".equals(server.text("show synchronous_commit"))) {
+        String synchronous = server.text("show synchronous_commit");
+        if ("local".equals(synchronous) && !"".equals(server.text("show synchronous_standby_names"))) {
+            findings.add(Finding.note(
+                    "durability",
+                    "synchronous_commit is local; a commit in this database alone does not wait for the synchronous"
+                            + " standby, and a failover may lose it unnoticed (prepared ones always wait)",
+                    "ALTER SYSTEM SET synchronous_commit = on and SELECT pg_reload_conf()"));
+        }
+        if ("off".equals(synchronous)) {
             findings.add(Finding.note(
                     "durability",
                     "synchronous_commit is off; a crash of the server may lose one-phase commits that it acknowledged"

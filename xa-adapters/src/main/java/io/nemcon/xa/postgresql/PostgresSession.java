@@ -104,14 +104,15 @@ final class PostgresSession implements Decisions.Work {
      * every transaction an id, so asking for one that does not exist yet changes nothing. No cast to text: it costs the
      * server as much as all the rest of the query.
      *
-     * @param number SQL expression that returns the id; further expressions may follow it
+     * @param number SQL expressions for the id and for a {@link NewestCommit} position; further ones may follow
      */
     Prepared prepare(String gid, String number) throws SQLException {
         return DriverCalls.answer(() -> prepareAcknowledged(gid, number));
     }
 
     /** @param replicated whether PREPARE has waited for a synchronous standby */
-    record Prepared(String xid, boolean replicated) {}
+    record Prepared(
+            String xid, boolean replicated, @Nullable String position) {}
 
     private Prepared prepareAcknowledged(String gid, String number) throws SQLException {
         limitAnswers();
@@ -121,7 +122,8 @@ final class PostgresSession implements Decisions.Work {
                     + (pooled == null ? "" : PostgresOwner.BACK_TO_DEFAULT) + end);
             ResultSet row = statement.getResultSet();
             boolean replicated = row.next() && row.getBoolean(1);
-            return new Prepared(ended(statement, end, Long.toString(row.getLong(2))), replicated);
+            String position = row.getString(3);
+            return new Prepared(ended(statement, end, Long.toString(row.getLong(2))), replicated, position);
         }
     }
 
@@ -251,22 +253,27 @@ final class PostgresSession implements Decisions.Work {
      *
      * @param number SQL expression that returns the transaction id
      */
-    String decide(Decision decision, String number) throws SQLException {
+    String decide(Decision decision, String number, NewestCommit.OfBranch newest) throws SQLException {
         limitAnswers();
-        String sql = number.equals(XID)
-                ? DECIDE.computeIfAbsent(decision.insert(), insert -> deciding(insert, XID))
-                : deciding(decision.insert(), number);
+        String sql = number.equals(XID) && newest.expression().equals(NewestCommit.NO_POSITION)
+                ? DECIDE.computeIfAbsent(decision.insert(), insert -> deciding(insert, XID, NewestCommit.NO_POSITION))
+                : deciding(decision.insert(), number, newest.expression());
         return DriverCalls.answer(() -> {
             try (PreparedStatement statement = connection.prepareStatement(sql)) {
                 decision.bind(statement);
                 statement.execute();
-                return answeredAndEnded(statement, "COMMIT");
+                ResultSet row = statement.getResultSet();
+                String xid = row.next() ? row.getString(1) : null;
+                String position = xid == null ? null : row.getString(2);
+                String committed = ended(statement, "COMMIT", xid);
+                newest.committed(position);
+                return committed;
             }
         });
     }
 
-    private static String deciding(String insert, String number) {
-        return insert + " returning " + number + ";COMMIT";
+    private static String deciding(String insert, String number, String position) {
+        return insert + " returning " + number + ", " + position + ";COMMIT";
     }
 
     /** Leaves a transaction open only if there was one. */

@@ -47,6 +47,13 @@ final class PostgresTimelines {
 
     private volatile boolean tagsAllowed;
 
+    private volatile boolean positionsAllowed;
+
+    /** Whether the role may read positions in the write-ahead log, as the newest connection found it. */
+    boolean arePositionsAllowed() {
+        return positionsAllowed && told;
+    }
+
     /** Whether prepared branches can record who decides, as the newest connection found it. */
     boolean areTagsAllowed() {
         return tagsAllowed;
@@ -64,8 +71,9 @@ final class PostgresTimelines {
                 String[] answer = ask(
                         pooled,
                         "select " + LIFE + ", " + TIMELINE + ", " + KEPT + ", " + PostgresDeciderTags.ALLOWED + ", "
-                                + Pooler.PID + ", " + Pooler.RUN,
-                        6);
+                                + Pooler.PID + ", " + Pooler.RUN + ", " + NewestCommit.ALLOWED,
+                        7);
+                positionsAllowed = "t".equals(answer[6]);
                 noteRun(pooled, answer[4], answer[5]);
                 tagsAllowed = "t".equals(answer[3]);
                 kept = "t".equals(answer[2]);

@@ -105,7 +105,17 @@ final class PostgresUndoDatabase implements AdaptedDatabase, ChangingServer {
                         settings,
                         connection,
                         gate,
-                        new PostgresCommands(id, settings, session, work, verifier, decision, false, false, null));
+                        new PostgresCommands(
+                                id,
+                                settings,
+                                session,
+                                work,
+                                verifier,
+                                decision,
+                                false,
+                                false,
+                                plain.newestCommitOn(connection.connection()),
+                                null));
             }
             UndoCommands commands = new UndoCommands(
                     id,

@@ -172,9 +172,13 @@ public final class PostgresPair implements AutoCloseable {
         Files.setPosixFilePermissions(to, PosixFilePermissions.fromString("rwx------"));
     }
 
+    public void stopPrimary() throws IOException {
+        primary.close();
+    }
+
     /** The server is gone, and its standby takes over. */
     public void failOver() throws IOException, SQLException {
-        primary.close();
+        stopPrimary();
         askStandby("select pg_promote()");
     }
 

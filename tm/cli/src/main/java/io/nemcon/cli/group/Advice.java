@@ -53,11 +53,14 @@ public final class Advice {
         String close = "nemcon incident close " + incident.incident() + " --reason \"...\"";
         switch (incident.kind()) {
             case FORGOTTEN_BRANCH -> {
-                String cause = incident.isUnanswered()
-                        ? "This database was restored or failed over, or its table of decisions was dropped."
-                        : "Its database was away for very long, or was restored.";
-                steps.add(cause + " Check in the transaction's other"
-                        + " databases, which 'nemcon tx show " + tx(incident) + "' names, whether it committed there,"
+                String check = incident.isUnanswered()
+                        ? "This database was restored or failed over, or its table of decisions was dropped. Check"
+                                + " whether the transaction's changes are in this database, not in the others, where"
+                                + " they are only prepared,"
+                        : "Its database was away for very long, or was restored. Check in the transaction's other"
+                                + " databases, which 'nemcon tx show " + tx(incident) + "' names, whether it committed"
+                                + " there,";
+                steps.add(check
                         + " and decide the same. Agents carry the decision out, and the incident closes by itself:");
                 steps.add("nemcon tx resolve " + tx(incident) + " commit --reason \"...\"");
                 steps.add("nemcon tx resolve " + tx(incident) + " rollback --reason \"...\"");

@@ -1,0 +1,92 @@
+package io.nemcon.xa.postgresql;
+
+import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers how far the server's write-ahead log had come at the newest commit of this process. A promoted standby tells
+ * where its replay ended, so the two show whether it lacks commits. Transaction ids show that only until other programs
+ * have used them again. Thread-safe.
+ *
+ * <p>The position is read just before a branch is prepared or decided. A server whose replay ended before it has
+ * certainly lost that branch, and one that received everything is never suspected.
+ */
+final class NewestCommit {
+
+    /** SQL expression for the position. */
+    static final String POSITION = "pg_catalog.pg_current_wal_insert_lsn()";
+
+    /** SQL expression in its place where the position is not read. */
+    static final String NO_POSITION = "null";
+
+    /** SQL condition: whether this role may read both positions. */
+    static final String ALLOWED = "has_function_privilege('pg_catalog.pg_current_wal_insert_lsn()', 'execute')"
+            + " and has_function_privilege('pg_catalog.pg_last_wal_replay_lsn()', 'execute')";
+
+    private record Place(long timeline, long position, String text) {}
+
+    /** One branch's share. */
+    final class OfBranch {
+
+        private final long timeline;
+
+        private OfBranch(long timeline) {
+            this.timeline = timeline;
+        }
+
+        /** Returns the SQL expression whose value {@link #committed} takes. */
+        String expression() {
+            return timeline == PostgresTimelines.UNKNOWN ? NO_POSITION : POSITION;
+        }
+
+        /** Called when the transaction is decided to commit. */
+        void committed(@Nullable String position) {
+            if (position != null) {
+                newest.accumulateAndGet(new Place(timeline, parse(position), position), NewestCommit::later);
+            }
+        }
+    }
+
+    private final AtomicReference<@Nullable Place> newest = new AtomicReference<>();
+
+    /** @param timeline of the branch's server; {@link PostgresTimelines#UNKNOWN} to read no position */
+    OfBranch ofBranch(long timeline) {
+        return new OfBranch(timeline);
+    }
+
+    private static @Nullable Place later(@Nullable Place known, @Nullable Place next) {
+        boolean keeps =
+                next == null || known != null && known.timeline == next.timeline && known.position >= next.position;
+        return keeps ? known : next;
+    }
+
+    /** See {@link io.nemcon.agent.Position#lostCommits}. */
+    String lostBy(PostgresIdentity.Answers server) throws SQLException {
+        Place known = newest.get();
+        if (known == null) {
+            return "";
+        }
+        long timeline = PostgresTimelines.parse(server.to(PostgresTimelines.question()));
+        if (timeline == PostgresTimelines.UNKNOWN || timeline == known.timeline) {
+            return "";
+        }
+        String replayed = server.to("select pg_catalog.pg_last_wal_replay_lsn()::text");
+        return replayed == null || parse(replayed) >= known.position
+                ? ""
+                : "it took over with its write-ahead log up to " + replayed + ", but a branch was committed after "
+                        + known.text + " on timeline " + known.timeline + ": that branch is missing, and so is all"
+                        + " that was committed between the two positions";
+    }
+
+    /** Called when an incident has made the loss known, so that it is not reported again once that is closed. */
+    void forget() {
+        newest.set(null);
+    }
+
+    private static long parse(String position) {
+        int slash = position.indexOf('/');
+        return Long.parseLong(position, 0, slash, 16) << 32
+                | Long.parseLong(position, slash + 1, position.length(), 16);
+    }
+}

@@ -1,0 +1,124 @@
+package io.nemcon.xa.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.IncidentKind;
+import io.nemcon.core.protocol.Query;
+import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.testkit.PostgresPair;
+import io.nemcon.xa.testkit.TestPostgres;
+import java.net.URI;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** An asynchronous standby takes over, and another program uses up transaction ids before the application is back. */
+@Tag("long")
+class LaggingStandbyTest {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final int IDS_OF_OTHERS = 300;
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource({"two-phase, true", "local, true", "own, true", "two-phase, false", "own, false"})
+    void itIsSuspendedExactlyIfItLacksACommit(String given, boolean lags) throws Exception {
+        try (PostgresPair servers = PostgresPair.startPrimary(folder);
+                Nemcon nemcon = Nemcon.open(NemconConfig.inMemory())) {
+            servers.onPrimary("create table sale (id int primary key)");
+            servers.startStandby();
+            String standby = TestPostgres.asAdmin(servers.standbyUrl());
+            try (NemconDataSource orders = open(nemcon, given, servers);
+                    NemconDataSource audit = NemconDataSource.builder(nemcon, "audit")
+                            .url("jdbc:h2:mem:lagging_" + given + lags)
+                            .build()) {
+                execute(audit, "create table sale (id int primary key)");
+                sell(nemcon, 1, orders, audit);
+                awaitSales(servers, "1");
+                if (lags) {
+                    TestPostgres.execute(standby, "alter system set primary_conninfo = ''", "select pg_reload_conf()");
+                    await().atMost(PATIENCE)
+                            .until(() -> servers.askStandby("select count(*) from pg_stat_wal_receiver"), "0"::equals);
+                }
+                sell(nemcon, 2, orders, audit);
+                awaitSales(servers, lags ? "1" : "2");
+                TestPostgres.execute(standby, "select pg_promote()");
+                TestPostgres.execute(
+                        standby,
+                        Collections.nCopies(IDS_OF_OTHERS, "select txid_current()")
+                                .toArray(String[]::new));
+                servers.stopPrimary();
+
+                if (lags) {
+                    await().atMost(PATIENCE).untilAsserted(() -> assertThatThrownBy(() -> execute(orders, "select 1"))
+                            .hasMessageContaining("was set back"));
+                    assertThat(setBack(nemcon)).singleElement().asString().contains("write-ahead log");
+                } else {
+                    await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> execute(orders, "select 1"));
+                    assertThat(setBack(nemcon)).isEmpty();
+                }
+            }
+        }
+    }
+
+    private static NemconDataSource open(Nemcon nemcon, String given, PostgresPair servers) throws SQLException {
+        String standby =
+                URI.create(servers.standbyUrl().substring("jdbc:".length())).getAuthority();
+        String url = servers.primaryUrl().replace("/postgres?", "," + standby + "/postgres?targetServerType=primary&");
+        NemconDataSourceBuilder builder =
+                NemconDataSource.builder(nemcon, "orders").maximumPoolSize(2);
+        if (given.equals("own")) {
+            PGSimpleDataSource own = new PGSimpleDataSource();
+            own.setUrl(url);
+            return builder.dataSource(own).build();
+        }
+        return builder.url(url).mode(Mode.of(given)).build();
+    }
+
+    private static void sell(Nemcon nemcon, int id, NemconDataSource orders, NemconDataSource audit) throws Exception {
+        nemcon.userTransaction().begin();
+        execute(orders, "insert into sale values (" + id + ")");
+        execute(audit, "insert into sale values (" + id + ")");
+        nemcon.userTransaction().commit();
+    }
+
+    private static void awaitSales(PostgresPair servers, String count) {
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(() -> servers.askStandby("select count(*) from sale"), count::equals);
+    }
+
+    private static void execute(NemconDataSource source, String sql) throws SQLException {
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private static List<String> setBack(Nemcon nemcon) throws Exception {
+        Answer open = nemcon.agentPort().query(Query.Incidents.open()).get();
+        return ((Answer.Incidents) open)
+                .incidents().stream()
+                        .filter(incident -> incident.kind() == IncidentKind.RESOURCE_SET_BACK)
+                        .map(Answer.IncidentInfo::evidence)
+                        .toList();
+    }
+}
