@@ -101,6 +101,8 @@ public final class Decisions implements AutoCloseable {
 
     private volatile long changesChecked;
 
+    private volatile boolean standbyWasSeen;
+
     /** The last line of the log on who decides. */
     private volatile String logged = "";
 
@@ -139,7 +141,10 @@ public final class Decisions implements AutoCloseable {
     /** Asks the server, and logs who decides and why. Creates nothing. Called when the data source is built. */
     public void announce() throws SQLException {
         try {
-            log(connection.run(open -> DecisionCheck.decidedBy(table, open, mustDecide)));
+            log(connection.run(open -> {
+                whyUnsuitable(table.state(open));
+                return DecisionCheck.decidedBy(table, open, mustDecide);
+            }));
         } finally {
             connection.release();
         }
@@ -285,8 +290,9 @@ public final class Decisions implements AutoCloseable {
     /** Checks the server, creates the table if there is none, and writes the rows of this transaction's session. */
     private Readiness enter(Connection open, Gtrid gtrid) throws SQLException {
         ServerState state = table.state(open);
-        if (!mustDecide && !state.unsuitable().isEmpty()) {
-            return refuseServer(state.unsuitable());
+        String unsuitable = whyUnsuitable(state);
+        if (!mustDecide && !unsuitable.isEmpty()) {
+            return refuseServer(unsuitable);
         }
         if (table.require(open)) {
             LOG.info("resource {}: created {}, for transactions that this database decides", resource, table.name());
@@ -316,6 +322,16 @@ public final class Decisions implements AutoCloseable {
         long generation = (before == null ? 0 : before.generation()) + (lostRows && rows.isDetailed() ? 1 : 0);
         String insert = table.insertCommitted(rows.isDetailed(), state);
         return new Readiness(new Entry(key, generation, state, rows.isDetailed(), insert, highest), "");
+    }
+
+    /** A standby that has lost its connection may still take over, so one that was seen once is not forgotten. */
+    private String whyUnsuitable(ServerState state) {
+        if (state.unsuitable().equals(ServerState.HAS_STANDBY)) {
+            standbyWasSeen = true;
+        }
+        return state.unsuitable().isEmpty() && standbyWasSeen
+                ? "it had a standby while this application ran, which may still take over"
+                : state.unsuitable();
     }
 
     private AtomicLong highestReady(Gtrid sessionKey) {

@@ -19,6 +19,10 @@ public record ServerState(
     public static final String RESTORE_UNNOTICED = "A restore from a backup or a failover is not noticed, and may leave"
             + " the last transactions committed only in the other databases.";
 
+    /** The reason against a server on which a standby is seen. */
+    public static final String HAS_STANDBY =
+            "it has a standby or a physical replication slot, and a failover could lose decisions";
+
     static final String NOT_POSTGRESQL = "last resource commit is only proven safe on PostgreSQL";
 
     /** Returns the state of a database about which nothing is known. */

@@ -13,9 +13,13 @@ import org.postgresql.PGConnection;
 /**
  * The allow-list for last resource commit: a single PostgreSQL server that is reached directly and forces its commits
  * to disk. Wherever a copy of the server can take over, the decision would depend on that copy, so the group decides.
+ * A standby without a slot is invisible while it is not connected, which is when it lags most; its role still shows.
  * Every role may run the queries.
  */
 final class PostgresServerState {
+
+    /** The id of the role that every server has, and that may always replicate. */
+    private static final int BOOTSTRAP_SUPERUSER = 10;
 
     private static final String QUESTION = "select pg_catalog.pg_postmaster_start_time()::text as run, "
             + PostgresTimelines.TIMELINE + " as timeline, (" + PostgresDecisionTable.OID + ")::text as decisions,"
@@ -26,6 +30,8 @@ final class PostgresServerState {
             + " exists (select from pg_catalog.pg_replication_slots where slot_type = 'physical') or exists (select from"
             + " pg_catalog.pg_stat_replication r where not exists (select from pg_catalog.pg_replication_slots s"
             + " where s.active_pid = r.pid)) as streamed,"
+            + " (select min(rolname::text) from pg_catalog.pg_roles where rolreplication and rolcanlogin and oid <> "
+            + BOOTSTRAP_SUPERUSER + ") as replicator,"
             + " exists (select from pg_catalog.pg_class c join pg_catalog.pg_namespace n on n.oid = c.relnamespace"
             + " where n.nspname = 'nemcon' and c.relname = 'redo' and pg_catalog.has_schema_privilege(n.oid, 'usage')"
             + " and pg_catalog.has_table_privilege(c.oid, 'select')) as redo_table";
@@ -65,7 +71,10 @@ final class PostgresServerState {
         if (row.getBoolean("synchronous")) {
             return "it has a synchronous standby (synchronous_standby_names)";
         } else if (row.getBoolean("streamed")) {
-            return "it has a standby or a physical replication slot, and a failover could lose decisions";
+            return ServerState.HAS_STANDBY;
+        } else if (row.getString("replicator") != null) {
+            return "role " + row.getString("replicator")
+                    + " may replicate it, so it may have a standby that is not connected now";
         } else if (row.getBoolean("archived")) {
             return "it archives its log (archive_mode), and a recovery from the archive could lose decisions";
         } else if (!row.getBoolean("forced")) {
@@ -78,7 +87,9 @@ final class PostgresServerState {
 
     private static String weakness(ResultSet row, boolean redo) throws SQLException {
         List<String> sentences = new ArrayList<>();
-        if (!row.getBoolean("synchronous") && (row.getBoolean("streamed") || row.getBoolean("archived"))) {
+        boolean copied =
+                row.getBoolean("streamed") || row.getString("replicator") != null || row.getBoolean("archived");
+        if (copied && !row.getBoolean("synchronous")) {
             sentences.add("A failover to an asynchronous standby, or a recovery from the archive, loses the last"
                     + " decisions, and an operator has to settle those transactions.");
         }

@@ -6,12 +6,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.branch.Branch;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.testkit.FakeRegistrar;
+import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.PostgresPair;
 import io.nemcon.xa.testkit.TestPostgres;
 import java.net.URI;
@@ -23,6 +26,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,9 +58,7 @@ class LaggingStandbyTest {
                 sell(nemcon, 1, orders, audit);
                 awaitSales(servers, "1");
                 if (lags) {
-                    TestPostgres.execute(standby, "alter system set primary_conninfo = ''", "select pg_reload_conf()");
-                    await().atMost(PATIENCE)
-                            .until(() -> servers.askStandby("select count(*) from pg_stat_wal_receiver"), "0"::equals);
+                    disconnectStandby(servers);
                 }
                 sell(nemcon, 2, orders, audit);
                 awaitSales(servers, lags ? "1" : "2");
@@ -77,6 +79,53 @@ class LaggingStandbyTest {
                 }
             }
         }
+    }
+
+    /** The application that has seen the standby remembers it, and one that starts later sees its role. */
+    @Test
+    void aServerWhoseStandbyIsNotConnectedDoesNotDecide() throws Exception {
+        try (PostgresPair servers = PostgresPair.startPrimary(folder)) {
+            servers.onPrimary("create table sale (id int primary key)");
+            servers.startStandby();
+            awaitSales(servers, "0");
+            FakeTransactions transactions = new FakeTransactions();
+            transactions.databasesDecide = true;
+            try (NemconDataSource earlier = open(transactions, servers)) {
+                disconnectStandby(servers);
+                assertThat(refusalToDecide(transactions, earlier)).contains("had a standby");
+            }
+
+            servers.administerPrimary("create role replicator login replication");
+            try (NemconDataSource later = open(transactions, servers)) {
+                assertThat(refusalToDecide(transactions, later)).contains("role replicator may replicate it");
+            }
+        }
+    }
+
+    private static NemconDataSource open(FakeTransactions transactions, PostgresPair servers) throws SQLException {
+        return NemconDataSource.builder(transactions, new FakeRegistrar(), "orders")
+                .url(servers.primaryUrl())
+                .build();
+    }
+
+    private static String refusalToDecide(FakeTransactions transactions, NemconDataSource source) throws SQLException {
+        FakeTransactions.Transaction transaction = transactions.begin();
+        execute(source, "insert into sale values (1)");
+        transactions.suspend();
+        Branch branch = transaction.branch("orders");
+        String refusal = branch.readyToDecide();
+        branch.rollback();
+        branch.release();
+        return refusal;
+    }
+
+    private static void disconnectStandby(PostgresPair servers) throws SQLException {
+        TestPostgres.execute(
+                TestPostgres.asAdmin(servers.standbyUrl()),
+                "alter system set primary_conninfo = ''",
+                "select pg_reload_conf()");
+        await().atMost(PATIENCE)
+                .until(() -> servers.askPrimary("select count(*) from pg_stat_replication"), "0"::equals);
     }
 
     private static NemconDataSource open(Nemcon nemcon, String given, PostgresPair servers) throws SQLException {

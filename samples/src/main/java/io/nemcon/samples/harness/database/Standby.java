@@ -19,6 +19,7 @@ import java.util.List;
 public final class Standby implements AutoCloseable {
 
     private static final String NAME = "standby";
+    private static final String ROLE = "replicator";
     private static final String CONNECTION = "primary_conninfo";
 
     private final PostgresBankServer primary;
@@ -42,6 +43,7 @@ public final class Standby implements AutoCloseable {
     }
 
     private static Standby start(PostgresBankServer primary, boolean synchronous) throws IOException, SQLException {
+        PlainSql.execute(primary.admin(), "DROP ROLE IF EXISTS " + ROLE, "CREATE ROLE " + ROLE + " LOGIN REPLICATION");
         BaseBackup files = BaseBackup.take(primary);
         Path data = files.folder();
         Files.createFile(data.resolve("standby.signal"));
@@ -79,10 +81,7 @@ public final class Standby implements AutoCloseable {
 
     /** Resumes replication, and returns when the standby has caught up. */
     public void reconnect() throws IOException, SQLException {
-        server.set(
-                CONNECTION,
-                "host=127.0.0.1 port=" + primary.port() + " user=" + PostgresBankServer.SUPERUSER + " application_name="
-                        + NAME);
+        server.set(CONNECTION, "host=127.0.0.1 port=" + primary.port() + " user=" + ROLE + " application_name=" + NAME);
         awaitCaughtUp();
     }
 
@@ -111,6 +110,7 @@ public final class Standby implements AutoCloseable {
                                 server.admin(),
                                 "SELECT CASE WHEN pg_is_in_recovery() THEN pg_promote()::int ELSE 1 END")
                         == 1);
+        PlainSql.execute(server.admin(), "DROP ROLE IF EXISTS " + ROLE);
     }
 
     /**
