@@ -1,5 +1,6 @@
 package io.nemcon.agent.outbox;
 
+import io.nemcon.agent.internal.DriverConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.Executor;
@@ -27,9 +28,9 @@ final class LimitedConnection implements AutoCloseable {
 
     private static int limited(Connection connection) {
         try {
-            int before = connection.getNetworkTimeout();
+            int before = DriverConnections.behind(connection).getNetworkTimeout();
             if (before == 0 || before > ANSWER_MS) {
-                connection.setNetworkTimeout(HERE, ANSWER_MS);
+                DriverConnections.behind(connection).setNetworkTimeout(HERE, ANSWER_MS);
                 return before;
             }
         } catch (SQLException | AbstractMethodError notKnown) {
@@ -47,7 +48,7 @@ final class LimitedConnection implements AutoCloseable {
     public void close() throws SQLException {
         try (Connection closed = connection) {
             if (before != UNCHANGED) {
-                closed.setNetworkTimeout(HERE, before);
+                DriverConnections.behind(closed).setNetworkTimeout(HERE, before);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.nemcon.xa.decision;
 
+import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.xa.spi.DriverCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -84,8 +85,8 @@ public final class SharedConnection {
         open = door.open(timeout.toMillis());
         connection = open;
         try {
-            open.setNetworkTimeout(
-                    Runnable::run, (int) Math.min(Math.max(timeout.toMillis(), ANSWER_MIN_MS), Integer.MAX_VALUE));
+            DriverConnections.behind(open).setNetworkTimeout(Runnable::run, (int)
+                    Math.min(Math.max(timeout.toMillis(), ANSWER_MIN_MS), Integer.MAX_VALUE));
         } catch (SQLException | RuntimeException | AbstractMethodError unsupported) {
             LOG.trace("the driver has no network timeout", unsupported);
         }

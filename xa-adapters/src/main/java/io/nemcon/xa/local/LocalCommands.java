@@ -1,5 +1,6 @@
 package io.nemcon.xa.local;
 
+import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.id.BranchId;
@@ -278,9 +279,9 @@ final class LocalCommands implements BranchCommands {
         if (!answersLimited) {
             answersLimited = true;
             try {
-                int before = connection.getNetworkTimeout();
-                connection.setNetworkTimeout(
-                        HERE, (int) Math.min(settings.answerTimeout().toMillis(), Integer.MAX_VALUE));
+                int before = DriverConnections.behind(connection).getNetworkTimeout();
+                DriverConnections.behind(connection).setNetworkTimeout(HERE, (int)
+                        Math.min(settings.answerTimeout().toMillis(), Integer.MAX_VALUE));
                 networkTimeoutBefore = before;
             } catch (SQLException | RuntimeException | AbstractMethodError notKnown) {
                 // the driver has no such timeout
@@ -299,7 +300,7 @@ final class LocalCommands implements BranchCommands {
             throw new SQLException("it is closed", "08003");
         }
         if (networkTimeoutBefore >= 0) {
-            connection.setNetworkTimeout(HERE, networkTimeoutBefore);
+            DriverConnections.behind(connection).setNetworkTimeout(HERE, networkTimeoutBefore);
         }
         networkTimeoutBefore = -1;
     }

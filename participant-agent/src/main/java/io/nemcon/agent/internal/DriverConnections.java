@@ -1,0 +1,28 @@
+package io.nemcon.agent.internal;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/**
+ * Finds the driver's connection behind a pool's. Calls that a driver may not support go there, because HikariCP closes
+ * a connection on which it sees that error.
+ */
+public final class DriverConnections {
+
+    private static final int WRAPPERS_MAX = 8;
+
+    private DriverConnections() {}
+
+    /** Returns the innermost connection that the wrappers give away. */
+    public static Connection behind(Connection pooled) throws SQLException {
+        Connection connection = pooled;
+        for (int i = 0; i < WRAPPERS_MAX && connection.isWrapperFor(Connection.class); i++) {
+            Connection inner = connection.unwrap(Connection.class);
+            if (inner == connection) {
+                break;
+            }
+            connection = inner;
+        }
+        return connection;
+    }
+}
