@@ -225,6 +225,7 @@ final class NemconClient implements Nemcon {
             sessions.close(config.closeTimeout());
             manager.close();
             channel.close();
+            RecordMethodCaches.displace();
         }
     }
 
