@@ -20,6 +20,7 @@ final class Consequences {
 
     private static final Logger LOG = LoggerFactory.getLogger(Consequences.class);
 
+    private final RoutineLog routine;
     private final Host host;
     private final LeaderDuties duties;
     private final JoinedCommits joinedCommits;
@@ -27,7 +28,13 @@ final class Consequences {
     private final Patience patience;
 
     Consequences(
-            Host host, LeaderDuties duties, JoinedCommits joinedCommits, Attachments attachments, Patience patience) {
+            Host host,
+            LeaderDuties duties,
+            JoinedCommits joinedCommits,
+            Attachments attachments,
+            Patience patience,
+            RoutineLog routine) {
+        this.routine = routine;
         this.host = host;
         this.duties = duties;
         this.joinedCommits = joinedCommits;
@@ -57,7 +64,7 @@ final class Consequences {
             duties.leases().ended(ended.session());
             attachments.tell(ended.session(), news -> news.sessionEnded(ended.session()));
             attachments.detach(ended.session());
-            LOG.info("session {} ended: {}", ended.session(), ended.reason());
+            routine.log(LOG, "session {} ended: {}", ended.session(), ended.reason());
         } else if (effect instanceof Effect.JoinedDecided decided) {
             joinedCommits.decided(decided);
             decided.joins()

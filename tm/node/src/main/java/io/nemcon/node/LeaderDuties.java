@@ -200,7 +200,7 @@ final class LeaderDuties {
                     silent.inheritedNs(session.session()),
                     nowNs);
         }
-        LOG.info("leads in term {}, {} sessions alive", term, leases.size());
+        config.routineLog().log(LOG, "leads in term {}, {} sessions alive", term, leases.size());
         getReady();
         onLeading.run();
     }

@@ -95,14 +95,14 @@ public final class LedgerNode implements AutoCloseable {
         this.time = new EntryTime(host);
         this.ticker = host.timer("nemcon-tick");
         this.proposals = new Proposals(host, time, config, this.log, answers, ticker);
-        this.versions = new VersionGate(config.versions(), this.log::versionsOfOthers);
+        this.versions = new VersionGate(config.versions(), this.log::versionsOfOthers, config.routineLog());
         this.duties = new LeaderDuties(host, config, () -> ledger, versions, this::proposeOwn, this::tellLeaderless);
         this.joinedCommits = new JoinedCommits(
                 host,
                 () -> ledger,
                 command -> proposeOwn(command, this.log.state().term()),
                 (session, gtrid) -> attachments.tell(session, news -> news.votesWanted(session, List.of(gtrid))));
-        this.consequences = new Consequences(host, duties, joinedCommits, attachments, patience);
+        this.consequences = new Consequences(host, duties, joinedCommits, attachments, patience, config.routineLog());
         this.leaderless = new Leaderless(host::nanoTime);
         this.reads = new LedgerReads(host, this.log, () -> ledger);
         this.heartbeats = new SharedConfirmation(host, ticker, reads, this.log.asked());

@@ -35,6 +35,10 @@ public record LedgerNodeConfig(
         return endSessionsAtStart ? 0 : EVENTS_REMEMBERED;
     }
 
+    RoutineLog routineLog() {
+        return new RoutineLog(endSessionsAtStart);
+    }
+
     /** Whether an answer wakes a thread. In a group it only goes into the queue of a connection. */
     boolean callersAreThreads() {
         return endSessionsAtStart;

@@ -17,6 +17,7 @@ final class VersionGate {
 
     private static final Logger LOG = LoggerFactory.getLogger(VersionGate.class);
 
+    private final RoutineLog routine;
     private final LedgerVersions known;
     private final Supplier<@Nullable Map<String, Integer>> others;
 
@@ -27,7 +28,8 @@ final class VersionGate {
      * @param others versions that the other members know, as {@link io.nemcon.node.log.ReplicatedLog#versionsOfOthers}
      *     returns them
      */
-    VersionGate(LedgerVersions known, Supplier<@Nullable Map<String, Integer>> others) {
+    VersionGate(LedgerVersions known, Supplier<@Nullable Map<String, Integer>> others, RoutineLog routine) {
+        this.routine = routine;
         this.known = known;
         this.others = others;
     }
@@ -53,7 +55,7 @@ final class VersionGate {
         if (!refusal.isEmpty()) {
             throw new CorruptStateError(refusal);
         }
-        LOG.info("version {} of the ledger is in force, {} was before", version, inForce);
+        routine.log(LOG, "version {} of the ledger is in force, {} was before", version, inForce);
         inForce = version;
     }
 

@@ -43,8 +43,10 @@ class LeaderDutiesTest {
     /** What the other members know; null while that is not found out. */
     private Map<String, Integer> others = Map.of();
 
-    private VersionGate versions =
-            new VersionGate(new LedgerVersions(LedgerVersions.FIRST, command -> LedgerVersions.FIRST), () -> others);
+    private VersionGate versions = new VersionGate(
+            new LedgerVersions(LedgerVersions.FIRST, command -> LedgerVersions.FIRST),
+            () -> others,
+            new RoutineLog(false));
 
     @BeforeEach
     void aGroupWithASession() {
@@ -187,7 +189,7 @@ class LeaderDutiesTest {
 
     @Test
     void aLaterVersionIsPutInForceOnceEveryMemberKnowsIt() {
-        versions = new VersionGate(new LedgerVersions(3, command -> 1), () -> others);
+        versions = new VersionGate(new LedgerVersions(3, command -> 1), () -> others, new RoutineLog(false));
         LeaderDuties duties = duties(LedgerNodeConfig.forGroup());
         others = null;
         duties.lead(1);

@@ -118,8 +118,10 @@ final class Succession {
         known.put(session.id(), session);
         ClientSession before = current;
         current = session;
-        LOG.info("session {} is open", session.id());
-        if (before != null) {
+        if (before == null) {
+            LOG.debug("session {} is open", session.id());
+        } else {
+            LOG.info("session {} is open, in place of {}", session.id(), before.id());
             forgetIfIdle(before);
         }
         sessions.adopted(before != null);
