@@ -23,6 +23,7 @@
       io/nemcon/client/Nemcon.java,
       io/nemcon/client/NemconConfig.java,
       io/nemcon/client/branch/package-info.java,
+      io/nemcon/client/branch/BranchSettings.java,
       io/nemcon/client/branch/NamedXa.java,
       io/nemcon/client/branch/NamedXaResource.java,
       io/nemcon/client/branch/OnePhaseOnly.java,
@@ -37,6 +38,7 @@
       io/nemcon/client/jta/package-info.java,
       io/nemcon/client/jta/OutcomeUnknownException.java,
       io/nemcon/client/jta/RolledBackException.java,
+      io/nemcon/client/jta/TransactionControl.java,
       io/nemcon/client/lock/package-info.java,
       io/nemcon/client/lock/DistributedLock.java,
       io/nemcon/client/lock/DistributedSemaphore.java,
@@ -67,6 +69,7 @@
       io/nemcon/client/branch/Branch.java,
       io/nemcon/client/branch/BranchEnd.java,
       io/nemcon/client/branch/Enlister.java,
+      io/nemcon/client/branch/JdbcBranch.java,
       io/nemcon/client/branch/OnePhaseEnd.java,
       io/nemcon/client/branch/PrepareAnswer.java
     </spi>

@@ -114,7 +114,9 @@ final class EnlistedConnection extends DelegatingConnection {
     public void rollback() throws SQLException {
         requireUsable();
         SQLException refusal = refused(
-                "rollback()", "call UserTransaction.rollback(); its transaction is marked, and can only roll back now");
+                "rollback()",
+                "call UserTransaction.rollback(); its transaction is marked, and can only roll back now"
+                        + NOT_ONES_OWN);
         gate.setRollbackOnly("rollback() was called on a connection of it", refusal);
         throw refusal;
     }

@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The open statements of one handle. The application gets a wrapper of each; all are closed with the handle. Thread-safe.
+ * The open statements of one handle. The application gets a wrapper of each; all are closed with the handle.
+ * Thread-safe.
  */
 final class OpenStatements {
 

@@ -5,9 +5,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers how far the server's write-ahead log had come at the newest commit of this process. A promoted standby tells
- * where its replay ended, so the two show whether it lacks commits. Transaction ids show that only until other programs
- * have used them again. Thread-safe.
+ * Remembers how far the server's write-ahead log had come at the newest commit of this process. A promoted standby
+ * tells where its replay ended, so the two show whether it lacks commits. Transaction ids show that only until other
+ * programs have used them again. Thread-safe.
  *
  * <p>The position is read just before a branch is prepared or decided. A server whose replay ended before it has
  * certainly lost that branch, and one that received everything is never suspected.

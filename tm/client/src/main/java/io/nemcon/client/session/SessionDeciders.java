@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * a decision is sent only while its database is registered, and a database is withdrawn only when the group knows of
  * every commit that it decided.
  *
- * <p>After a crash, a branch that has not recorded who decides waits for all registered databases, and so does a lock of
- * the transaction. To keep unrelated databases out of that, a database that can prepare is allowed to decide only as
+ * <p>After a crash, a branch that has not recorded who decides waits for all registered databases, and so does a lock
+ * of the transaction. To keep unrelated databases out of that, a database that can prepare is allowed to decide only as
  * long as it has taken part in every such transaction of the session. Thread-safe.
  */
 final class SessionDeciders {

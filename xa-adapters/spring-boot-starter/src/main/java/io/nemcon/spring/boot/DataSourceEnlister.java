@@ -25,9 +25,9 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 /**
  * Finds for a data source of the application one that behaves the same and takes part in transactions. Thread-safe.
  *
- * <p>A pool whose settings can all be read is replaced by one of Nemcon's, which can prepare. Another known pool is used
- * in local mode. Wrappers and routers keep their logic, and their targets are enlisted. Anything else is refused: it may
- * choose its database by the calling thread, and a pool above it would hand that connection to other threads.
+ * <p>A pool whose settings can all be read is replaced by one of Nemcon's, which can prepare. Another known pool is
+ * used in local mode. Wrappers and routers keep their logic, and their targets are enlisted. Anything else is refused:
+ * it may choose its database by the calling thread, and a pool above it would hand that connection to other threads.
  */
 final class DataSourceEnlister {
 

@@ -14,8 +14,8 @@ import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.util.ClassUtils;
 
 /**
- * Makes the application's own JPA persistence units use JTA. A resource-local unit never joins a JTA transaction, so its
- * commits would succeed and write nothing. Units stay as they are if the application has a transaction manager of
+ * Makes the application's own JPA persistence units use JTA. A resource-local unit never joins a JTA transaction, so
+ * its commits would succeed and write nothing. Units stay as they are if the application has a transaction manager of
  * another kind, which may be theirs.
  */
 final class OwnPersistenceUnits implements BeanPostProcessor {

@@ -10,8 +10,8 @@ import org.springframework.context.EnvironmentAware;
 import org.springframework.core.env.Environment;
 
 /**
- * Lets an application without a database start. The starter brings Spring JDBC and a pool, so Spring Boot would demand a
- * URL; that is skipped if the application has neither a JDBC driver nor properties of a data source.
+ * Lets an application without a database start. The starter brings Spring JDBC and a pool, so Spring Boot would demand
+ * a URL; that is skipped if the application has neither a JDBC driver nor properties of a data source.
  */
 final class WithoutJdbcDriver implements AutoConfigurationImportFilter, EnvironmentAware, BeanClassLoaderAware {
 

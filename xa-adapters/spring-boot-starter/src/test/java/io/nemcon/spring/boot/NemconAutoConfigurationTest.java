@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nemcon.client.Nemcon;
 import io.nemcon.xa.NemconDataSource;
 import java.nio.file.Path;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -293,20 +291,46 @@ class NemconAutoConfigurationTest {
                                 "[spring.jta.enabled] have no effect"));
     }
 
+    /** HSQLDB has no network timeout, and HikariCP closes a connection on which that is refused. */
     @Test
-    void aDatabaseWithoutAnAdapterTakesPartInLocalModeByItsUrl() throws SQLException {
-        System.setProperty(
-                "derby.stream.error.file", Path.of("target", "derby.log").toString());
-        DriverManager.getConnection("jdbc:derby:memory:boot_local;create=true").close();
+    void aDatabaseWithoutAnAdapterTakesPartInLocalModeByItsUrl() {
         application
-                .withPropertyValues("spring.datasource.url=jdbc:derby:memory:boot_local")
-                .run(context -> assertThat(context).hasNotFailed().hasSingleBean(NemconDataSource.class));
+                .withPropertyValues("spring.datasource.url=jdbc:hsqldb:mem:boot_local")
+                .run(context -> {
+                    JdbcTemplate jdbc = new JdbcTemplate(context.getBean(NemconDataSource.class));
+                    jdbc.execute("CREATE TABLE item(id INT)");
+                    TransactionTemplate transaction =
+                            new TransactionTemplate(context.getBean(JtaTransactionManager.class));
+                    transaction.executeWithoutResult(status -> jdbc.update("INSERT INTO item VALUES (1)"));
+                    transaction.executeWithoutResult(status -> {
+                        jdbc.update("INSERT INTO item VALUES (2)");
+                        status.setRollbackOnly();
+                    });
+                    assertThat(jdbc.queryForList("SELECT id FROM item", Integer.class))
+                            .containsExactly(1);
+                });
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aBeanThatAsksForALocalTransactionManagerIsToldWhichTypeToUse(CapturedOutput output) {
+        SpringApplication batch = new SpringApplication(WithSpringJdbc.class, Step.class);
+        batch.setWebApplicationType(WebApplicationType.NONE);
+
+        assertThatThrownBy(() -> batch.run("--nemcon.in-memory=true", "--spring.datasource.url=" + url("boot_step")))
+                .isNotNull();
+
+        assertThat(output).contains("asks for a JdbcTransactionManager", "to PlatformTransactionManager");
+    }
+
+    static class Step {
+        Step(JdbcTransactionManager manager) {}
     }
 
     @Test
     void anApplicationWithoutAJdbcDriverStartsWithoutADataSource() {
         ClassLoader noDrivers = new FilteredClassLoader(
-                FilteredClassLoader.PackageFilter.of("org.h2", "org.apache.derby"),
+                FilteredClassLoader.PackageFilter.of("org.h2", "org.apache.derby", "org.hsqldb"),
                 FilteredClassLoader.ClassPathResourceFilter.of(
                         new ClassPathResource("META-INF/services/java.sql.Driver")));
         SpringApplication caller = new SpringApplication(new DefaultResourceLoader(noDrivers), WithSpringJdbc.class);

@@ -7,7 +7,10 @@ import io.nemcon.core.protocol.Vote;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Changes that PostgreSQL's triggers can't see are refused with a message, and not made. Only event triggers notice a schema change in time, so the superuser installs for the tests of those. */
+/**
+ * Changes that PostgreSQL's triggers can't see are refused with a message, and not made. Only event triggers notice a
+ * schema change in time, so the superuser installs for the tests of those.
+ */
 class PostgresEscapesTest {
 
     private GuardedShop shop;

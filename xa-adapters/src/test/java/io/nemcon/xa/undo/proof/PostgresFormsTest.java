@@ -110,7 +110,10 @@ class PostgresFormsTest {
                 "insert into order_line values (1, 1, 2, 3)");
     }
 
-    /** Without the right to silence triggers the key is checked after each row, and the undo takes that for a changed row. */
+    /**
+     * Without the right to silence triggers the key is checked after each row, and the undo takes that for a changed
+     * row.
+     */
     @Test
     void deferrablePrimaryKeysThatChangePlaces() throws Exception {
         try (GuardedShop slots = new GuardedShop(
@@ -156,7 +159,10 @@ class PostgresFormsTest {
         shop.leavesNoTrace("delete from account");
     }
 
-    /** An undo restores an identity by DELETE and INSERT. Without the right to silence triggers, that DELETE cascades to the children. */
+    /**
+     * An undo restores an identity by DELETE and INSERT. Without the right to silence triggers, that DELETE cascades to
+     * the children.
+     */
     @Test
     void generatedAndIdentityColumns() throws Exception {
         try (GuardedShop silencing = shop(PostgresEngine.withTheRightToSilenceTriggers(), "identities")) {
