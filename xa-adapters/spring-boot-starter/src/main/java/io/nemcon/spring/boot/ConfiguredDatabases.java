@@ -14,7 +14,10 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -26,6 +29,9 @@ import org.springframework.util.StringUtils;
 /** Opens databases by their properties, and migrates their tables. */
 final class ConfiguredDatabases {
 
+    private static final Pattern IN_MEMORY = Pattern.compile("jdbc:(h2:mem|hsqldb:mem|derby:memory):");
+
+    private final Set<ResourceName> inMemory = ConcurrentHashMap.newKeySet();
     private final Nemcon nemcon;
     private final Binder binder;
     private final Migrations migrations;
@@ -53,7 +59,7 @@ final class ConfiguredDatabases {
      */
     NemconDataSource open(String resource, String prefix) {
         DatabaseProperties wanted = propertiesOf(prefix);
-        NemconDataSource database = open(resource, prefix, wanted, pool -> configure(pool, prefix, wanted));
+        NemconDataSource database = create(resource, prefix, wanted, pool -> configure(pool, prefix, wanted));
         migrations.run(resource, wanted, database);
         return database;
     }
@@ -69,13 +75,18 @@ final class ConfiguredDatabases {
         return closedLast.add(pool);
     }
 
+    /** Whether this is a database that ends with the process. */
+    boolean isInMemory(ResourceName resource) {
+        return inMemory.contains(resource);
+    }
+
     DatabaseProperties propertiesOf(String prefix) {
         return binder.bindOrCreate(prefix, DatabaseProperties.class);
     }
 
     /** Opens a database in place of a pool, with the settings that were read from that pool. */
     NemconDataSource inPlaceOf(HikariConfig settings, String resource, String prefix) {
-        return open(resource, prefix, propertiesOf(prefix), pool -> {
+        return create(resource, prefix, propertiesOf(prefix), pool -> {
             String name = pool.getPoolName();
             settings.copyStateTo(pool);
             if (pool.getPoolName() == null) {
@@ -90,7 +101,7 @@ final class ConfiguredDatabases {
                 resource, prefix, builder(resource, prefix).dataSource(pool).maximumPoolSize(size));
     }
 
-    private NemconDataSource open(
+    private NemconDataSource create(
             String resource, String prefix, DatabaseProperties wanted, Consumer<HikariConfig> settings) {
         Map<String, String> properties = new HashMap<>(wanted.getProperties());
         if (wanted.getXaDataSource() != null) {
@@ -109,6 +120,9 @@ final class ConfiguredDatabases {
         ResourceAddress address = new ResourceAddress(
                 new ResourceName(resource), url == null ? "" : url, pool.getUsername(), pool.getPassword(), properties);
         recoverables.add(() -> new DatabaseResourceAdapter().open(address));
+        if (url != null && IN_MEMORY.matcher(url).lookingAt()) {
+            inMemory.add(database.name());
+        }
         return database;
     }
 

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.util.FileSystemUtils;
 
 /**
  * Gives each instance of an application on one machine a ledger folder of its own: {@code nemcon-data},
@@ -30,6 +31,7 @@ final class LedgerFolders implements DisposableBean {
     private final Path first;
     private final Map<Path, FileTime> settled = new HashMap<>();
     private @Nullable Held own;
+    private boolean needless;
 
     LedgerFolders(Path first) {
         this.first = first.toAbsolutePath();
@@ -137,11 +139,19 @@ final class LedgerFolders implements DisposableBean {
         }
     }
 
+    /** Has this instance's folder deleted once its ledger is closed. */
+    synchronized void deleteAtShutdown() {
+        needless = true;
+    }
+
     @Override
     public synchronized void destroy() throws IOException {
-        if (own != null) {
-            own.close();
+        try (Held held = own) {
             own = null;
+            if (held != null && needless) {
+                FileSystemUtils.deleteRecursively(held.folder());
+                Files.deleteIfExists(lockOf(held.folder()));
+            }
         }
     }
 }

@@ -50,18 +50,16 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
             boolean enlisted = Binder.get(environment)
                     .bind(prefixOf(name) + ".enlist", Boolean.class)
                     .orElse(true);
-            BeanDefinitionBuilder definition = enlisted
-                    ? BeanDefinitionBuilder.genericBeanDefinition(
-                            NemconDataSource.class, () -> databases().open(name, prefixOf(name)))
-                    : BeanDefinitionBuilder.genericBeanDefinition(
-                            HikariDataSource.class, () -> databases().openReadOnly(name, prefixOf(name)));
-            registry.registerBeanDefinition(
-                    name,
-                    definition
-                            .setPrimary(primary && enlisted)
-                            .addDependsOn(NemconAutoConfiguration.CLIENT)
-                            .setDestroyMethodName("") // ClosedLast does it
-                            .getBeanDefinition());
+            // a factory method, because Spring AOT can't generate code for a supplier
+            BeanDefinitionBuilder definition = BeanDefinitionBuilder.rootBeanDefinition(
+                            enlisted ? NemconDataSource.class : HikariDataSource.class)
+                    .setFactoryMethodOnBean(enlisted ? "open" : "openReadOnly", NemconAutoConfiguration.DATABASES)
+                    .addConstructorArgValue(name)
+                    .addConstructorArgValue(prefixOf(name))
+                    .setPrimary(primary && enlisted)
+                    .addDependsOn(NemconAutoConfiguration.CLIENT)
+                    .setDestroyMethodName(""); // ClosedLast does it
+            registry.registerBeanDefinition(name, definition.getBeanDefinition());
             primary &= !enlisted;
         }
     }
@@ -102,9 +100,5 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
     static String prefixOf(String name) {
         return ConfigurationPropertyName.adapt(PREFIX + "." + name.replace('.', '-'), '.')
                 .toString();
-    }
-
-    private ConfiguredDatabases databases() {
-        return beans.getBean(ConfiguredDatabases.class);
     }
 }

@@ -50,6 +50,8 @@ public class NemconAutoConfiguration {
     /** Name of the client's bean. */
     static final String CLIENT = "nemcon";
 
+    static final String DATABASES = "nemconDatabases";
+
     static final String CLOSED_LAST = "nemconClosedLast";
 
     private static final Logger LOG = LoggerFactory.getLogger(NemconAutoConfiguration.class);
@@ -96,6 +98,11 @@ public class NemconAutoConfiguration {
     }
 
     @Bean
+    NeedlessLedger nemconNeedlessLedger(Nemcon nemcon, ConfiguredDatabases databases, LedgerFolders folders) {
+        return new NeedlessLedger(nemcon, databases, folders);
+    }
+
+    @Bean(name = DATABASES)
     ConfiguredDatabases nemconDatabases(
             Nemcon nemcon,
             Environment environment,

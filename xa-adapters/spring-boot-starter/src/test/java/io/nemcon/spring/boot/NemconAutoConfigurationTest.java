@@ -2,7 +2,10 @@ package io.nemcon.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.nemcon.agent.ParticipantAgent;
+import io.nemcon.agent.VitalSigns;
 import io.nemcon.client.Nemcon;
 import io.nemcon.xa.NemconDataSource;
 import java.nio.file.Path;
@@ -340,6 +343,31 @@ class NemconAutoConfigurationTest {
             assertThat(context.getBeanNamesForType(DataSource.class)).isEmpty();
             assertThat(context.getBeanNamesForType(JtaTransactionManager.class)).hasSize(1);
         }
+    }
+
+    @Test
+    void theDefaultLedgerFolderIsDeletedOnlyIfAllItsDatabasesWereInMemory() {
+        Path ledger = folder.resolve("nemcon-data");
+        ApplicationContextRunner inDefaultFolder = application
+                .withPropertyValues("nemcon.folder=")
+                .withBean(
+                        "folders", LedgerFolders.class, () -> new LedgerFolders(ledger), bean -> bean.setPrimary(true));
+        ApplicationContextRunner inMemory =
+                inDefaultFolder.withPropertyValues("nemcon.datasource.orders.url=" + url("boot_needless"));
+
+        inMemory.run(context -> awaitAgents(context.getBean(Nemcon.class), ledger));
+        assertThat(folder).isEmptyDirectory();
+
+        inDefaultFolder
+                .withPropertyValues("nemcon.datasource.stock.url=jdbc:h2:" + folder.resolve("stock"))
+                .run(context -> awaitAgents(context.getBean(Nemcon.class), ledger));
+        inMemory.run(context -> awaitAgents(context.getBean(Nemcon.class), ledger));
+        assertThat(ledger).isNotEmptyDirectory();
+    }
+
+    private static void awaitAgents(Nemcon nemcon, Path ledger) {
+        assertThat(ledger).isDirectory();
+        await().until(() -> ParticipantAgent.of(nemcon).vitals().stream().allMatch(VitalSigns::active));
     }
 
     @Test

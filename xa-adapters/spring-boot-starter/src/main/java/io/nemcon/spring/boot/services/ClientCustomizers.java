@@ -5,14 +5,14 @@ import io.nemcon.services.spring.PropagatingRequests;
 import io.nemcon.services.webflux.PropagatingWebClient;
 import java.lang.reflect.Proxy;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
-import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.beans.factory.support.BeanDefinitionBuilder;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.client.RestClient;
@@ -24,30 +24,23 @@ import org.springframework.web.reactive.function.client.WebClient;
  * customizers in different packages, so they are made by their names. Without an order they come last, and see requests
  * that others repeat.
  */
-final class ClientCustomizers implements ImportBeanDefinitionRegistrar, BeanFactoryAware {
+final class ClientCustomizers implements ImportBeanDefinitionRegistrar {
 
     private static final String SPRING_BOOT = "org.springframework.boot.";
     private static final String REST_CLIENT = "org.springframework.web.client.RestClient";
     private static final String WEB_CLIENT = "org.springframework.web.reactive.function.client.WebClient";
 
-    private @Nullable BeanFactory beans;
-
-    @Override
-    public void setBeanFactory(BeanFactory given) {
-        beans = given;
-    }
-
     @Override
     public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
         if (ClassUtils.isPresent(REST_CLIENT, getClass().getClassLoader())) {
-            register(registry, "web.client.RestClientCustomizer", BlockingClients::restClient);
-            register(registry, "restclient.RestClientCustomizer", BlockingClients::restClient);
-            register(registry, "web.client.RestTemplateCustomizer", BlockingClients::restTemplate);
-            register(registry, "restclient.RestTemplateCustomizer", BlockingClients::restTemplate);
+            register(registry, "web.client.RestClientCustomizer");
+            register(registry, "restclient.RestClientCustomizer");
+            register(registry, "web.client.RestTemplateCustomizer");
+            register(registry, "restclient.RestTemplateCustomizer");
         }
         if (ClassUtils.isPresent(WEB_CLIENT, getClass().getClassLoader())) {
-            register(registry, "web.reactive.function.client.WebClientCustomizer", ReactiveClients::webClient);
-            register(registry, "webclient.WebClientCustomizer", ReactiveClients::webClient);
+            register(registry, "web.reactive.function.client.WebClientCustomizer");
+            register(registry, "webclient.WebClientCustomizer");
         }
     }
 
@@ -71,31 +64,60 @@ final class ClientCustomizers implements ImportBeanDefinitionRegistrar, BeanFact
         }
     }
 
-    private void register(
-            BeanDefinitionRegistry registry, String name, BiConsumer<Object, CalledServices> customization) {
-        ClassLoader loader = getClass().getClassLoader();
+    private static void register(BeanDefinitionRegistry registry, String name) {
+        ClassLoader loader = ClientCustomizers.class.getClassLoader();
         if (ClassUtils.isPresent(SPRING_BOOT + name, loader)) {
             Class<?> type = ClassUtils.resolveClassName(SPRING_BOOT + name, loader);
-            registry.registerBeanDefinition("nemcon." + name, define(type, customization));
+            RootBeanDefinition definition = new RootBeanDefinition(Customizer.class);
+            definition.setTargetType(ResolvableType.forClassWithGenerics(Customizer.class, type));
+            definition.getConstructorArgumentValues().addIndexedArgumentValue(0, type);
+            registry.registerBeanDefinition("nemcon." + name, definition);
         }
     }
 
-    private <T> BeanDefinition define(Class<T> type, BiConsumer<Object, CalledServices> customization) {
-        return BeanDefinitionBuilder.genericBeanDefinition(type, () -> type.cast(customizer(type, customization)))
-                .getBeanDefinition();
-    }
+    /** Creates one customizer. A factory bean, because Spring AOT can't generate code for a supplier. */
+    static final class Customizer<T> implements FactoryBean<T>, BeanFactoryAware {
 
-    private Object customizer(Class<?> type, BiConsumer<Object, CalledServices> customization) {
-        return Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> switch (method.getName()) {
-                    case "customize" -> {
-                        customization.accept(
-                                arguments[0], Objects.requireNonNull(beans).getBean(CalledServices.class));
-                        yield null;
-                    }
-                    case "equals" -> self == arguments[0];
-                    case "hashCode" -> System.identityHashCode(self);
-                    default -> "Nemcon's " + type.getSimpleName();
-                });
+        private final Class<T> type;
+        private @Nullable BeanFactory beans;
+
+        Customizer(Class<T> type) {
+            this.type = type;
+        }
+
+        @Override
+        public void setBeanFactory(BeanFactory given) {
+            beans = given;
+        }
+
+        @Override
+        public Class<T> getObjectType() {
+            return type;
+        }
+
+        @Override
+        public T getObject() {
+            return type.cast(Proxy.newProxyInstance(
+                    type.getClassLoader(),
+                    new Class<?>[] {type},
+                    (self, method, arguments) -> switch (method.getName()) {
+                        case "customize" -> {
+                            customize(
+                                    arguments[0], Objects.requireNonNull(beans).getBean(CalledServices.class));
+                            yield null;
+                        }
+                        case "equals" -> self == arguments[0];
+                        case "hashCode" -> System.identityHashCode(self);
+                        default -> "Nemcon's " + type.getSimpleName();
+                    }));
+        }
+
+        private void customize(Object client, CalledServices called) {
+            switch (type.getSimpleName()) {
+                case "RestClientCustomizer" -> BlockingClients.restClient(client, called);
+                case "RestTemplateCustomizer" -> BlockingClients.restTemplate(client, called);
+                default -> ReactiveClients.webClient(client, called);
+            }
+        }
     }
 }
