@@ -14,15 +14,23 @@ public final class DriverConnections {
     private DriverConnections() {}
 
     /** Returns the innermost connection that the wrappers give away. */
-    public static Connection behind(Connection pooled) throws SQLException {
+    public static Connection behind(Connection pooled) {
         Connection connection = pooled;
-        for (int i = 0; i < WRAPPERS_MAX && connection.isWrapperFor(Connection.class); i++) {
-            Connection inner = connection.unwrap(Connection.class);
+        for (int i = 0; i < WRAPPERS_MAX; i++) {
+            Connection inner = unwrap(connection);
             if (inner == connection) {
                 break;
             }
             connection = inner;
         }
         return connection;
+    }
+
+    private static Connection unwrap(Connection connection) {
+        try {
+            return connection.isWrapperFor(Connection.class) ? connection.unwrap(Connection.class) : connection;
+        } catch (SQLException | RuntimeException doesNotTell) {
+            return connection;
+        }
     }
 }
