@@ -182,7 +182,7 @@ public final class CrashPoints {
             before(CrashPoint.AGENT_BEFORE_STANDING_ASKED, AGENT + "SetBack.look", 2, NO_GROUP),
             before(CrashPoint.AGENT_BEFORE_STANDING_ASKED, AGENT + "SetBack.recognize", 3, NO_GROUP),
             before(CrashPoint.AGENT_BEFORE_STANDING_ASKED, AGENT + "SetBack.isSuspended", 1, NO_GROUP),
-            before(CrashPoint.AGENT_BEFORE_SET_BACK_REPORTED, AGENT + "SetBack.report", 3, NO_GROUP),
+            before(CrashPoint.AGENT_BEFORE_SET_BACK_REPORTED, AGENT + "SetBack.report", 2, NO_GROUP),
             before(CrashPoint.AGENT_BEFORE_UNFINISHED_ASKED, AGENT + "RecoveryRound.askUnfinished", 0, NO_GROUP),
             before(CrashPoint.AGENT_BEFORE_PREPARED_LISTED, AGENT + "RecoveryRound.preparedIn", 1, NO_RESOURCE),
             before(CrashPoint.AGENT_BEFORE_PREPARED_COUNTED, AGENT + "ResourceAgent.countPrepared", 1, NO_RESOURCE),

@@ -3,6 +3,7 @@ package io.nemcon.client.session;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.EndReason;
 import io.nemcon.core.protocol.FinishedBranch;
 import io.nemcon.core.protocol.Result;
@@ -160,6 +161,18 @@ public final class Sessions implements AutoCloseable {
     public CompletableFuture<Result> request(SessionCommand body) {
         noteAgent(body);
         ClientSession session = succession.current();
+        if (body instanceof DeciderCommand.Admitted) {
+            // transactions of former sessions may take connections to the server's new run too
+            CompletableFuture<?>[] former = succession.all().stream()
+                    .filter(other -> other != session)
+                    .map(other -> request(other, body))
+                    .toArray(CompletableFuture<?>[]::new);
+            return CompletableFuture.allOf(former).thenCompose(answered -> request(session, body));
+        }
+        return request(session, body);
+    }
+
+    private CompletableFuture<Result> request(ClientSession session, SessionCommand body) {
         return group.propose(new Command.FromSession(session.header(), body)).whenComplete((result, failure) -> {
             if (result instanceof Result.SessionEnded) {
                 succession.ended(session);

@@ -92,17 +92,19 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         return new Result.Done();
     }
 
+    /** Counts for an ended session too, because its process may live and go on with its transactions. */
     @Override
     public Result admitted(DeciderCommand.Admitted command) {
-        if (alive == null) {
-            return new Result.SessionEnded(sender);
-        }
-        if (alive.runs.enter(command.resource(), command.run())) {
-            for (Session other : ledger.sessions.all()) {
-                other.runs.seen(command.resource(), command.run(), command.number());
+        Session session = ledger.sessions.find(sender);
+        if (session != null && session.runs.enter(command.resource(), command.run())) {
+            Collection<Session> all = ledger.sessions.all();
+            if (all.stream().anyMatch(other -> other.runs.isAfter(command.resource(), command.run()))) {
+                session.runs.forget(command.resource()); // a late request, whose sender may work in the later run
+            } else {
+                all.forEach(other -> other.runs.seen(command.resource(), command.run(), command.number()));
             }
         }
-        return new Result.Done();
+        return alive == null ? new Result.SessionEnded(sender) : new Result.Done();
     }
 
     /** Opens an incident for each resource that was started again without one of these branches of the session. */

@@ -34,6 +34,12 @@ final class ServerRuns {
         return true;
     }
 
+    /** Whether the session works in a later run than this one. */
+    boolean isAfter(ResourceName resource, long run) {
+        Run own = runs.get(resource);
+        return own != null && own.run() > run;
+    }
+
     /** Takes a number that another session drew in this run. */
     void seen(ResourceName resource, long run, long number) {
         Run own = runs.get(resource);

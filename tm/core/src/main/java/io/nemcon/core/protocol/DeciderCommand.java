@@ -64,7 +64,8 @@ public sealed interface DeciderCommand extends SessionCommand {
     /**
      * Says that the session is about to work in this run of a resource's server, and which transaction number it drew
      * there. Commits that databases decide are reported late, so a report from an earlier run may come after the
-     * resource was checked. With this number the ledger can still tell whether the resource has lost them.
+     * resource was checked. With this number the ledger can still tell whether the resource has lost them. A
+     * process sends it for each of its sessions that has open transactions, also for one that has ended.
      *
      * @param run is higher for each later start of the server
      */
