@@ -23,6 +23,9 @@ class LimitedConnectionTest {
         if (method.getName().equals("getNetworkTimeout")) {
             return timeoutMs;
         }
+        if (method.getName().equals("isWrapperFor")) {
+            return false;
+        }
         if (method.getName().equals("setNetworkTimeout")) {
             timeoutMs = (int) arguments[1];
         }
