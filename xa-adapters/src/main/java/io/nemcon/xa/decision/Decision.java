@@ -37,6 +37,11 @@ public final class Decision {
         return entry != null || decisions.whyNot().isEmpty();
     }
 
+    /** Whether an asynchronous standby may take over for the database, as far as is known. Sends nothing. */
+    public boolean mayFailOverWithLoss() {
+        return decisions.mayFailOverWithLoss();
+    }
+
     /**
      * What would let a database that can't prepare take part beside others, as text.
      *

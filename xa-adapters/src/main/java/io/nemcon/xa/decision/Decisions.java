@@ -102,6 +102,7 @@ public final class Decisions implements AutoCloseable {
     private volatile long changesChecked;
 
     private volatile boolean standbyWasSeen;
+    private volatile boolean mayFailOverWithLoss;
 
     /** The last line of the log on who decides. */
     private volatile String logged = "";
@@ -142,7 +143,7 @@ public final class Decisions implements AutoCloseable {
     public void announce() throws SQLException {
         try {
             log(connection.run(open -> {
-                whyUnsuitable(table.state(open));
+                lookForStandbys(open);
                 return DecisionCheck.decidedBy(table, open, mustDecide);
             }));
         } finally {
@@ -166,6 +167,16 @@ public final class Decisions implements AutoCloseable {
     /** Has the database checked before it decides again, because its server or its table may have changed. */
     public void checkAgain() {
         changes.incrementAndGet();
+    }
+
+    /** Looks for standbys over a connection in auto-commit mode, also where the database is never chosen to decide. */
+    public void lookForStandbys(Connection open) throws SQLException {
+        whyUnsuitable(table.state(open));
+    }
+
+    /** See {@link Decision#mayFailOverWithLoss}. */
+    boolean mayFailOverWithLoss() {
+        return mayFailOverWithLoss;
     }
 
     /** Returns what is known to keep the database from deciding; empty if nothing is. Sends nothing. */
@@ -329,6 +340,8 @@ public final class Decisions implements AutoCloseable {
         if (state.unsuitable().equals(ServerState.HAS_STANDBY)) {
             standbyWasSeen = true;
         }
+        mayFailOverWithLoss =
+                !state.synchronous() && (standbyWasSeen || state.unsuitable().startsWith(ServerState.MAY_HAVE_STANDBY));
         return state.unsuitable().isEmpty() && standbyWasSeen
                 ? "it had a standby while this application ran, which may still take over"
                 : state.unsuitable();

@@ -23,6 +23,9 @@ public record ServerState(
     public static final String HAS_STANDBY =
             "it has a standby or a physical replication slot, and a failover could lose decisions";
 
+    /** How the reason begins against a server on which only the role of a standby is seen. */
+    public static final String MAY_HAVE_STANDBY = "it may have a standby that is not connected now";
+
     static final String NOT_POSTGRESQL = "last resource commit is only proven safe on PostgreSQL";
 
     /** Returns the state of a database about which nothing is known. */

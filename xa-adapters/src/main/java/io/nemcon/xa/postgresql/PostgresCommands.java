@@ -150,6 +150,11 @@ final class PostgresCommands implements BranchCommands {
     }
 
     @Override
+    public boolean mayFailOverWithLoss() {
+        return decision.mayFailOverWithLoss();
+    }
+
+    @Override
     public boolean recordsDecider() {
         return tagged;
     }

@@ -269,7 +269,13 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
     @Override
     public String lifeOf(Connection connection) throws SQLException {
         decisions.checkAgain(); // a new connection, so the server may have been restarted
-        return timelines.lifeOf(connection);
+        String life = timelines.lifeOf(connection);
+        if (settings.maySkipPrepare()) {
+            connection.setAutoCommit(true);
+            decisions.lookForStandbys(connection);
+            connection.setAutoCommit(false); // as the pool's connections are
+        }
+        return life;
     }
 
     @Override

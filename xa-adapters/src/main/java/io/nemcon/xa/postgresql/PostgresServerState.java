@@ -73,8 +73,7 @@ final class PostgresServerState {
         } else if (row.getBoolean("streamed")) {
             return ServerState.HAS_STANDBY;
         } else if (row.getString("replicator") != null) {
-            return "role " + row.getString("replicator")
-                    + " may replicate it, so it may have a standby that is not connected now";
+            return ServerState.MAY_HAVE_STANDBY + ": role " + row.getString("replicator") + " may replicate it";
         } else if (row.getBoolean("archived")) {
             return "it archives its log (archive_mode), and a recovery from the archive could lose decisions";
         } else if (!row.getBoolean("forced")) {

@@ -67,6 +67,11 @@ public interface BranchCommands {
         return false;
     }
 
+    /** Whether a standby may take over for the database without the last commits. Sends nothing. */
+    default boolean mayFailOverWithLoss() {
+        return false;
+    }
+
     /** Whether {@link #prepare} found that the branch wrote nothing, and ended it. Sends nothing. */
     default boolean endedByPrepare() {
         return false;

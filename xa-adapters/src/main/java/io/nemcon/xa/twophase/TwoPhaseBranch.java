@@ -158,6 +158,11 @@ public final class TwoPhaseBranch implements WorkBranch {
     }
 
     @Override
+    public boolean mayFailOverWithLoss() {
+        return database.mayFailOverWithLoss();
+    }
+
+    @Override
     public boolean recordsDecider() {
         return database.recordsDecider();
     }

@@ -137,6 +137,12 @@ public final class UndoCommands implements BranchCommands {
     }
 
     @Override
+    public boolean mayFailOverWithLoss() {
+        Decision decision = session.decision(id);
+        return decision != null && decision.mayFailOverWithLoss();
+    }
+
+    @Override
     public boolean canDecide() {
         return session.decision(id) != null && session.canDecide();
     }

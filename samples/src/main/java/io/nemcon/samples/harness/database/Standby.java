@@ -43,7 +43,8 @@ public final class Standby implements AutoCloseable {
     }
 
     private static Standby start(PostgresBankServer primary, boolean synchronous) throws IOException, SQLException {
-        PlainSql.execute(primary.admin(), "DROP ROLE IF EXISTS " + ROLE, "CREATE ROLE " + ROLE + " LOGIN REPLICATION");
+        dropRole(primary);
+        PlainSql.execute(primary.admin(), "CREATE ROLE " + ROLE + " LOGIN REPLICATION");
         BaseBackup files = BaseBackup.take(primary);
         Path data = files.folder();
         Files.createFile(data.resolve("standby.signal"));
@@ -64,6 +65,11 @@ public final class Standby implements AutoCloseable {
             standby.close();
             throw e;
         }
+    }
+
+    /** Removes the role of former standbys, so that the server counts as a single one again. */
+    public static void dropRole(BankServer server) throws SQLException {
+        PlainSql.execute(server.admin(), "DROP ROLE IF EXISTS " + ROLE);
     }
 
     /** Returns the standby as a server at a port of its own. It is read-only until it is promoted. */
@@ -110,7 +116,6 @@ public final class Standby implements AutoCloseable {
                                 server.admin(),
                                 "SELECT CASE WHEN pg_is_in_recovery() THEN pg_promote()::int ELSE 1 END")
                         == 1);
-        PlainSql.execute(server.admin(), "DROP ROLE IF EXISTS " + ROLE);
     }
 
     /**

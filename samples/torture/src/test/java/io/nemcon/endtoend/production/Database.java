@@ -3,6 +3,7 @@ package io.nemcon.endtoend.production;
 import io.nemcon.samples.harness.database.BankServer;
 import io.nemcon.samples.harness.database.DatabaseKind;
 import io.nemcon.samples.harness.database.PlainSql;
+import io.nemcon.samples.harness.database.Standby;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -20,6 +21,9 @@ record Database(String name, DatabaseKind kind, BankServer server) implements Au
 
     static Database create(String name, DatabaseKind kind, BankServer server) throws SQLException {
         Database database = new Database(name, kind, server);
+        if (database.isPostgres()) {
+            Standby.dropRole(server); // scenarios share their servers
+        }
         String owner = database.isPostgres() ? " OWNER " + DatabaseKind.POSTGRESQL_USER : "";
         PlainSql.execute(server.admin(), "CREATE DATABASE " + name + owner);
         database.execute("CREATE TABLE transfer (id INT PRIMARY KEY)");

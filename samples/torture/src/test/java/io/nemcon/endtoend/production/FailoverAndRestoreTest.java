@@ -2,6 +2,7 @@ package io.nemcon.endtoend.production;
 
 import static io.nemcon.endtoend.production.Run.SET_BACK;
 import static io.nemcon.endtoend.production.Run.eventually;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.samples.harness.database.BaseBackup;
 import io.nemcon.samples.harness.database.Standby;
@@ -79,6 +80,28 @@ class FailoverAndRestoreTest extends Comparison {
 
             run.survivor().open(orders, stock);
             run.expect(Observation.of("orders[1] stock[1, 2]", COMMITTED).withIncidents(SET_BACK + " orders"));
+        });
+    }
+
+    /** If the single server decided, the group would hear of the lost branch only after new work has begun. */
+    @Test
+    void theGroupDecidesBesideADatabaseWithAnAsynchronousStandbyAndRefusesWorkAfterItsLoss() throws Exception {
+        compare(List.of(Application.GROUP), run -> {
+            Database orders = run.postgres("orders");
+            Database stock = run.postgres("stock");
+            Standby standby = run.closeLater(Standby.asynchronous(stock.server()));
+            Application app = run.application().open(orders, stock);
+            standby.awaitCaughtUp();
+            standby.cutOff();
+            app.begin().insert(1, orders, stock).commitUntilDecided();
+            app.kill();
+            standby.failOver();
+
+            Instance survivor = run.survivor().open(stock);
+            assertThatThrownBy(() -> survivor.source(stock.name()).getConnection())
+                    .hasMessageContaining("set back");
+            survivor.open(orders);
+            run.expect(Observation.of("orders[1] stock[]", COMMITTED).withIncidents(SET_BACK + " stock"));
         });
     }
 

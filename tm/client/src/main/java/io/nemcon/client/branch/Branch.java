@@ -78,6 +78,14 @@ public interface Branch {
         return false;
     }
 
+    /**
+     * Whether a standby may take over for its database without the last commits. The group has to know of each at once
+     * then, to refuse new work there, so no other database decides in its place. Must not ask the database.
+     */
+    default boolean mayFailOverWithLoss() {
+        return false;
+    }
+
     /** Commits the branch without prepare (XA 3.3, xa_commit with TMONEPHASE). */
     OnePhaseEnd commitOnePhase();
 

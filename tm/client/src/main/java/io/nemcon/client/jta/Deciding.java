@@ -92,7 +92,7 @@ final class Deciding {
     }
 
     /**
-     * Returns the branch that should decide; null if there is none, or if nothing is to be decided because too few
+     * Returns the branch that should decide; null if the group has to, or if nothing is to be decided because too few
      * branches wrote. A database in which an application only reads is not asked to keep records.
      */
     private @Nullable Enlistment best(List<Enlistment> branches, int writersMin) {
@@ -102,6 +102,9 @@ final class Deciding {
         for (Enlistment branch : branches) {
             if (allPrepare && branch.branch().looksReadOnly()) {
                 continue;
+            }
+            if (allPrepare && branch.branch().mayFailOverWithLoss()) {
+                return null;
             }
             candidates++;
             if (mayDecide(branch) && (best == null || isBetter(branch, best))) {
