@@ -17,6 +17,11 @@ enum LocalWork {
 
     private static final int ROWS = 1_000;
 
+    /** A statement of its own: with a shared one, the server would choose plans by what each connection ran before. */
+    private static final String ONE_ROW = "select id, name, price from item where id = ?";
+
+    private static final String RANGE = "select id, name, price from item where id between ? and ?";
+
     private final String label;
 
     LocalWork(String label) {
@@ -48,11 +53,12 @@ enum LocalWork {
     private static long read(Connection connection, int queries, int rowsEach) throws SQLException {
         long sum = 0;
         for (int i = 0; i < queries; i++) {
-            try (PreparedStatement query =
-                    connection.prepareStatement("select id, name, price from item where id between ? and ?")) {
+            try (PreparedStatement query = connection.prepareStatement(rowsEach == 1 ? ONE_ROW : RANGE)) {
                 int first = ThreadLocalRandom.current().nextInt(1, ITEMS - rowsEach);
                 query.setInt(1, first);
-                query.setInt(2, first + rowsEach - 1);
+                if (rowsEach > 1) {
+                    query.setInt(2, first + rowsEach - 1);
+                }
                 try (ResultSet rows = query.executeQuery()) {
                     while (rows.next()) {
                         sum += rows.getInt(1) + rows.getString(2).length() + rows.getLong(3);
