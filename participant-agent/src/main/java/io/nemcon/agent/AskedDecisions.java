@@ -12,7 +12,6 @@ import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.recovery.Listed;
-import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * Answers the group's questions about transactions that this resource decided by its own commit, and deletes old
  * records of such decisions. Agent thread only.
  */
-final class AskedDecisions implements EndedSessions.Group {
+final class AskedDecisions implements UnreportedCommits.Group {
 
     private static final Logger LOG = LoggerFactory.getLogger(AskedDecisions.class);
 
@@ -59,7 +58,7 @@ final class AskedDecisions implements EndedSessions.Group {
     private final AskedGroup asked;
     private final RecoverableResource resource;
     private final DecisionRecords records;
-    private final EndedSessions endedSessions;
+    private final UnreportedCommits unreported;
     private final GroupId group;
     private final ToldAnswers told;
     private long unknownUntilNanos;
@@ -87,7 +86,7 @@ final class AskedDecisions implements EndedSessions.Group {
         this.asked = new AskedGroup(port);
         this.resource = resource;
         this.records = resource.decisions();
-        this.endedSessions = new EndedSessions(this, resource.name(), records, group);
+        this.unreported = new UnreportedCommits(this, resource.name(), records, group);
         this.group = group;
         this.told = told;
         this.unknownUntilNanos = host.nanoTime();
@@ -106,12 +105,13 @@ final class AskedDecisions implements EndedSessions.Group {
      *
      * @param check runs before the first question, and again after each failure: a new connection, or a pooler, may
      *     lead to a restored database
+     * @param mayOweReports whether the group may wait for reports because another server was restarted
      */
-    int answer(SetBackCheck check) throws GroupUnreachableException, InterruptedException {
+    int answer(SetBackCheck check, boolean mayOweReports) throws GroupUnreachableException, InterruptedException {
         if (host.nanoTime() - unknownUntilNanos < 0) {
             return 0;
         }
-        reportEndedSessions();
+        reportLastCommits(mayOweReports);
         List<Answer.OutcomeOf> open = questions();
         lookForBranchesOf(open.stream()
                 .filter(one -> one.outcome() == Outcome.COMMITTED)
@@ -164,13 +164,19 @@ final class AskedDecisions implements EndedSessions.Group {
     }
 
     /** A failure here does not keep the agent from answering questions, which branches with locks wait for. */
-    private void reportEndedSessions() throws GroupUnreachableException, InterruptedException {
+    private void reportLastCommits(boolean mayOweReports) throws GroupUnreachableException, InterruptedException {
         try {
-            endedSessions.run();
+            unreported.reportEndedSessions();
+            if (mayOweReports) {
+                reportForRestartedServers();
+            }
         } catch (ResourceUnreachableException failed) {
             String words = String.valueOf(failed.getMessage());
             if (told.isNew("ended sessions", words)) {
-                LOG.warn("resource {}: the last commits of ended sessions were not read: {}", resource.name(), words);
+                LOG.warn(
+                        "resource {}: commits that applications have not reported were not read: {}",
+                        resource.name(),
+                        words);
             }
         }
     }
@@ -261,17 +267,23 @@ final class AskedDecisions implements EndedSessions.Group {
     }
 
     private List<Answer.OutcomeOf> questions() throws GroupUnreachableException, InterruptedException {
-        try {
-            Query query = new DeciderQuery.ToSettle(resource.name());
-            return asked.query(query, Answer.Outcomes.class).outcomes();
-        } catch (GroupUnreachableException failed) {
-            boolean unknown = failed.getCause() instanceof GroupException refused
-                    && refused.knowledge() == GroupException.Knowledge.REFUSED;
-            if (!unknown) {
-                throw failed;
-            }
+        Answer.Outcomes open = asked.queryIfKnown(new DeciderQuery.ToSettle(resource.name()), Answer.Outcomes.class);
+        if (open == null) {
             unknownUntilNanos = host.nanoTime() + UNKNOWN_NANOS; // nodes of an older release know no deciders
             return List.of();
+        }
+        return open.outcomes();
+    }
+
+    /**
+     * Reports how far the unreported commits of those sessions reach that worked on a server which was restarted since.
+     * Applications wait for that before they use the server again.
+     */
+    private void reportForRestartedServers()
+            throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+        Answer.Outcomes owed = asked.queryIfKnown(new DeciderQuery.ReportsOwed(resource.name()), Answer.Outcomes.class);
+        for (Answer.OutcomeOf first : owed == null ? List.<Answer.OutcomeOf>of() : owed.outcomes()) {
+            unreported.reportMarks(first.gtrid());
         }
     }
 
@@ -281,7 +293,7 @@ final class AskedDecisions implements EndedSessions.Group {
         List<DecisionRecords.Committed> witnessed =
                 commits.stream().filter(commit -> !commit.branches().isEmpty()).toList();
         if (!witnessed.isEmpty()) {
-            endedSessions.report(witnessed);
+            unreported.report(witnessed);
         }
         List<Gtrid> committed =
                 commits.stream().map(DecisionRecords.Committed::gtrid).toList();

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** Sends an agent's requests and queries to the group and waits for the answers, with a timeout. */
 final class AskedGroup {
@@ -74,7 +75,7 @@ final class AskedGroup {
         }
     }
 
-    private void pause() throws InterruptedException {
+    void pause() throws InterruptedException {
         try {
             port.host().await(new CompletableFuture<Void>(), TimeUnit.MILLISECONDS.toNanos(PAUSE_MS));
         } catch (TimeoutException over) {
@@ -93,6 +94,20 @@ final class AskedGroup {
 
     <A extends Answer> A query(Query query, Class<A> type) throws GroupUnreachableException, InterruptedException {
         return type.cast(await(port.query(query)));
+    }
+
+    /** Like {@link #query}, but returns null if the nodes are of an older release that does not know the query. */
+    <A extends Answer> @Nullable A queryIfKnown(Query query, Class<A> type)
+            throws GroupUnreachableException, InterruptedException {
+        try {
+            return query(query, type);
+        } catch (GroupUnreachableException failed) {
+            if (failed.getCause() instanceof GroupException refused
+                    && refused.knowledge() == GroupException.Knowledge.REFUSED) {
+                return null;
+            }
+            throw failed;
+        }
     }
 
     /** Has this process report the commits that databases have decided for it, and waits for the answer. */

@@ -96,8 +96,9 @@ public final class ParticipantAgent implements AutoCloseable {
 
     /**
      * Checks that new work may begin in this resource: not if its database was set back, or is another one than the
-     * group knows. To be called before the first work over a new connection. Blocks until the group has answered. If
-     * that takes long, work may begin in a database without transaction numbers: it can't be known to be set back.
+     * group knows. To be called before the first work over a new connection. Blocks until the group has answered, and
+     * after a restart of the server for up to 30 seconds more, until other databases have reported what they decided.
+     * If that takes long, work may begin in a database without transaction numbers: it can't be known to be set back.
      *
      * @param position called once, after the group has answered
      * @return why no work may begin; empty if it may
@@ -105,7 +106,9 @@ public final class ParticipantAgent implements AutoCloseable {
     public <X extends Exception> String refusal(ResourceName resource, Position<X> position) throws X {
         try {
             AskedGroup group = position.isNumbered() ? new AskedGroup(port) : new AskedGroup(port, IDENTITY_WAIT_MS);
-            return new SetBack(group, port).look(resource, position).refusal();
+            return new SetBack(group, port, SetBack.REPORTS_TIMEOUT)
+                    .look(resource, position)
+                    .refusal();
         } catch (GroupUnreachableException unreachable) {
             if (!position.isNumbered()) {
                 return "";

@@ -36,6 +36,7 @@ final class RecoveryRound {
     private final ToldAnswers answers;
     private final Deque<RecoveryStep> steps = new ArrayDeque<>();
     private int left;
+    private boolean scanWanted;
 
     /** Number of prepared branches that the resource has listed. */
     private int listed;
@@ -101,6 +102,11 @@ final class RecoveryRound {
         return List.of();
     }
 
+    /** Whether the group has asked for a full scan, as it also does when the resource owes it a report. */
+    boolean wasScanWanted() {
+        return scanWanted;
+    }
+
     /** Returns how many prepared branches the resource has listed. */
     int listed() {
         return listed;
@@ -109,6 +115,7 @@ final class RecoveryRound {
     private Answer.Unfinished askUnfinished() throws GroupUnreachableException, InterruptedException {
         Answer.Unfinished answer = group.query(new Query.Unfinished(resource.name()), Answer.Unfinished.class);
         vitals.unfinished(answer);
+        scanWanted = answer.scanWanted();
         return answer;
     }
 

@@ -264,7 +264,7 @@ final class ResourceAgent implements AutoCloseable {
             return 0;
         }
         if (decisions != null) {
-            left += decisions.answer(this::isSetBack);
+            left += decisions.answer(this::isSetBack, round.wasScanWanted());
             String unable = decisions.forOthers();
             if (!unable.isEmpty()) {
                 stepAside(unable); // for seconds: staysAside() finds nothing that keeps it away

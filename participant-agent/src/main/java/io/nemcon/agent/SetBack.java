@@ -4,10 +4,15 @@ import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.DeciderCommand;
+import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.node.host.Host;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /*
  * How a database that was set back is recognized. A branch's witness is a transaction number of its database, and the
@@ -19,21 +24,39 @@ import io.nemcon.core.protocol.SessionCommand;
  * and the database second: transactions that commit in between raise the mark, maybe above a number that was drawn
  * before.
  *
+ * The mark lacks commits that another database has decided and that were not reported yet. The group asks the agents of
+ * those databases for them, and new work waits for their answer. That wait has a limit, because otherwise one database
+ * that is down would keep every restarted one out of use.
+ *
  * Another database has other numbers, and must not be mistaken for one that was set back: one wrong URL would stop
  * everybody's work in the right one.
  */
 /** Checks that a resource is still the database that the group knows, and was not set back. Thread-safe. */
 final class SetBack {
 
+    private static final Logger LOG = LoggerFactory.getLogger(SetBack.class);
+
+    /** Longest time for which new work waits for the reports of other databases. */
+    static final Duration REPORTS_TIMEOUT = Duration.ofSeconds(30);
+
+    private final Host host;
     private final AskedGroup group;
+    private final Duration reportsTimeout;
 
     /** Folder of the embedded ledger; empty if a group keeps the ledger. */
     private final String ledgerFolder;
 
     private final boolean embedded;
 
+    /** Creates the check of an agent. That begins no new work, so it waits for no other database. */
     SetBack(AskedGroup group, AgentPort port) {
+        this(group, port, Duration.ZERO);
+    }
+
+    SetBack(AskedGroup group, AgentPort port, Duration reportsTimeout) {
+        this.host = port.host();
         this.group = group;
+        this.reportsTimeout = reportsTimeout;
         this.ledgerFolder = port.ledgerFolder();
         this.embedded = port.isEmbedded();
     }
@@ -73,21 +96,55 @@ final class SetBack {
         if (!stranger.isEmpty()) {
             return position.goesOnAsStranger(stranger) ? Finding.WELL : new Finding(stranger, "");
         }
-        if (run != 0) { // refused by a group before version 7, which then does without
-            group.requestIfKnown(new DeciderCommand.Admitted(resource, run, number));
-        }
         long incident = standing.incident();
-        if (incident == 0) {
+        boolean well = incident == 0;
+        if (well) {
             String evidence = goesOn ? position.lostCommits() : missingNumbers(number, standing.mark());
-            if (evidence.isEmpty()) {
-                return Finding.WELL;
+            well = evidence.isEmpty();
+            incident = well ? 0 : report(resource, evidence);
+        }
+        if (run != 0) { // refused by a group before version 7, which then does without
+            Result admitted = group.requestIfKnown(new DeciderCommand.Admitted(resource, run, number));
+            if (well && admitted instanceof Result.Done) {
+                incident = incidentAfterReports(resource);
+                well = incident == 0;
             }
-            incident = report(resource, evidence);
+        }
+        if (well) {
+            return Finding.WELL;
         }
         if (incident != 0) {
             position.setBackIsKnown();
         }
         return new Finding("", suspended(resource, incident));
+    }
+
+    /**
+     * Waits until other databases have reported the commits that they decided before this server's restart. Returns the
+     * incident that these commits have opened; 0 if there is none.
+     */
+    private long incidentAfterReports(ResourceName resource) throws GroupUnreachableException, InterruptedException {
+        long untilNanos = host.nanoTime() + reportsTimeout.toNanos();
+        while (true) {
+            Answer.Deciders awaited =
+                    group.queryIfKnown(new DeciderQuery.ReportsAwaited(resource), Answer.Deciders.class);
+            long incident = group.query(new Query.Standing(resource), Answer.Standing.class)
+                    .incident();
+            if (incident != 0 || awaited == null || awaited.silent().isEmpty() || reportsTimeout.isZero()) {
+                return incident;
+            }
+            if (host.nanoTime() - untilNanos >= 0) {
+                LOG.warn(
+                        "resource {}: its server was restarted, and the agents of {} have not reported in {} s what"
+                                + " those databases decided before. Work goes on; if this database has lost such a"
+                                + " transaction, an incident is opened as soon as they report it",
+                        resource,
+                        awaited.silent(),
+                        reportsTimeout.toSeconds());
+                return 0;
+            }
+            group.pause();
+        }
     }
 
     /** Whether an incident says that the resource was set back. For one that has nothing by which to check that. */

@@ -12,6 +12,7 @@ import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
+import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.OperatorCommand;
@@ -211,6 +212,73 @@ class DecidedInDatabasesTest {
     @Test
     void aCommitThatIsReportedAfterAMereRestartIsNoIncident() throws Exception {
         assertThat(incidentsAfterRestartAt(8)).isEmpty();
+    }
+
+    /** A server in its second run, which began with this transaction number. */
+    private record Restarted(long number) implements Position<RuntimeException> {
+        @Override
+        public long run() {
+            return 2;
+        }
+
+        @Override
+        public long take() {
+            return number;
+        }
+    }
+
+    /** The owner lives on and reports nothing, as one does that was killed a moment ago or can't reach the group. */
+    private BranchId commitWithoutReport() throws Exception {
+        Process.get(owner.request(new DeciderCommand.Admitted(orders.name(), 1, 3)));
+        BranchId branch = BranchId.of(owner.gtrid(1), orders.name(), 0).decidedElsewhere();
+        commit(recordsOfStock(), branch);
+        stockAgent.register(stock);
+        eventually().until(() -> stockAgent.vitals().get(0).active());
+        return branch;
+    }
+
+    @Test
+    void aRestoredDatabaseTakesNoWorkAlthoughOnlyAnotherDatabaseKnowsOfTheLostCommit() throws Exception {
+        commitWithoutReport();
+
+        assertThat(ordersAgent.refusal(orders.name(), new Restarted(7))).contains("set back");
+    }
+
+    @Test
+    void aRestartedDatabaseTakesWorkAndTheTransactionsOfALivingOwnerAreLeftToIt() throws Exception {
+        BranchId branch = commitWithoutReport();
+
+        assertThat(ordersAgent.refusal(orders.name(), new Restarted(8))).isEmpty();
+        assertThat(awaitedByOrders()).isEmpty();
+        assertThat(outcome(branch.gtrid())).isEqualTo(Outcome.PENDING);
+    }
+
+    @Test
+    void aDecidingDatabaseThatIsDownDelaysARestartedOneOnlyUpToTheLimitAndShowsTheLossLater() throws Exception {
+        commitWithoutReport();
+        stock.unreachableTimes.set(Integer.MAX_VALUE);
+        eventually().until(() -> stock.unreachableTimes.get() < Integer.MAX_VALUE); // no round is under way any more
+        SetBack check = new SetBack(new AskedGroup(ofOrders), ofOrders, Duration.ofMillis(200));
+
+        assertThat(check.look(orders.name(), new Restarted(7)).refusal()).isEmpty();
+        assertThat(awaitedByOrders()).containsExactly(stock.name());
+
+        stock.unreachableTimes.set(0);
+        assertThat(awaitIncident().kind()).isEqualTo(IncidentKind.RESOURCE_SET_BACK);
+    }
+
+    @Test
+    void aDecidingDatabaseWithoutAnAgentIsNotWaitedFor() throws Exception {
+        commitWithoutReport();
+        stockAgent.unregister(stock.name());
+
+        Process.get(ofOrders.request(new DeciderCommand.Admitted(orders.name(), 2, 7)));
+
+        assertThat(awaitedByOrders()).isEmpty();
+    }
+
+    private List<ResourceName> awaitedByOrders() throws Exception {
+        return ((Answer.Deciders) Process.get(ofOrders.query(new DeciderQuery.ReportsAwaited(orders.name())))).silent();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.samples.harness.database.BaseBackup;
 import io.nemcon.samples.harness.database.Standby;
+import io.nemcon.samples.harness.process.Signals;
 import io.nemcon.torture.point.CrashPoint;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -101,6 +102,30 @@ class FailoverAndRestoreTest extends Comparison {
             assertThatThrownBy(() -> survivor.source(stock.name()).getConnection())
                     .hasMessageContaining("set back");
             survivor.open(orders);
+            run.expect(Observation.of("orders[1] stock[]", COMMITTED).withIncidents(SET_BACK + " stock"));
+        });
+    }
+
+    /**
+     * The application stands still before it reports the commit, so under AUTO only the deciding database knows of it.
+     */
+    @Test
+    void aRestoredDatabaseTakesNoWorkAlthoughTheCommitThatItLacksWasNeverReported() throws Exception {
+        compare(run -> {
+            Database orders = run.postgres("orders");
+            Database stock = run.postgres("stock");
+            Instance survivor = run.survivor().open(orders);
+            Application app = run.application().open(orders, stock);
+            BaseBackup backup = BaseBackup.take(stock.server());
+            app.begin().insert(1, orders, stock).commitUntilDecided();
+            app.signal(Signals.STOP);
+            backup.restore();
+
+            survivor.open(stock);
+
+            assertThatThrownBy(() -> survivor.source(stock.name()).getConnection())
+                    .hasMessageContaining("set back");
+            app.kill();
             run.expect(Observation.of("orders[1] stock[]", COMMITTED).withIncidents(SET_BACK + " stock"));
         });
     }

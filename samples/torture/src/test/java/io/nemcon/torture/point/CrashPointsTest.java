@@ -38,7 +38,8 @@ class CrashPointsTest {
     private static final Set<String> OF_A_CHANNEL =
             Set.of("propose", "query", "read", "heartbeat", "inquire", "commitJoined", "vote", "watch");
 
-    private static final Set<String> OF_AN_AGENT = Set.of("request", "requestIfKnown", "query", "inquire");
+    private static final Set<String> OF_AN_AGENT =
+            Set.of("request", "requestIfKnown", "query", "queryIfKnown", "inquire");
 
     /** Which methods of a port do I/O or send. A listener, a limit or a name asked for does neither. */
     private static final Map<String, Set<String>> PORTS = Map.ofEntries(
@@ -49,7 +50,7 @@ class CrashPointsTest {
             Map.entry(GroupChannel.class.getName(), OF_A_CHANNEL),
             Map.entry(ForwardingGroupChannel.class.getName(), OF_A_CHANNEL), // what a subclass calls
             Map.entry(AgentPort.class.getName(), OF_AN_AGENT),
-            Map.entry("io.nemcon.agent.AskedGroup", Set.of("request", "requestIfKnown", "query")),
+            Map.entry("io.nemcon.agent.AskedGroup", Set.of("request", "requestIfKnown", "query", "queryIfKnown")),
             Map.entry(
                     Branch.class.getName(),
                     Set.of("endReadOnly", "prepare", "commitOnePhase", "commit", "commitLater", "rollback")),

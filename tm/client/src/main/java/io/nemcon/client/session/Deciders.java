@@ -228,6 +228,7 @@ public final class Deciders {
      * withdraws the resource, so that no later transaction waits for a database that may be dropped next.
      */
     public void closed(ResourceName resource) {
+        sessions.runs().forget(resource);
         for (ClientSession session : sessions.succession().all()) {
             withdraw(session, resource);
         }

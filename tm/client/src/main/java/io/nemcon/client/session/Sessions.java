@@ -49,6 +49,7 @@ public final class Sessions implements AutoCloseable {
     private final LateReports<FinishedBranch> reports;
     private final Deciders deciders;
     private final IncidentReports incidents = new IncidentReports(this);
+    private final AdmittedRuns runs = new AdmittedRuns(this);
     private final Heartbeats heartbeats = new Heartbeats(this);
     private final SessionNews news = new SessionNews(this);
     private final Succession succession;
@@ -160,19 +161,16 @@ public final class Sessions implements AutoCloseable {
     /** Sends a command under the current session. The command must be safe to repeat. */
     public CompletableFuture<Result> request(SessionCommand body) {
         noteAgent(body);
-        ClientSession session = succession.current();
-        if (body instanceof DeciderCommand.Admitted) {
-            // transactions of former sessions may take connections to the server's new run too
-            CompletableFuture<?>[] former = succession.all().stream()
-                    .filter(other -> other != session)
-                    .map(other -> request(other, body))
-                    .toArray(CompletableFuture<?>[]::new);
-            return CompletableFuture.allOf(former).thenCompose(answered -> request(session, body));
-        }
-        return request(session, body);
+        return body instanceof DeciderCommand.Admitted admitted
+                ? runs.send(admitted)
+                : request(succession.current(), body);
     }
 
-    private CompletableFuture<Result> request(ClientSession session, SessionCommand body) {
+    AdmittedRuns runs() {
+        return runs;
+    }
+
+    CompletableFuture<Result> request(ClientSession session, SessionCommand body) {
         return group.propose(new Command.FromSession(session.header(), body)).whenComplete((result, failure) -> {
             if (result instanceof Result.SessionEnded) {
                 succession.ended(session);
@@ -320,6 +318,7 @@ public final class Sessions implements AutoCloseable {
     void adopted(boolean insteadOfAnother) {
         soon(heartbeats::send);
         if (insteadOfAnother) {
+            soon(() -> runs.sendFor(succession.current()));
             news.replaced();
         }
     }

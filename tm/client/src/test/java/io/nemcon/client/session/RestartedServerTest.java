@@ -70,6 +70,10 @@ class RestartedServerTest {
         agent.request(DeciderCommand.Committed.of(
                         List.of(new DeciderCommand.CommittedThere(gtrid, branches)), branches))
                 .get();
+        return incidents();
+    }
+
+    private List<Answer.IncidentInfo> incidents() throws Exception {
         return ((Answer.Incidents) group.query(Query.Incidents.open()).get()).incidents();
     }
 
@@ -94,6 +98,29 @@ class RestartedServerTest {
         agent.request(new Admitted(ORDERS, 3, 11)).get();
 
         assertThat(incidentsAfterReportOf(gtrid)).isEmpty();
+    }
+
+    @Test
+    void aSessionThatReplacesAnotherWorksInTheRunThatItsProcessHasChecked() throws Exception {
+        shop.request(FIRST_RUN).get();
+        replaceSessionOfShop();
+        await().until(() -> group.requests(Admitted.class).stream()
+                .anyMatch(request -> request.header().session().equals(shop.id())));
+        Gtrid gtrid = begin();
+
+        agent.request(SECOND_RUN).get();
+
+        assertThat(incidentsAfterReportOf(gtrid)).hasSize(1);
+    }
+
+    @Test
+    void aCommitThatIsReportedBetweenTheCheckOfAServerAndItsResultShowsALoss() throws Exception {
+        shop.request(FIRST_RUN).get();
+        assertThat(incidentsAfterReportOf(begin())).isEmpty();
+
+        agent.request(SECOND_RUN).get();
+
+        assertThat(incidents()).hasSize(1);
     }
 
     @Test

@@ -173,6 +173,7 @@ final class CommandRunner implements Command.Visitor<Result> {
                 && ledger.timeMs - session.endedMs >= command.retentionMs();
         long scannedThrough = ledger.resources.allScannedThrough();
         ledger.sessions.forget(session -> session.endIndex <= scannedThrough && due.test(session));
+        new ServerRestarts(ledger).sessionsForgotten();
         ledger.resolutions.forget(resolved -> ledger.transactions.find(resolved.gtrid()) == null
                 && ledger.ownerOf(resolved.gtrid()) == null
                 && resolved.atIndex() <= scannedThrough

@@ -96,36 +96,20 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
     @Override
     public Result admitted(DeciderCommand.Admitted command) {
         Session session = ledger.sessions.find(sender);
-        if (session != null && session.runs.enter(command.resource(), command.run())) {
-            Collection<Session> all = ledger.sessions.all();
-            if (all.stream().anyMatch(other -> other.runs.isAfter(command.resource(), command.run()))) {
-                session.runs.forget(command.resource()); // a late request, whose sender may work in the later run
-            } else {
-                all.forEach(other -> other.runs.seen(command.resource(), command.run(), command.number()));
-            }
+        if (session != null) {
+            new ServerRestarts(ledger).admitted(session, command);
         }
         return alive == null ? new Result.SessionEnded(sender) : new Result.Done();
     }
 
-    /** Opens an incident for each resource that was started again without one of these branches of the session. */
-    private void noticeLosses(@Nullable Session owner, List<DecidedBranch> branches) {
-        for (DecidedBranch branch : branches) {
-            long first = owner == null ? 0 : owner.runs.lostSince(branch);
-            if (first > 0 && ledger.incidents.setBack(branch.resource()) == null) {
-                open(new SessionCommand.OpenIncident(
-                        IncidentKind.RESOURCE_SET_BACK,
-                        branch.resource(),
-                        "",
-                        "its server started again with transaction number " + first + ", but a branch that was"
-                                + " committed before had number "
-                                + branch.witness().withoutTimeline().number()
-                                + ": the changes of its transactions from " + first + " on are missing. It may have"
-                                + " taken new work since"));
-            }
-        }
+    @Override
+    public Result unreported(DeciderCommand.Unreported command) {
+        new ServerRestarts(ledger).unreported(command);
+        return new Result.Done();
     }
 
-    private void open(SessionCommand.OpenIncident incident) {
+    /** Opens an incident, unless it is open already or there are too many. */
+    static void open(Ledger ledger, SessionCommand.OpenIncident incident) {
         if (ledger.incidents.seenAgain(incident, ledger.timeMs) == null
                 && ledger.incidents.size() < Limits.INCIDENTS_OPEN_MAX) {
             RequestRunner.open(ledger, incident);
@@ -258,13 +242,14 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
     @Override
     public Result committed(DeciderCommand.Committed command) {
         List<ResourceName> wanted = new ArrayList<>();
+        ServerRestarts restarts = new ServerRestarts(ledger);
         for (DeciderCommand.CommittedThere one : command.transactions()) {
             wanted.addAll(committed(one.gtrid(), one.left(), null, true));
-            noticeLosses(ledger.ownerOf(one.gtrid()), one.left());
+            restarts.committed(ledger.ownerOf(one.gtrid()), one.left());
         }
         if (command.transactions().stream()
                 .allMatch(one -> one.gtrid().session().equals(sender))) {
-            noticeLosses(alive, command.marks()); // else it is not known in which session's run they were drawn
+            restarts.committed(alive, command.marks()); // else it is not known in which session's run they were drawn
         }
         wake(wanted);
         Result result = new Result.Done();
@@ -344,7 +329,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
                 deciders.get(0),
                 gtrid.toString(),
                 "an operator decided ABORT, and " + which + " had committed its part by its own decision");
-        open(incident);
+        open(ledger, incident);
     }
 
     @Override

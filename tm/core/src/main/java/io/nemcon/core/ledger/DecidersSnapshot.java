@@ -39,6 +39,21 @@ final class DecidersSnapshot {
         }
     }
 
+    static void writeOwedReports(ByteWriter out, Ledger ledger) {
+        for (Resources.Resource resource : ledger.resources.all()) {
+            out.writeVar(resource.reportsOwed.size());
+            resource.reportsOwed.forEach(out::writeVar);
+        }
+    }
+
+    static void readOwedReports(ByteReader in, Ledger ledger) {
+        for (Resources.Resource resource : ledger.resources.all()) {
+            for (int left = in.readCount(Integer.MAX_VALUE); left > 0; left--) {
+                resource.reportsOwed.add(in.readVar());
+            }
+        }
+    }
+
     static void write(ByteWriter out, Collection<ResourceName> resources) {
         out.writeVar(resources.size());
         resources.forEach(resource -> out.writeString(resource.value()));

@@ -429,10 +429,11 @@ public final class Ledger {
         return known;
     }
 
-    /** Whether a session ended, or an operator decided, after the resource's last full scan. */
+    /** Whether the resource owes a report, or a session ended or an operator decided after its last full scan. */
     boolean isScanWanted(Resources.@Nullable Resource resource) {
         long scannedThrough = resource == null ? 0 : resource.scannedThrough;
-        return Math.max(sessions.lastEndIndex(), resolutions.lastIndex()) > scannedThrough;
+        return Math.max(sessions.lastEndIndex(), resolutions.lastIndex()) > scannedThrough
+                || (resource != null && !resource.reportsOwed.isEmpty());
     }
 
     /** Marks a branch as finished: an agent or the owner has verified it, or a person says so. */

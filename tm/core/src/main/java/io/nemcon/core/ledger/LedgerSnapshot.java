@@ -28,7 +28,10 @@ import java.util.zip.CRC32C;
  */
 public final class LedgerSnapshot {
 
-    public static final int FORMAT_VERSION = 14;
+    public static final int FORMAT_VERSION = 15;
+
+    /** Format without the reports that {@link ServerRestarts} asks for; only read. */
+    private static final int WITHOUT_OWED_REPORTS = 14;
 
     /** Format without {@link ServerRuns}; still written where no session has any. */
     private static final int WITHOUT_RUNS = 13;
@@ -72,7 +75,8 @@ public final class LedgerSnapshot {
 
     public static byte[] write(Ledger ledger) {
         ByteWriter out = new ByteWriter(4_096);
-        boolean runs = ledger.sessions.all().stream().anyMatch(session -> !session.runs.isEmpty());
+        boolean runs = ledger.sessions.all().stream().anyMatch(session -> !session.runs.isEmpty())
+                || ledger.resources.all().stream().anyMatch(resource -> !resource.reportsOwed.isEmpty());
         boolean ranges = runs || !ledger.ranges.isEmpty();
         boolean keptLocks = ranges || KeptLocksSnapshot.isNeeded(ledger);
         boolean audit = keptLocks || !ledger.audit.isEmpty();
@@ -155,6 +159,7 @@ public final class LedgerSnapshot {
         }
         if (runs) {
             ledger.sessions.all().forEach(session -> session.runs.writeTo(out));
+            DecidersSnapshot.writeOwedReports(out, ledger);
         }
         out.writeLong(ledger.hash());
         return out.writeInt(checksum(out.toByteArray(), out.length())).toByteArray();
@@ -234,7 +239,10 @@ public final class LedgerSnapshot {
                 ledger.ranges.readFrom(in);
             }
             if (version > WITHOUT_RUNS) {
-                ledger.sessions.all().forEach(session -> session.runs.readFrom(in));
+                ledger.sessions.all().forEach(session -> session.runs.readFrom(in, version > WITHOUT_OWED_REPORTS));
+            }
+            if (version > WITHOUT_OWED_REPORTS) {
+                DecidersSnapshot.readOwedReports(in, ledger);
             }
         } catch (IllegalArgumentException badValue) {
             throw new MalformedBytesException("a snapshot with a bad value: " + badValue.getMessage());

@@ -90,6 +90,7 @@ final class OperatorRunner implements OperatorCommand.Visitor<Result> {
         if (resource != null) {
             resource.mark = 0;
         }
+        ledger.sessions.all().forEach(session -> session.runs.forgetNumbers(name));
     }
 
     /**

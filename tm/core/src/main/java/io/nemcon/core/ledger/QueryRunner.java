@@ -71,6 +71,16 @@ final class QueryRunner {
             return new Answer.Deciders(
                     owner == null || known ? List.of() : firstOf(owner.deciders),
                     open == null ? List.of() : firstOf(open.silent));
+        } else if (query instanceof DeciderQuery.ReportsOwed question) {
+            return new Answer.Outcomes(new ServerRestarts(ledger)
+                    .owedBy(question.decider())
+                    .limit(DeciderCommand.Settle.GTRIDS_MAX)
+                    .map(owner -> outcomeOf(
+                            new Gtrid(ledger.requireGroup(), Restoration.incarnationOf(owner.id, ledger), owner.id, 1)))
+                    .toList());
+        } else if (query instanceof DeciderQuery.ReportsAwaited question) {
+            List<ResourceName> awaited = firstOf(new ServerRestarts(ledger).awaitedBy(question.resource()));
+            return new Answer.Deciders(awaited, awaited);
         }
         throw new IllegalArgumentException("no answer to " + query);
     }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,9 @@ final class Resources {
          * never goes back.
          */
         long mark;
+
+        /** Sessions whose commits in this database its agent has to report: see {@link ServerRestarts}. */
+        final TreeSet<Long> reportsOwed = new TreeSet<>();
 
         /** Identity of its database; empty if it is not known. */
         String database = "";
@@ -160,6 +164,7 @@ final class Resources {
             if (!resource.database.isEmpty()) {
                 hash.add(resource.database).add(resource.databaseBy);
             }
+            resource.reportsOwed.forEach(hash::add);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.DecidedBranch;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * For one session, the run of each database server in which it last worked, and the first transaction number that
@@ -15,8 +16,14 @@ import java.util.TreeMap;
  */
 final class ServerRuns {
 
-    /** @param ceiling the first number of a later run; 0 while none is known */
-    private record Run(long run, long ceiling) {}
+    /**
+     * @param ceiling the first number of a later run; 0 while none is known
+     * @param highest the highest number that was reported of the session's commits in this run
+     */
+    private record Run(long run, long ceiling, long highest) {}
+
+    /** The server started again with the number {@code first}, although a commit before had {@code committed}. */
+    record Loss(long first, long committed) {}
 
     private final Map<ResourceName, Run> runs = new TreeMap<>();
 
@@ -30,7 +37,7 @@ final class ServerRuns {
         if (before == null ? runs.size() >= Limits.RESOURCES_MAX : before.run() >= run) {
             return false;
         }
-        runs.put(resource, new Run(run, 0));
+        runs.put(resource, new Run(run, 0, 0));
         return true;
     }
 
@@ -40,19 +47,42 @@ final class ServerRuns {
         return own != null && own.run() > run;
     }
 
-    /** Takes a number that another session drew in this run. */
-    void seen(ResourceName resource, long run, long number) {
+    /** Whether the server was started again since the session last worked there. */
+    boolean isBehind(ResourceName resource) {
         Run own = runs.get(resource);
-        if (own != null && own.run() < run && (own.ceiling() == 0 || number < own.ceiling())) {
-            runs.put(resource, new Run(own.run(), number));
-        }
+        return own != null && own.ceiling() > 0;
     }
 
-    /** Returns the number with which a later run began, if it shows that this branch is lost; else 0. */
-    long lostSince(DecidedBranch branch) {
+    /** Takes a number that another session drew in this run. Returns the loss that it shows; null if it shows none. */
+    @Nullable
+    Loss seen(ResourceName resource, long run, long number) {
+        Run own = runs.get(resource);
+        if (own == null || own.run() >= run || (own.ceiling() > 0 && number >= own.ceiling())) {
+            return null;
+        }
+        runs.put(resource, new Run(own.run(), number, own.highest()));
+        return loss(number, own.highest());
+    }
+
+    /** Takes a branch that the session has committed. Returns the loss that it shows; null if it shows none. */
+    @Nullable
+    Loss committed(DecidedBranch branch) {
         Run own = runs.get(branch.resource());
+        if (own == null) {
+            return null;
+        }
         long number = branch.witness().withoutTimeline().number();
-        return own != null && own.ceiling() > 0 && number >= own.ceiling() ? own.ceiling() : 0;
+        runs.put(branch.resource(), new Run(own.run(), own.ceiling(), Math.max(own.highest(), number)));
+        return loss(own.ceiling(), number);
+    }
+
+    private static @Nullable Loss loss(long ceiling, long committed) {
+        return ceiling > 0 && committed >= ceiling ? new Loss(ceiling, committed) : null;
+    }
+
+    /** Forgets the numbers of a resource that an operator has accepted in its present state. */
+    void forgetNumbers(ResourceName resource) {
+        runs.computeIfPresent(resource, (name, own) -> new Run(own.run(), 0, 0));
     }
 
     /** Forgets the runs of a resource whose numbers count anew. */
@@ -62,19 +92,27 @@ final class ServerRuns {
 
     /** Adds nothing if there are none, so that the state has the same hash as before version 7. */
     void hashInto(StateHash hash) {
-        runs.forEach(
-                (resource, run) -> hash.add(resource.value()).add(run.run()).add(run.ceiling()));
+        runs.forEach((resource, run) -> {
+            hash.add(resource.value()).add(run.run()).add(run.ceiling());
+            if (run.highest() > 0) {
+                hash.add(run.highest());
+            }
+        });
     }
 
     void writeTo(ByteWriter out) {
         out.writeVar(runs.size());
-        runs.forEach((resource, run) ->
-                out.writeString(resource.value()).writeLong(run.run()).writeLong(run.ceiling()));
+        runs.forEach((resource, run) -> out.writeString(resource.value())
+                .writeLong(run.run())
+                .writeLong(run.ceiling())
+                .writeLong(run.highest()));
     }
 
-    void readFrom(ByteReader in) {
+    void readFrom(ByteReader in, boolean withHighest) {
         for (int left = in.readCount(Limits.RESOURCES_MAX); left > 0; left--) {
-            runs.put(new ResourceName(in.readString()), new Run(in.readLong(), in.readLong()));
+            runs.put(
+                    new ResourceName(in.readString()),
+                    new Run(in.readLong(), in.readLong(), withHighest ? in.readLong() : 0));
         }
     }
 }

@@ -127,6 +127,7 @@ public final class CommandCodec {
             case DeciderCodec.DECIDES_IN,
                     DeciderCodec.DECIDES_NO_MORE,
                     DeciderCodec.ADMITTED,
+                    DeciderCodec.UNREPORTED,
                     DeciderCodec.SETTLE,
                     DeciderCodec.SETTLE_WITH_TAGS,
                     DeciderCodec.SETTLED,

@@ -6,6 +6,7 @@ import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -22,11 +23,14 @@ final class DeciderCodec {
     static final int SETTLE_WITH_TAGS = 66;
     static final int DECIDES_NO_MORE = 67;
     static final int ADMITTED = 68;
+    static final int UNREPORTED = 69;
 
     /** Tags of queries. */
     static final int TO_SETTLE = 14;
 
     static final int DECIDERS_OF = 15;
+    static final int REPORTS_OWED = 18;
+    static final int REPORTS_AWAITED = 19;
 
     private DeciderCodec() {}
 
@@ -37,6 +41,8 @@ final class DeciderCodec {
             return DECIDES_NO_MORE;
         } else if (command instanceof DeciderCommand.Admitted) {
             return ADMITTED;
+        } else if (command instanceof DeciderCommand.Unreported) {
+            return UNREPORTED;
         } else if (command instanceof DeciderCommand.Settle settle) {
             return settle.deciders().isEmpty() ? SETTLE : SETTLE_WITH_TAGS;
         }
@@ -58,6 +64,11 @@ final class DeciderCodec {
             case SETTLE -> new DeciderCommand.Settle(new ResourceName(in.readString()), readGtrids(in));
             case ADMITTED ->
                 new DeciderCommand.Admitted(new ResourceName(in.readString()), in.readLong(), in.readLong());
+            case UNREPORTED ->
+                new DeciderCommand.Unreported(
+                        new ResourceName(in.readString()),
+                        new SessionId(in.readVar()),
+                        CommandCodec.readDecidedBranches(in));
             case SETTLE_WITH_TAGS -> readSettleWithTags(in);
             case DECIDES_NO_MORE -> new DeciderCommand.DecidesNoMore(new ResourceName(in.readString()));
             case SETTLED ->
@@ -74,13 +85,20 @@ final class DeciderCodec {
             out.writeByte(TO_SETTLE).writeString(question.resource().value());
         } else if (query instanceof DeciderQuery.DecidersOf question) {
             question.gtrid().writeTo(out.writeByte(DECIDERS_OF));
+        } else if (query instanceof DeciderQuery.ReportsOwed question) {
+            out.writeByte(REPORTS_OWED).writeString(question.decider().value());
+        } else if (query instanceof DeciderQuery.ReportsAwaited question) {
+            out.writeByte(REPORTS_AWAITED).writeString(question.resource().value());
         }
     }
 
     static Query readQuery(int tag, ByteReader in) {
-        return tag == TO_SETTLE
-                ? new DeciderQuery.ToSettle(new ResourceName(in.readString()))
-                : new DeciderQuery.DecidersOf(Gtrid.readFrom(in));
+        return switch (tag) {
+            case TO_SETTLE -> new DeciderQuery.ToSettle(new ResourceName(in.readString()));
+            case REPORTS_OWED -> new DeciderQuery.ReportsOwed(new ResourceName(in.readString()));
+            case REPORTS_AWAITED -> new DeciderQuery.ReportsAwaited(new ResourceName(in.readString()));
+            default -> new DeciderQuery.DecidersOf(Gtrid.readFrom(in));
+        };
     }
 
     static void writeResources(ByteWriter out, List<ResourceName> resources) {
@@ -137,6 +155,13 @@ final class DeciderCodec {
             return out.writeString(command.resource().value())
                     .writeLong(command.run())
                     .writeLong(command.number());
+        }
+
+        @Override
+        public ByteWriter unreported(DeciderCommand.Unreported command) {
+            out.writeString(command.decider().value()).writeVar(command.owner().index());
+            CommandCodec.writeDecidedBranches(out, command.marks());
+            return out;
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.nemcon.core.protocol;
 import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -74,6 +75,25 @@ public sealed interface DeciderCommand extends SessionCommand {
         @Override
         public <R> R accept(DeciderCommand.Visitor<R> visitor) {
             return visitor.admitted(this);
+        }
+    }
+
+    /**
+     * Reports how far the commits reach that a database has decided for a session, and that the group does not know.
+     * The transactions themselves are left to their owner, which may be alive. Sent by the agent of the deciding
+     * database when {@link DeciderQuery.ReportsOwed} names the session.
+     *
+     * @param marks of each other resource the branch with the highest witness; empty if there are no such commits
+     */
+    record Unreported(ResourceName decider, SessionId owner, List<DecidedBranch> marks) implements DeciderCommand {
+
+        public Unreported {
+            marks = List.copyOf(marks);
+        }
+
+        @Override
+        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
+            return visitor.unreported(this);
         }
     }
 
@@ -151,15 +171,18 @@ public sealed interface DeciderCommand extends SessionCommand {
 
         /** Creates one whose marks are the highest witnesses of each resource among these branches. */
         public static Committed of(List<CommittedThere> transactions, List<DecidedBranch> branches) {
+            return new Committed(transactions, marksOf(branches));
+        }
+
+        /** Returns of each resource the branch with the highest witness. */
+        public static List<DecidedBranch> marksOf(List<DecidedBranch> branches) {
             Map<ResourceName, DecidedBranch> highest = new TreeMap<>();
             for (DecidedBranch branch : branches) {
                 if (number(branch) > 0) {
                     highest.merge(branch.resource(), branch, (old, next) -> number(next) > number(old) ? next : old);
                 }
             }
-            return new Committed(
-                    transactions,
-                    highest.values().stream().limit(CommandCodec.BRANCHES_MAX).toList());
+            return highest.values().stream().limit(CommandCodec.BRANCHES_MAX).toList();
         }
 
         private static long number(DecidedBranch branch) {
@@ -223,6 +246,8 @@ public sealed interface DeciderCommand extends SessionCommand {
         R decidesNoMore(DecidesNoMore command);
 
         R admitted(Admitted command);
+
+        R unreported(Unreported command);
 
         R settle(Settle command);
 

@@ -15,4 +15,16 @@ public sealed interface DeciderQuery extends Query {
 
     /** Asks which databases may have decided this transaction. Answered with {@link Answer.Deciders}. */
     record DecidersOf(Gtrid gtrid) implements DeciderQuery {}
+
+    /**
+     * Asks for the sessions about which this resource's agent has to send {@link DeciderCommand.Unreported}. Answered
+     * with {@link Answer.Outcomes} of the first transaction of each, at most {@link DeciderCommand.Settle#GTRIDS_MAX}.
+     */
+    record ReportsOwed(ResourceName decider) implements DeciderQuery {}
+
+    /**
+     * Asks which databases still have to report commits that this resource may have lost when its server was restarted.
+     * Answered with {@link Answer.Deciders}.
+     */
+    record ReportsAwaited(ResourceName resource) implements DeciderQuery {}
 }

@@ -27,7 +27,7 @@ public final class QueryCodec {
     private static final int RESOURCE = 11;
     private static final int REHEARSE = 12;
     private static final int STANDING = 13;
-    private static final int AUDIT = 16; // 14 and 15 are in DeciderCodec
+    private static final int AUDIT = 16; // 14, 15, 18 and 19 are in DeciderCodec
     private static final int LOCKS = 20;
     private static final int CLAIMS = 21;
     private static final int AWAITED = 22;
@@ -133,7 +133,10 @@ public final class QueryCodec {
                 case STANDING -> new Query.Standing(new ResourceName(in.readString()));
                 case RegistryCodec.ASK_SERVICES, RegistryCodec.ASK_INSTANCES, RegistryCodec.ASK_INSTANCES_AGAIN ->
                     RegistryCodec.readQuery(tag, in);
-                case DeciderCodec.TO_SETTLE, DeciderCodec.DECIDERS_OF -> DeciderCodec.readQuery(tag, in);
+                case DeciderCodec.TO_SETTLE,
+                        DeciderCodec.DECIDERS_OF,
+                        DeciderCodec.REPORTS_OWED,
+                        DeciderCodec.REPORTS_AWAITED -> DeciderCodec.readQuery(tag, in);
                 default -> decodeOperators(tag, in);
             };
         } catch (IllegalArgumentException badValue) {

@@ -165,7 +165,8 @@ final class HostileRequests {
     }
 
     private DeciderCommand deciderCommand() {
-        return switch (random.nextInt(7)) {
+        return switch (random.nextInt(8)) {
+            case 6 -> new DeciderCommand.Unreported(any(RESOURCES), gtrid().session(), list(2, this::branch));
             case 0 ->
                 new DeciderCommand.DecidesIn(
                         list(3, () -> any(RESOURCES)), random.nextBoolean() ? 0 : any(1L, 7L, 40L, Long.MAX_VALUE));
@@ -221,7 +222,9 @@ final class HostileRequests {
     /** Any question, also with texts that are no names. */
     Query query() {
         int limit = any(1, 2, Query.PAGE_ROWS_MAX);
-        return switch (random.nextInt(22)) {
+        return switch (random.nextInt(24)) {
+            case 22 -> new DeciderQuery.ReportsOwed(any(RESOURCES));
+            case 23 -> new DeciderQuery.ReportsAwaited(any(RESOURCES));
             case 19 -> new Query.Audit(number(), limit, any(TEXTS), any(TEXTS), number());
             case 20 -> new DeciderQuery.ToSettle(any(RESOURCES));
             case 21 -> new DeciderQuery.DecidersOf(gtrid());

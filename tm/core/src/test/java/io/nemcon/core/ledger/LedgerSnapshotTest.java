@@ -98,7 +98,7 @@ class LedgerSnapshotTest {
         newer[0] = LedgerSnapshot.FORMAT_VERSION + 1;
         assertThatThrownBy(() -> LedgerSnapshot.read(newer))
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessageContaining("format 15, this version reads 2 to 14; upgrade this node");
+                .hasMessageContaining("format 16, this version reads 2 to 15; upgrade this node");
     }
 
     /** So that a group can be upgraded node by node as long as nobody joins anything. */

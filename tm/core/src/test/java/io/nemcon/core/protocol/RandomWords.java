@@ -90,7 +90,8 @@ final class RandomWords {
     }
 
     private DeciderCommand deciderCommand() {
-        return switch (random.nextInt(7)) {
+        return switch (random.nextInt(8)) {
+            case 6 -> new DeciderCommand.Unreported(resource(), session(), list(3, this::decided));
             case 0 -> new DeciderCommand.DecidesIn(list(5, this::resource), number());
             case 1 -> new DeciderCommand.Settle(resource(), list(5, this::gtrid));
             case 2 -> new DeciderCommand.Settled(resource(), list(5, this::gtrid), list(5, this::gtrid));
@@ -235,7 +236,9 @@ final class RandomWords {
     }
 
     Query query() {
-        return switch (random.nextInt(22)) {
+        return switch (random.nextInt(24)) {
+            case 22 -> new DeciderQuery.ReportsOwed(resource());
+            case 23 -> new DeciderQuery.ReportsAwaited(resource());
             case 19 -> new LockQuery.Awaited(text(200), text(200), page());
             case 20 ->
                 new Query.Search(

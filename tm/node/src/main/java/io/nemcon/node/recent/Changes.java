@@ -92,7 +92,8 @@ public final class Changes {
     private static int changedBy(SessionCommand request) {
         if (request instanceof RegistryCommand
                 || request instanceof DeciderCommand.DecidesIn
-                || request instanceof DeciderCommand.Admitted) {
+                || request instanceof DeciderCommand.Admitted
+                || request instanceof DeciderCommand.Unreported) {
             return NOTHING; // most of them renew something; effects tell of changed instances
         } else if (request instanceof LockCommand && !(request instanceof LockCommand.Announce)) {
             return of(Topic.LOCKS);

@@ -17,11 +17,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reports the last commits of a process that died before it could. With each commit the group gets the witnesses of the
- * other branches, so their agents verify them as they do after a decision by the group: a branch that somebody rolled
- * back, or that its database lost, becomes an incident. Agent thread only.
+ * Reports commits that a database has decided and that their process has not reported, usually because it died. With
+ * each commit the group gets the witnesses of the other branches, so their agents verify them as they do after a
+ * decision by the group: a branch that somebody rolled back, or that its database lost, becomes an incident. Agent
+ * thread only.
  */
-final class EndedSessions {
+final class UnreportedCommits {
 
     /** Sessions that one round looks at. The old records of any further ones are found by the sweep. */
     private static final int SESSIONS_MAX = 1_000;
@@ -41,7 +42,7 @@ final class EndedSessions {
     private final DecisionRecords records;
     private final GroupId groupId;
 
-    EndedSessions(Group group, ResourceName resource, DecisionRecords records, GroupId groupId) {
+    UnreportedCommits(Group group, ResourceName resource, DecisionRecords records, GroupId groupId) {
         this.group = group;
         this.resource = resource;
         this.records = records;
@@ -49,7 +50,7 @@ final class EndedSessions {
     }
 
     /** Deals with every session that has ended with its record still in the database. */
-    void run() throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+    void reportEndedSessions() throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         List<ActiveSession> sessions = records.activeSessions(groupId, SESSIONS_MAX);
         if (sessions.isEmpty()) {
             return;
@@ -78,23 +79,45 @@ final class EndedSessions {
             group.report(
                     new SessionCommand.OpenIncident(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence), evidence);
         }
-        long next = 1;
-        List<Committed> commits;
-        do {
-            commits = records.commitsFrom(new Gtrid(key.group(), key.incarnation(), key.session(), next), BATCH);
-            if (!commits.isEmpty()) {
-                report(commits);
-                next = commits.get(commits.size() - 1).gtrid().sequence() + 1;
-            }
-        } while (commits.size() == BATCH);
+        forEachBatch(new Gtrid(key.group(), key.incarnation(), key.session(), 1), this::report);
         records.remove(List.of(key));
     }
 
+    private interface Batches {
+        void accept(List<Committed> commits) throws GroupUnreachableException, InterruptedException;
+    }
+
+    private void forEachBatch(Gtrid first, Batches batches)
+            throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+        long next = first.sequence();
+        List<Committed> commits;
+        do {
+            commits = records.commitsFrom(new Gtrid(first.group(), first.incarnation(), first.session(), next), BATCH);
+            if (!commits.isEmpty()) {
+                batches.accept(commits);
+                next = commits.get(commits.size() - 1).gtrid().sequence() + 1;
+            }
+        } while (commits.size() == BATCH);
+    }
+
     /**
-     * Hands those of these commits to the group that it does not know yet, with their branches. Records without
-     * branches are left out, because the group would take such a transaction for finished.
+     * Reports only the highest witnesses of a session's unreported commits. The session may be alive, and then it
+     * finishes and reports the transactions itself.
      */
-    void report(List<Committed> commits) throws GroupUnreachableException, InterruptedException {
+    void reportMarks(Gtrid first) throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+        List<DecidedBranch> marks = new ArrayList<>();
+        forEachBatch(first, commits -> {
+            unknownToGroup(commits).forEach(commit -> marks.addAll(commit.branches()));
+            marks.retainAll(DeciderCommand.Committed.marksOf(marks));
+        });
+        group.report(
+                new DeciderCommand.Unreported(resource, first.session(), DeciderCommand.Committed.marksOf(marks)),
+                "the last commits of session " + first.session()
+                        + " are reported, because another database was restarted");
+    }
+
+    private List<Committed> unknownToGroup(List<Committed> commits)
+            throws GroupUnreachableException, InterruptedException {
         Set<Gtrid> unknown = new HashSet<>();
         for (Answer.OutcomeOf one :
                 group.lookUp(commits.stream().map(Committed::gtrid).toList())) {
@@ -102,10 +125,20 @@ final class EndedSessions {
                 unknown.add(one.gtrid());
             }
         }
+        return commits.stream()
+                .filter(commit -> unknown.contains(commit.gtrid()))
+                .toList();
+    }
+
+    /**
+     * Hands those of these commits to the group that it does not know yet, with their branches. Records without
+     * branches are left out, because the group would take such a transaction for finished.
+     */
+    void report(List<Committed> commits) throws GroupUnreachableException, InterruptedException {
         List<DeciderCommand.CommittedThere> news = new ArrayList<>();
         List<DecidedBranch> marks = new ArrayList<>();
-        for (Committed commit : commits) {
-            if (unknown.contains(commit.gtrid()) && !commit.branches().isEmpty()) {
+        for (Committed commit : unknownToGroup(commits)) {
+            if (!commit.branches().isEmpty()) {
                 news.add(new DeciderCommand.CommittedThere(commit.gtrid(), commit.branches()));
                 marks.addAll(commit.branches());
                 marks.add(new DecidedBranch(resource, 0, commit.position()));
