@@ -231,7 +231,7 @@ final class ResourceAgent implements AutoCloseable {
         boolean wasActive = active;
         Result result = group.request(new SessionCommand.RegisterAgent(resource.name(), numbers.getAsLong()));
         if (result instanceof Result.AgentRegistered registered) {
-            if (registered.active() && !wasActive && !port.isEmbedded()) {
+            if (registered.active() && !wasActive && port.isStandalone()) {
                 LOG.info("active agent of resource {}", resource.name());
             } else if (wasActive && !registered.active()) {
                 LOG.info("resource {} is left to a standing agent", resource.name());

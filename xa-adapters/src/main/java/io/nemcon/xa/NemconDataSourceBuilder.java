@@ -7,6 +7,7 @@ import io.nemcon.agent.ResourceAddress;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.decision.DecisionCheck;
+import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.doctor.Doctor;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -19,6 +20,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import javax.sql.XADataSource;
@@ -274,9 +276,6 @@ public final class NemconDataSourceBuilder {
             database.close();
             throw e;
         }
-        if (!database.limits().isEmpty()) {
-            LOG.warn("resource {}: {}", name, database.limits());
-        }
         return new NemconDataSource(
                 name, enlister, registrar, database, pool, admission, intactness, transactionRequired);
     }
@@ -297,11 +296,19 @@ public final class NemconDataSourceBuilder {
         }
     }
 
+    /** Logs the database's only line of a normal start. It is a warning if a guarantee is weaker than usual. */
     private void logWhoDecides(AdaptedDatabase database) throws SQLException {
-        if (!enlister.databasesDecide()) {
-            LOG.info("resource {}: transactions are decided by the group, because DecidedBy.GROUP is set", name);
-        } else if (!database.logWhoDecides()) {
-            LOG.info("resource {}: transactions are decided by {}", name, DecisionCheck.NEVER.words());
+        Finding decidedBy = enlister.databasesDecide()
+                ? Objects.requireNonNullElse(database.whoDecides(), DecisionCheck.NEVER)
+                : Finding.ok(DecisionCheck.DECIDED_BY, "the group, because DecidedBy.GROUP is set");
+        String limits = database.limits();
+        String line = "resource " + name + ": transactions are decided by " + decidedBy.words();
+        if (!limits.isEmpty()) {
+            LOG.warn("{}{} {}", line, line.endsWith(".") ? "" : ".", limits);
+        } else if (decidedBy.verdict() == Finding.Verdict.OK) {
+            LOG.info(line);
+        } else {
+            LOG.warn(line);
         }
     }
 

@@ -28,6 +28,11 @@ public interface AgentPort {
         return !ledgerFolder().isEmpty();
     }
 
+    /** Whether this process is a standalone agent, and not an application. */
+    default boolean isStandalone() {
+        return false;
+    }
+
     /**
      * Sends a command under the client's current session. The command must be safe to repeat. Fails like the group's
      * channel.

@@ -6,6 +6,7 @@ import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.recent.AgentReport;
@@ -26,6 +27,7 @@ final class ClientAgentPort implements AgentPort {
     private final Host host;
     private final String ledgerFolder;
     private final boolean embedded;
+    private final boolean standalone;
     private final GroupChannel channel;
     private final Sessions sessions;
     private final ReentrantLock lock = new ReentrantLock();
@@ -37,6 +39,7 @@ final class ClientAgentPort implements AgentPort {
         this.host = host;
         this.ledgerFolder = folder == null ? "" : folder.toAbsolutePath().toString();
         this.embedded = folder != null || config.isInMemory();
+        this.standalone = config.kind() == SessionKind.AGENT;
         this.channel = channel;
         this.sessions = sessions;
     }
@@ -54,6 +57,11 @@ final class ClientAgentPort implements AgentPort {
     @Override
     public boolean isEmbedded() {
         return embedded;
+    }
+
+    @Override
+    public boolean isStandalone() {
+        return standalone;
     }
 
     @Override

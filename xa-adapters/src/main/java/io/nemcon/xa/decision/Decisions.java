@@ -139,10 +139,10 @@ public final class Decisions implements AutoCloseable {
         return new Decision(this, gtrid);
     }
 
-    /** Asks the server, and logs who decides and why. Creates nothing. Called when the data source is built. */
-    public void announce() throws SQLException {
+    /** Asks the server, and returns who decides and why. Creates nothing. Called when the data source is built. */
+    public Finding announce() throws SQLException {
         try {
-            log(connection.run(open -> {
+            return announced(connection.run(open -> {
                 lookForStandbys(open);
                 return DecisionCheck.decidedBy(table, open, mustDecide);
             }));
@@ -151,8 +151,14 @@ public final class Decisions implements AutoCloseable {
         }
     }
 
+    /** Notes that the caller logs this finding, so that only a change is logged here. */
+    public Finding announced(Finding decidedBy) {
+        logged = decidedBy.words();
+        return decidedBy;
+    }
+
     /** Logs who decides and why, unless that was the last line about it. */
-    public void log(Finding decidedBy) {
+    private void log(Finding decidedBy) {
         if (decidedBy.words().equals(logged)) {
             return;
         }

@@ -194,9 +194,8 @@ public final class LocalDatabase implements AdaptedDatabase {
     }
 
     @Override
-    public boolean logWhoDecides() {
-        decisions.log(decidedBy);
-        return true;
+    public Finding whoDecides() {
+        return decisions.announced(decidedBy);
     }
 
     @Override

@@ -279,9 +279,8 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
     }
 
     @Override
-    public boolean logWhoDecides() throws SQLException {
-        decisions.announce();
-        return true;
+    public Finding whoDecides() throws SQLException {
+        return decisions.announce();
     }
 
     Decisions decisions() {

@@ -6,6 +6,7 @@ import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.Decision;
+import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.socket.ChangingServer;
@@ -171,8 +172,8 @@ final class PostgresUndoDatabase implements AdaptedDatabase, ChangingServer {
     }
 
     @Override
-    public boolean logWhoDecides() throws SQLException {
-        return plain.logWhoDecides();
+    public Finding whoDecides() throws SQLException {
+        return plain.whoDecides();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.diagnosis.Finding;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
@@ -79,13 +80,12 @@ public interface AdaptedDatabase {
     }
 
     /**
-     * Logs in one line whether this database decides transactions by last resource commit, and why. Called once, when
-     * the data source is built, if databases may decide.
-     *
-     * @return false if this kind of database never decides, and nothing was logged
+     * Returns whether this database decides transactions by last resource commit, and why; null if this kind of
+     * database never does. Called once, when the data source is built, if databases may decide. Later changes are
+     * logged by the database itself.
      */
-    default boolean logWhoDecides() throws SQLException {
-        return false;
+    default @Nullable Finding whoDecides() throws SQLException {
+        return null;
     }
 
     /** What this database cannot do in transactions, as text for an operator; empty if nothing is missing. */

@@ -1,6 +1,7 @@
 package io.nemcon.boot.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NESTED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRED;
@@ -10,6 +11,7 @@ import io.nemcon.boot.comparison.Comparison.Run;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,6 +32,8 @@ import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** JPA with Spring Boot's persistence unit, and with units and pools that the application declares. */
@@ -151,6 +155,31 @@ class JpaTransactionsTest {
             }));
         }
 
+        /** A difference that the manual names: lazy associations can't be loaded there. */
+        @Test
+        void afterTheCommitAnEntityIsDetachedOnlyWithNemcon() {
+            Comparison.Scenario managedAfterCommit = run -> {
+                AtomicBoolean managed = new AtomicBoolean();
+                run.in(PROPAGATION_REQUIRED, status -> {
+                    Sale sale = new Sale(1);
+                    entities(run).persist(sale);
+                    EntityManager own = entities(run).unwrap(org.hibernate.Session.class);
+                    TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                        @Override
+                        public void afterCommit() {
+                            managed.set(own.isOpen() && own.contains(sale));
+                        }
+                    });
+                });
+                return managed.get();
+            };
+
+            assertThat(Comparison.play(both.without(), managedAfterCommit).outcome())
+                    .isEqualTo(true);
+            assertThat(Comparison.play(both.with(), managedAfterCommit).outcome())
+                    .isEqualTo(false);
+        }
+
         /** Without Nemcon the nested transaction is refused. With it the entity must not be written after all. */
         @Test
         void theEntityOfANestedTransactionThatFailedIsNotCommitted() {
@@ -181,6 +210,25 @@ class JpaTransactionsTest {
         Comparison compare() {
             return Comparison.of(OwnUnit.class);
         }
+    }
+
+    @EnableAutoConfiguration
+    static class ResourceLocalUnit {
+        @Bean
+        LocalContainerEntityManagerFactoryBean entityManagerFactory(DataSource source) {
+            LocalContainerEntityManagerFactoryBean unit = new LocalContainerEntityManagerFactoryBean();
+            unit.setDataSource(source);
+            unit.setPersistenceXmlLocation("classpath:resource-local.xml");
+            unit.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
+            return unit;
+        }
+    }
+
+    @Test
+    void aUnitThatIsDeclaredResourceLocalStopsTheStart() {
+        assertThatThrownBy(
+                        () -> Applications.start(ResourceLocalUnit.class, true, "spring.datasource.url=${first.url}"))
+                .hasStackTraceContaining("The persistence unit of bean 'entityManagerFactory' does not use JTA");
     }
 
     @Test

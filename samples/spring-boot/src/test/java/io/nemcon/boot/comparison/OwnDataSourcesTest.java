@@ -2,7 +2,10 @@ package io.nemcon.boot.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_MANDATORY;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NESTED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRED;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
 
 import com.alibaba.druid.pool.DruidDataSource;
 import com.baomidou.dynamic.datasource.DynamicRoutingDataSource;
@@ -14,14 +17,22 @@ import io.nemcon.xa.NemconDataSource;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import java.util.function.Supplier;
+import javax.naming.Context;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.naming.spi.InitialContextFactory;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -33,9 +44,12 @@ import org.springframework.core.env.Environment;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.AbstractDataSource;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jdbc.datasource.lookup.JndiDataSourceLookup;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Applications that declare their data sources themselves. */
 @Tag("long")
@@ -52,6 +66,38 @@ class OwnDataSourcesTest {
         DruidDataSource pool = new DruidDataSource();
         pool.setUrl(url);
         return pool;
+    }
+
+    private static org.apache.tomcat.jdbc.pool.DataSource tomcat(String url) {
+        org.apache.tomcat.jdbc.pool.DataSource pool = new org.apache.tomcat.jdbc.pool.DataSource();
+        pool.setDriverClassName("org.postgresql.Driver");
+        pool.setUrl(url);
+        pool.setInitialSize(1);
+        pool.setMaxActive(3);
+        pool.setConnectionProperties("ApplicationName=till");
+        pool.setInitSQL("set work_mem = '5MB'");
+        return pool;
+    }
+
+    private static PGSimpleDataSource driversOwn(String url) {
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl(url);
+        source.setApplicationName("till");
+        source.setOptions("-c work_mem=5MB");
+        return source;
+    }
+
+    /** Answers every JNDI lookup with a pool for the URL that is looked up, as a container's context would. */
+    public static class Container implements InitialContextFactory {
+        @Override
+        public Context getInitialContext(Hashtable<?, ?> environment) throws NamingException {
+            return new InitialContext(true) {
+                @Override
+                public Object lookup(String name) {
+                    return tomcat(name);
+                }
+            };
+        }
     }
 
     /** Routes by a field, as others do by the tenant of the thread. */
@@ -104,12 +150,17 @@ class OwnDataSourcesTest {
                     config.setJdbcUrl(url);
                     return new HikariDataSource(config);
                 }
-                case "tomcat" -> {
-                    org.apache.tomcat.jdbc.pool.DataSource pool = new org.apache.tomcat.jdbc.pool.DataSource();
-                    pool.setDriverClassName("org.postgresql.Driver");
-                    pool.setUrl(url);
-                    pool.setInitialSize(1);
+                case "tomcat with an interceptor" -> {
+                    org.apache.tomcat.jdbc.pool.DataSource pool = tomcat(url);
+                    pool.setJdbcInterceptors("StatementFinalizer");
                     return pool;
+                }
+                case "jndi" -> {
+                    JndiDataSourceLookup lookup = new JndiDataSourceLookup();
+                    Properties environment = new Properties();
+                    environment.put(Context.INITIAL_CONTEXT_FACTORY, Container.class.getName());
+                    lookup.setJndiEnvironment(environment);
+                    return lookup.getDataSource(url);
                 }
                 case "routing" -> {
                     Tenants tenants = new Tenants();
@@ -124,10 +175,18 @@ class OwnDataSourcesTest {
                 }
                 default -> {
                     return Map.of(
-                                    "druid", druid(url),
-                                    "driver", new DriverManagerDataSource(url),
-                                    "lazy", new LazyConnectionDataSourceProxy(hikari(url)),
-                                    "homemade", new Homemade(() -> DriverManager.getConnection(url)))
+                                    "druid",
+                                    druid(url),
+                                    "tomcat",
+                                    tomcat(url),
+                                    "driver's own",
+                                    driversOwn(url),
+                                    "driver",
+                                    new DriverManagerDataSource(url),
+                                    "lazy",
+                                    new LazyConnectionDataSourceProxy(hikari(url)),
+                                    "homemade",
+                                    new Homemade(() -> DriverManager.getConnection(url)))
                             .get(kind);
                 }
             }
@@ -187,12 +246,83 @@ class OwnDataSourcesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"running hikari", "druid", "tomcat", "driver", "lazy", "routing", "dynamic"})
+    @ValueSource(
+            strings = {
+                "running hikari",
+                "druid",
+                "tomcat with an interceptor",
+                "jndi",
+                "driver",
+                "lazy",
+                "routing",
+                "dynamic"
+            })
     void aMethodThatFailsIsRolledBackAsWithoutNemcon(String kind) {
         try (Comparison both = Comparison.of(OnePool.class, Applications.WITHOUT_JPA, "kind=" + kind)) {
             both.expect(
                     ArithmeticException.class, List.of("1:0", "2:0"), OwnDataSourcesTest::commitOneAndFailInTheNext);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tomcat", "driver's own"})
+    void aDataSourceWhoseSettingsCanBeReadKeepsThemAndCanPrepare(String kind) throws SQLException {
+        try (Comparison both = Comparison.of(OnePool.class, Applications.WITHOUT_JPA, "kind=" + kind)) {
+            both.expect(
+                    ArithmeticException.class, List.of("1:0", "2:0"), OwnDataSourcesTest::commitOneAndFailInTheNext);
+            both.expect("till 5MB", List.of(), run -> run.transaction().execute(status -> run.jdbc()
+                    .queryForObject(
+                            "select current_setting('application_name') || ' ' || current_setting('work_mem')",
+                            String.class)));
+
+            assertThat(both.with()
+                            .getBean(DataSource.class)
+                            .unwrap(NemconDataSource.class)
+                            .limits())
+                    .as("local mode has limits")
+                    .isEmpty();
+        }
+    }
+
+    /** Asks for the transaction manager by the class that it has without Nemcon. */
+    @EnableAutoConfiguration
+    static class Job {
+        @Bean
+        Supplier<TransactionTemplate> steps(DataSourceTransactionManager transactionManager) {
+            return () -> new TransactionTemplate(transactionManager);
+        }
+    }
+
+    @Test
+    void aManagerThatIsInjectedByItsJdbcClassSharesItsTransactionsWithTheBean() {
+        try (Comparison both =
+                Comparison.of(Job.class, Applications.WITHOUT_JPA, "spring.datasource.url=${first.url}")) {
+            both.expect(ArithmeticException.class, List.of("1:0", "3:0", "5:0"), run -> {
+                step(run, PROPAGATION_REQUIRED, () -> {
+                    run.sell(1);
+                    assertThatThrownBy(() -> step(run, PROPAGATION_NESTED, () -> sellAndFail(run, 2)))
+                            .isInstanceOf(ArithmeticException.class);
+                    run.in(PROPAGATION_MANDATORY, status -> run.sell(3));
+                });
+                return run.in(PROPAGATION_REQUIRED, status -> {
+                    step(run, PROPAGATION_REQUIRED, () -> run.sell(4));
+                    step(run, PROPAGATION_REQUIRES_NEW, () -> run.sell(5));
+                    sellAndFail(run, 6);
+                });
+            });
+        }
+    }
+
+    private static void step(Run run, int propagation, Runnable work) {
+        TransactionTemplate step = (TransactionTemplate)
+                run.application().getBean("steps", Supplier.class).get();
+        step.setPropagationBehavior(propagation);
+        step.executeWithoutResult(status -> work.run());
+    }
+
+    private static void sellAndFail(Run run, int id) {
+        run.sell(id);
+        throw new ArithmeticException();
     }
 
     @Test

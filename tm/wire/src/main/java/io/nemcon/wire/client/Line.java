@@ -97,9 +97,14 @@ final class Line implements WireConnection, ClientCalls.Owner {
             return;
         }
         upSinceNanos = System.nanoTime();
+        boolean afterFailure = !state.lastFailure().isEmpty();
         wasUp = true;
         state = new State(Phase.UP, session, false, state.lastFailure());
-        LOG.info("connected to {} at {}", session.peerName(), endpoint);
+        if (afterFailure) {
+            LOG.info("connected to {} at {}", session.peerName(), endpoint);
+        } else {
+            LOG.debug("connected to {} at {}", session.peerName(), endpoint);
+        }
         listeners.state(true, "");
     }
 

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.jta.TransactionControl;
+import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
 import jakarta.transaction.InvalidTransactionException;
@@ -194,8 +195,8 @@ final class DataSourceEnlister {
         }
     }
 
-    private static NotEnlistedException notEnlisted(String name, DataSource source, String why, String remedy) {
-        return new NotEnlistedException(
+    private static UnsafeBeanException notEnlisted(String name, DataSource source, String why, String remedy) {
+        return new UnsafeBeanException(
                 "The data source '" + name + "' (" + source.getClass().getName()
                         + ") takes no part in transactions, so no rollback would undo its work: " + why + ".",
                 remedy + " If it is meant to stay outside, such as a read replica, set " + NamedDatabases.prefixOf(name)

@@ -3,6 +3,7 @@ package io.nemcon.spring.boot;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.metrics.MetricSink;
+import io.nemcon.spring.boot.transaction.JdbcManagerAdapter;
 import io.nemcon.spring.boot.transaction.SpringTransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
@@ -12,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -120,6 +122,11 @@ public class NemconAutoConfiguration {
     @Bean
     static OtherTransactionManagers nemconOtherTransactionManagers(ListableBeanFactory beans) {
         return new OtherTransactionManagers(beans);
+    }
+
+    @Bean
+    static BeanFactoryPostProcessor nemconJdbcManagerAdapter() {
+        return JdbcManagerAdapter::offerIn;
     }
 
     @Bean(name = "transactionManager")

@@ -2,6 +2,7 @@ package io.nemcon.spring.boot;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.Nemcon;
+import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.xa.NemconDataSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -67,7 +68,7 @@ final class OwnDataSources implements BeanPostProcessor, PriorityOrdered, SmartI
     public void afterSingletonsInstantiated() {
         String[] managers = beans.getBeanNamesForType(JtaTransactionManager.class, true, false);
         if (managers.length > 0 && !left.isEmpty()) {
-            throw new NotEnlistedException(
+            throw new UnsafeBeanException(
                     "The DataSource beans " + left + " take no part in the transactions of '" + managers[0] + "'.",
                     "Remove that bean, so that Nemcon's is used, or declare its type as JtaTransactionManager.");
         }

@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.xa.hibernate.NemconJtaPlatform;
 import jakarta.persistence.spi.PersistenceUnitInfo;
 import java.util.Arrays;
@@ -54,7 +55,7 @@ final class OwnPersistenceUnits implements BeanPostProcessor {
             if (info != null
                     && (info.getJtaDataSource() == null
                             || !info.getTransactionType().name().equals("JTA"))) {
-                throw new NotEnlistedException(
+                throw new UnsafeBeanException(
                         "The persistence unit of bean '" + name + "' does not use JTA, so its changes would never be"
                                 + " written.",
                         "Give it a DataSource bean and jta(true), and remove transaction-type=\"RESOURCE_LOCAL\" from"

@@ -6,6 +6,7 @@ import io.nemcon.xa.NemconDataSourceBuilder;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -22,6 +23,9 @@ import org.springframework.util.ClassUtils;
 final class PoolSettingsReader {
 
     private static final String DRUID = "com.alibaba.druid.pool.DruidDataSource";
+    private static final String TOMCAT = "org.apache.tomcat.jdbc.pool.DataSourceProxy";
+    private static final String POSTGRESQL = "org.postgresql.ds.common.BaseDataSource";
+    private static final String H2 = "org.h2.jdbcx.JdbcDataSource";
 
     /** Libraries whose data sources always lead to the same database, so that their connections may be pooled again. */
     private static final List<String> PLAIN = List.of(
@@ -59,9 +63,13 @@ final class PoolSettingsReader {
         if (source instanceof AbstractDriverBasedDataSource driver) {
             return source.getClass().getName().startsWith("org.springframework.") ? ofDriver(driver) : null;
         }
-        return implementer(source).equals(DRUID)
-                ? ofDruid(PropertyAccessorFactory.forBeanPropertyAccess(source))
-                : null;
+        BeanWrapper bean = PropertyAccessorFactory.forBeanPropertyAccess(source);
+        return switch (implementer(source)) {
+            case DRUID -> ofDruid(bean);
+            case TOMCAT -> ofTomcat(bean);
+            case POSTGRESQL, H2 -> ofDriversOwn(bean);
+            default -> null;
+        };
     }
 
     /** Whether the data source is a known pool or driver, and no subclass has changed how it connects. */
@@ -78,7 +86,10 @@ final class PoolSettingsReader {
 
     /** Returns the pool's maximum number of connections, or Nemcon's default if it does not tell. */
     static int sizeOf(DataSource source) {
-        BeanWrapper pool = PropertyAccessorFactory.forBeanPropertyAccess(source);
+        return sizeOf(PropertyAccessorFactory.forBeanPropertyAccess(source));
+    }
+
+    private static int sizeOf(BeanWrapper pool) {
         return Stream.of("maximumPoolSize", "maxActive", "maxTotal", "maxPoolSize")
                 .filter(pool::isReadableProperty)
                 .map(pool::getPropertyValue)
@@ -101,29 +112,67 @@ final class PoolSettingsReader {
         return pool;
     }
 
+    /** The URL of these data sources has all their other properties in it. */
+    private static HikariConfig ofDriversOwn(BeanWrapper driver) {
+        HikariConfig pool = login(driver, "user");
+        pool.setMinimumIdle(1);
+        return pool;
+    }
+
     /** Druid's filters and callbacks work only on its own connections. */
     private static @Nullable HikariConfig ofDruid(BeanWrapper druid) {
-        boolean hasExtras = Stream.of(
-                        "proxyFilters",
-                        "connectionInitSqls",
-                        "passwordCallback",
-                        "userCallback",
-                        "defaultTransactionIsolation",
-                        "defaultReadOnly")
-                .map(druid::getPropertyValue)
-                .anyMatch(value -> value instanceof Collection<?> all ? !all.isEmpty() : value != null);
-        if (hasExtras) {
+        if (isAnySet(
+                druid,
+                "proxyFilters",
+                "connectionInitSqls",
+                "passwordCallback",
+                "userCallback",
+                "defaultTransactionIsolation",
+                "defaultReadOnly")) {
             return null;
         }
-        HikariConfig pool = new HikariConfig();
-        pool.setJdbcUrl((String) druid.getPropertyValue("url"));
-        pool.setUsername((String) druid.getPropertyValue("username"));
-        pool.setPassword((String) druid.getPropertyValue("password"));
+        HikariConfig pool = login(druid, "username");
         pool.setCatalog((String) druid.getPropertyValue("defaultCatalog"));
         if (druid.getPropertyValue("connectProperties") instanceof Properties properties) {
             pool.setDataSourceProperties(properties);
         }
-        pool.setMaximumPoolSize(sizeOf((DataSource) druid.getWrappedInstance()));
+        return pool;
+    }
+
+    /** The data source itself hides its password, so its pool properties are read. */
+    private static @Nullable HikariConfig ofTomcat(BeanWrapper source) {
+        BeanWrapper tomcat = PropertyAccessorFactory.forBeanPropertyAccess(
+                Objects.requireNonNull(source.getPropertyValue("poolProperties")));
+        if (isAnySet(tomcat, "jdbcInterceptors", "dataSource", "dataSourceJNDI", "defaultReadOnly")
+                || !Objects.equals(tomcat.getPropertyValue("defaultTransactionIsolation"), -1)
+                || Objects.equals(tomcat.getPropertyValue("defaultAutoCommit"), false)
+                || Objects.equals(tomcat.getPropertyValue("alternateUsernameAllowed"), true)) {
+            return null;
+        }
+        HikariConfig pool = login(tomcat, "username");
+        pool.setCatalog((String) tomcat.getPropertyValue("defaultCatalog"));
+        pool.setConnectionInitSql((String) tomcat.getPropertyValue("initSQL"));
+        if (tomcat.getPropertyValue("dbProperties") instanceof Properties properties) {
+            pool.setDataSourceProperties(properties);
+        }
+        if (tomcat.getPropertyValue("minIdle") instanceof Integer idle && idle >= 0) {
+            pool.setMinimumIdle(Math.min(idle, pool.getMaximumPoolSize()));
+        }
+        return pool;
+    }
+
+    private static boolean isAnySet(BeanWrapper pool, String... properties) {
+        return Stream.of(properties)
+                .map(pool::getPropertyValue)
+                .anyMatch(value -> value instanceof Collection<?> all ? !all.isEmpty() : value != null);
+    }
+
+    private static HikariConfig login(BeanWrapper source, String userProperty) {
+        HikariConfig pool = new HikariConfig();
+        pool.setJdbcUrl((String) source.getPropertyValue("url"));
+        pool.setUsername((String) source.getPropertyValue(userProperty));
+        pool.setPassword((String) source.getPropertyValue("password"));
+        pool.setMaximumPoolSize(sizeOf(source));
         return pool;
     }
 }

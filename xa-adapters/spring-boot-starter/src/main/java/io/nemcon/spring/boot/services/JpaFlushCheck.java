@@ -1,5 +1,6 @@
 package io.nemcon.spring.boot.services;
 
+import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.joined.ParticipatingTransactionManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -17,7 +18,7 @@ record JpaFlushCheck(ListableBeanFactory beans) implements SmartInitializingSing
         }
         beans.getBeansOfType(TransactionManager.class).forEach((name, manager) -> {
             if (manager instanceof JtaTransactionManager && !(manager instanceof ParticipatingTransactionManager)) {
-                throw new ServiceSetUpException(
+                throw new UnsafeBeanException(
                         "The bean '" + name + "' is a " + manager.getClass().getName() + ", which does not flush JPA at"
                                 + " the end of a request that joins its caller's transaction. A second call in that"
                                 + " transaction would read stale rows and overwrite the changes of the first.",

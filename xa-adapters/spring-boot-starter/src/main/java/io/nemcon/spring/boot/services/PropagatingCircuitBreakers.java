@@ -2,6 +2,7 @@ package io.nemcon.spring.boot.services;
 
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.ThreadHandOff;
+import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -93,8 +94,8 @@ final class PropagatingCircuitBreakers implements BeanPostProcessor, SmartInitia
         }
     }
 
-    private static ServiceSetUpException refused(String name, String why, String remedy) {
-        return new ServiceSetUpException(
+    private static UnsafeBeanException refused(String name, String why, String remedy) {
+        return new UnsafeBeanException(
                 "The circuit breakers of the bean '" + name + "' may call services from other threads. Nemcon can't"
                         + " carry the transaction there, because " + why
                         + ", so the work of these services would commit by itself.",

@@ -9,6 +9,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.UserTransaction;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.IllegalTransactionStateException;
@@ -17,6 +18,7 @@ import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.jta.JtaTransactionObject;
 import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
 
 /**
  * Runs Spring's transactions as Nemcon's, and behaves like Spring's local transaction managers: it applies isolation
@@ -80,6 +82,61 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
             throw failures.translate(rolledBack);
         }
     }
+
+    // ---- overridden only so that JdbcManagerAdapter may call them
+
+    @Override
+    protected Object doGetTransaction() {
+        return super.doGetTransaction();
+    }
+
+    @Override
+    protected boolean isExistingTransaction(Object transaction) {
+        return super.isExistingTransaction(transaction);
+    }
+
+    @Override
+    protected void doBegin(Object transaction, TransactionDefinition definition) {
+        super.doBegin(transaction, definition);
+    }
+
+    @Override
+    protected void prepareSynchronization(DefaultTransactionStatus status, TransactionDefinition definition) {
+        super.prepareSynchronization(status, definition);
+    }
+
+    @Override
+    protected Object doSuspend(Object transaction) {
+        return super.doSuspend(transaction);
+    }
+
+    @Override
+    protected void doResume(@Nullable Object transaction, Object suspended) {
+        super.doResume(transaction, suspended);
+    }
+
+    @Override
+    protected void prepareForCommit(DefaultTransactionStatus status) {
+        super.prepareForCommit(status);
+    }
+
+    @Override
+    protected void doRollback(DefaultTransactionStatus status) {
+        super.doRollback(status);
+    }
+
+    @Override
+    protected void registerAfterCompletionWithExistingTransaction(
+            Object transaction, List<TransactionSynchronization> synchronizations) {
+        super.registerAfterCompletionWithExistingTransaction(transaction, synchronizations);
+    }
+
+    @Override
+    protected void doCleanupAfterCompletion(Object transaction) {
+        super.doCleanupAfterCompletion(transaction);
+    }
+
+    // ---- the transaction of this thread
 
     private TransactionControl control() {
         Transaction current = current();

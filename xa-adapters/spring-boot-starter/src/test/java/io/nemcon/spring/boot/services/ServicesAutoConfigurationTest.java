@@ -9,6 +9,7 @@ import io.nemcon.services.JoinedCalls;
 import io.nemcon.services.feign.PropagatingFeign;
 import io.nemcon.services.grpc.PropagatingGrpcCalls;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
+import io.nemcon.spring.boot.failure.UnsafeBeanAnalyzer;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServlet;
@@ -113,7 +114,7 @@ class ServicesAutoConfigurationTest {
                 .withPropertyValues("nemcon.services.join=supported")
                 .withUserConfiguration(OwnManagerWithJpa.class)
                 .run(context -> {
-                    FailureAnalysis analysis = new ServiceSetUpAnalyzer().analyze(context.getStartupFailure());
+                    FailureAnalysis analysis = new UnsafeBeanAnalyzer().analyze(context.getStartupFailure());
                     assertThat(analysis.getDescription()).contains("'ownManager'", "does not flush JPA");
                     assertThat(analysis.getAction()).contains("Remove the bean 'ownManager'");
                 });

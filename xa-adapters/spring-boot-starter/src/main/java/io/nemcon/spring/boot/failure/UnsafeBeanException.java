@@ -1,16 +1,16 @@
-package io.nemcon.spring.boot;
+package io.nemcon.spring.boot.failure;
 
 import org.springframework.beans.FatalBeanException;
 
-/** A bean of the application can't take part in transactions, and its work would be lost or never rolled back. */
-final class NotEnlistedException extends FatalBeanException {
+/** Stops the start because the work of a bean would be lost, or never rolled back. */
+public final class UnsafeBeanException extends FatalBeanException {
 
     private static final long serialVersionUID = 1L;
 
     private final String problem;
     private final String remedy;
 
-    NotEnlistedException(String problem, String remedy) {
+    public UnsafeBeanException(String problem, String remedy) {
         super(problem + " " + remedy);
         this.problem = problem;
         this.remedy = remedy;
