@@ -43,7 +43,7 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -316,18 +316,18 @@ class NemconAutoConfigurationTest {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void aBeanThatAsksForALocalTransactionManagerIsToldWhichTypeToUse(CapturedOutput output) {
+    void aBeanThatAsksForJpasTransactionManagerIsToldWhichTypeToUse(CapturedOutput output) {
         SpringApplication batch = new SpringApplication(WithSpringJdbc.class, Step.class);
         batch.setWebApplicationType(WebApplicationType.NONE);
 
         assertThatThrownBy(() -> batch.run("--nemcon.in-memory=true", "--spring.datasource.url=" + url("boot_step")))
                 .isNotNull();
 
-        assertThat(output).contains("asks for a JdbcTransactionManager", "to PlatformTransactionManager");
+        assertThat(output).contains("asks for a JpaTransactionManager", "to PlatformTransactionManager");
     }
 
     static class Step {
-        Step(JdbcTransactionManager manager) {}
+        Step(JpaTransactionManager manager) {}
     }
 
     @Test
