@@ -51,6 +51,9 @@ final class OpenStatements {
     void closeAll() throws SQLException {
         List<Statement> now;
         synchronized (open) {
+            if (open.isEmpty()) {
+                return;
+            }
             now = List.copyOf(open);
             open.clear();
         }

@@ -221,8 +221,8 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
         try {
             PostgresSession session = session(connection.connection(), "");
             PostgresWork work = new PostgresWork(session);
-            PostgresVerifier verifier =
-                    new PostgresVerifier(settings, timelines.of(connection.connection()), timelinesTaken);
+            long timeline = timelines.of(connection.connection());
+            PostgresVerifier verifier = new PostgresVerifier(settings, timeline, timelinesTaken);
             WorkGate gate = new WorkGate(id, connection.connection(), context, work);
             return new TwoPhaseBranch(
                     id,
@@ -238,7 +238,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
                             decisions.of(id.gtrid()),
                             preparable,
                             timelines.areTagsAllowed(),
-                            newestCommitOn(connection.connection()),
+                            newestCommitOn(timeline),
                             timelines.isWorkKept() ? reports : null));
         } catch (SQLException e) {
             connection.discard();
@@ -247,8 +247,11 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
     }
 
     NewestCommit.OfBranch newestCommitOn(Connection pooled) throws SQLException {
-        return newestCommit.ofBranch(
-                timelines.arePositionsAllowed() ? timelines.of(pooled) : PostgresTimelines.UNKNOWN);
+        return newestCommitOn(timelines.of(pooled));
+    }
+
+    private NewestCommit.OfBranch newestCommitOn(long timeline) {
+        return newestCommit.ofBranch(timelines.arePositionsAllowed() ? timeline : PostgresTimelines.UNKNOWN);
     }
 
     @Override

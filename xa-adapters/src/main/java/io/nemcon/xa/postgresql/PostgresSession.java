@@ -449,7 +449,9 @@ final class PostgresSession implements Decisions.Work {
 
     /** Rolls back and restores the connection's settings, so that it can go back to the pool. */
     void reset() throws SQLException {
-        rollback();
+        if (state() != TransactionState.IDLE) {
+            rollback();
+        }
         connection.setAutoCommit(false);
         restoreSettings();
     }

@@ -13,9 +13,7 @@ import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.Vote;
 import jakarta.transaction.Status;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -111,9 +109,14 @@ final class BranchSteps {
 
     /** Carries out these steps, and all that follow from their answers. */
     void run(List<Step> first) {
-        Deque<Step> steps = new ArrayDeque<>(first);
+        List<Step> steps = first;
         while (!steps.isEmpty()) {
-            steps.addAll(carryOut(steps.remove()));
+            List<Step> next = carryOut(steps.get(0));
+            for (int i = 1; i < steps.size(); i++) {
+                next = new ArrayList<>(next);
+                next.addAll(carryOut(steps.get(i)));
+            }
+            steps = next;
         }
     }
 

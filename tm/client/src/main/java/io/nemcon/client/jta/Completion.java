@@ -99,11 +99,13 @@ final class Completion implements BranchSteps.Group {
      */
     Told commit() {
         List<Long> tokens = locks.rely();
-        protocol.guardedBy(tokens);
-        if (!tokens.isEmpty()) {
-            branches.underLock();
-        }
         boolean underLocks = !tokens.isEmpty();
+        if (underLocks) {
+            protocol.guardedBy(tokens);
+            branches.underLock();
+        } else if (branches.all().size() < 2) {
+            return drive(protocol.commit(branches.participants())); // no database has anything to decide
+        }
         deciding.excludeUnrelatedDeciders(branches.all(), underLocks, underLocks && mayLocksWait());
         if (handedOut || underLocks && !areLocksKept()) {
             return drive(protocol.commit(branches.participants()));

@@ -69,12 +69,12 @@ final class Lifecycle {
     private volatile @Nullable Thread endedBy;
 
     /** Whether another thread rolls it back while the committing one still calls synchronizations. */
-    private boolean taken;
+    private volatile boolean taken;
 
     private Mark mark = Mark.NONE;
     private volatile boolean worksWhenMarked;
-    private @Nullable RollbackCause cause;
-    private @Nullable Told told;
+    private volatile @Nullable RollbackCause cause;
+    private volatile @Nullable Told told;
     private volatile int status = Status.STATUS_ACTIVE;
 
     Lifecycle(Host host, Gtrid gtrid) {
@@ -139,11 +139,12 @@ final class Lifecycle {
             return false;
         }
         mark = how.compareTo(mark) > 0 ? how : mark;
-        if (cause == null) {
+        RollbackCause first = cause;
+        if (first == null) {
             cause = why;
             status = Status.STATUS_MARKED_ROLLBACK;
         } else {
-            cause = cause.explainedBy(why);
+            cause = first.explainedBy(why);
         }
         return true;
     }
@@ -151,23 +152,13 @@ final class Lifecycle {
     /** Returns why it can only roll back; null if it may commit. */
     @Nullable
     RollbackCause cause() {
-        lock.lock();
-        try {
-            return cause;
-        } finally {
-            lock.unlock();
-        }
+        return cause;
     }
 
     /** Returns how it ended; null before. */
     @Nullable
     Told told() {
-        lock.lock();
-        try {
-            return told;
-        } finally {
-            lock.unlock();
-        }
+        return told;
     }
 
     /**
@@ -297,12 +288,7 @@ final class Lifecycle {
      * when it comes back.
      */
     boolean isTaken() {
-        lock.lock();
-        try {
-            return taken;
-        } finally {
-            lock.unlock();
-        }
+        return taken;
     }
 
     private void becomeEnding(int firstStatus) {

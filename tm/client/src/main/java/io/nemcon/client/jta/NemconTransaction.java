@@ -88,6 +88,7 @@ public class NemconTransaction implements Transaction {
     static NemconTransaction begun(TransactionSlot slot, TransactionDeadline deadline, Environment environment) {
         NemconTransaction begun =
                 new NemconTransaction(slot.gtrid(), 0, deadline, environment, parts -> new Ending(slot, parts));
+        begun.associations = 1; // with the calling thread
         slot.onTimeout(begun.ending::timeUp); // last, for from now on other threads know it
         return begun;
     }

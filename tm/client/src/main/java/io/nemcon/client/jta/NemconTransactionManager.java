@@ -78,9 +78,7 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
         try {
             TransactionSlot slot = sessions.begin(deadline.atNanos());
             workers.opened();
-            NemconTransaction begun = NemconTransaction.begun(slot, deadline, environment);
-            begun.associate();
-            threads.set(begun);
+            threads.set(NemconTransaction.begun(slot, deadline, environment));
         } catch (SessionException refused) {
             SystemException exception = new SystemException(refused.getMessage());
             exception.initCause(refused);

@@ -26,6 +26,9 @@ final class Synchronizations {
     private int ordinaryDone;
     private int interposedDone;
 
+    /** Whether one was added. Lets a transaction without any end without the lock. */
+    private volatile boolean any;
+
     void add(Synchronization synchronization, boolean asInterposed) {
         lock.lock();
         try {
@@ -34,6 +37,7 @@ final class Synchronizations {
                         "limit synchronizationsMax of " + SYNCHRONIZATIONS_MAX + " of one transaction reached");
             }
             (asInterposed ? interposed : ordinary).add(synchronization);
+            any = true;
         } finally {
             lock.unlock();
         }
@@ -44,7 +48,7 @@ final class Synchronizations {
      * thread's own. If one throws, the transaction is marked for rollback and the others are not called.
      */
     void before(NemconTransaction transaction, Lifecycle lifecycle, ThreadTransactions threads) {
-        if (!areSome()) {
+        if (!any) {
             return;
         }
         NemconTransaction callers = threads.current();
@@ -66,19 +70,6 @@ final class Synchronizations {
         }
     }
 
-    private boolean areSome() {
-        lock.lock();
-        try {
-            return !ordinary.isEmpty() || !interposed.isEmpty();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /**
-     * Returns the next one to call before completion, or null. One that was registered meanwhile has its turn: an
-     * ordinary one before the interposed ones that are left.
-     */
     private @Nullable Synchronization nextBefore() {
         lock.lock();
         try {
@@ -93,6 +84,9 @@ final class Synchronizations {
 
     /** Calls {@code afterCompletion} of all, even if some throw: the outcome stands (JTA 2.0, Synchronization). */
     void after(int status, NemconTransaction transaction) {
+        if (!any) {
+            return;
+        }
         for (Synchronization synchronization : inOrderAfter()) {
             try {
                 synchronization.afterCompletion(status);

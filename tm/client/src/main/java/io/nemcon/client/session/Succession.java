@@ -164,6 +164,9 @@ final class Succession {
 
     /** Forgets a session that has ended, once its last transaction is closed. */
     void forgetIfIdle(ClientSession session) {
+        if (!session.ended()) {
+            return; // without the map's lock, which every transaction would take
+        }
         known.computeIfPresent(
                 session.id(),
                 (id, one) -> one.ended() && one != current && one.sequences().size() == 0 ? null : one);

@@ -9,9 +9,8 @@ import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.SessionCommand;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class BranchStates {
 
     private final Gtrid gtrid;
-    private final Map<Integer, BranchState> byNumber = new TreeMap<>();
+    private final List<BranchState> byNumber = new ArrayList<>(2);
 
     BranchStates(Gtrid gtrid) {
         this.gtrid = gtrid;
@@ -28,12 +27,15 @@ final class BranchStates {
 
     void add(List<Participant> participants) {
         for (Participant participant : participants) {
-            byNumber.put(participant.number(), new BranchState(participant));
+            byNumber.add(new BranchState(participant));
+        }
+        if (byNumber.size() > 1) {
+            byNumber.sort(Comparator.comparingInt(branch -> branch.participant.number()));
         }
     }
 
     Collection<BranchState> all() {
-        return byNumber.values();
+        return byNumber;
     }
 
     int size() {
@@ -41,7 +43,7 @@ final class BranchStates {
     }
 
     boolean any(Predicate<BranchState> which) {
-        for (BranchState branch : byNumber.values()) {
+        for (BranchState branch : byNumber) {
             if (which.test(branch)) {
                 return true;
             }
@@ -51,7 +53,7 @@ final class BranchStates {
 
     int count(State state) {
         int count = 0;
-        for (BranchState branch : byNumber.values()) {
+        for (BranchState branch : byNumber) {
             if (branch.state == state) {
                 count++;
             }
@@ -62,7 +64,7 @@ final class BranchStates {
     /** Returns one step for all of these branches, and marks them as asked. Empty if there are none. */
     List<Step> ask(Predicate<BranchState> which, Function<List<Integer>, Step> step) {
         List<Integer> asked = new ArrayList<>(byNumber.size());
-        for (BranchState branch : byNumber.values()) {
+        for (BranchState branch : byNumber) {
             if (which.test(branch)) {
                 branch.asked = true;
                 asked.add(branch.participant.number());
@@ -82,11 +84,12 @@ final class BranchStates {
     }
 
     BranchState require(int number) {
-        BranchState branch = byNumber.get(number);
-        if (branch == null) {
-            throw new IllegalStateException("tx " + gtrid + " has no branch " + number);
+        for (BranchState branch : byNumber) {
+            if (branch.participant.number() == number) {
+                return branch;
+            }
         }
-        return branch;
+        throw new IllegalStateException("tx " + gtrid + " has no branch " + number);
     }
 
     /**
@@ -95,7 +98,7 @@ final class BranchStates {
      */
     List<Step> announce(List<Long> tokens) {
         List<DecidedBranch> visible = new ArrayList<>();
-        for (BranchState branch : byNumber.values()) {
+        for (BranchState branch : byNumber) {
             if (branch.state == State.OPEN && branch.participant.visibleOncePrepared()) {
                 branch.announced = true; // whatever the answer, the group may have it from now on
                 visible.add(branch.named());
@@ -113,7 +116,7 @@ final class BranchStates {
     @Nullable
     BranchState decider() {
         BranchState best = null;
-        for (BranchState branch : byNumber.values()) {
+        for (BranchState branch : byNumber) {
             Participant one = branch.participant;
             if (branch.state == State.OPEN && one.canDecide() && (best == null || isBetter(one, best.participant))) {
                 best = branch;
@@ -139,7 +142,7 @@ final class BranchStates {
 
     /** Adds the announced branches to those to be reported: the group has named them in its decision. */
     void addAnnouncedTo(List<BranchState> named) {
-        for (BranchState branch : byNumber.values()) {
+        for (BranchState branch : byNumber) {
             if (branch.announced && !named.contains(branch)) {
                 named.add(branch);
             }
@@ -149,7 +152,7 @@ final class BranchStates {
     /** Returns the branches that agents have to finish. */
     List<DecidedBranch> left() {
         List<DecidedBranch> left = new ArrayList<>();
-        for (BranchState branch : byNumber.values()) {
+        for (BranchState branch : byNumber) {
             if (branch.isTheAgentsToo()) {
                 left.add(branch.named());
             }
@@ -163,7 +166,7 @@ final class BranchStates {
      */
     Step.CarriedOut carriedOut(BranchState decider) {
         List<DecidedBranch> prepared = new ArrayList<>();
-        for (BranchState branch : byNumber.values()) {
+        for (BranchState branch : byNumber) {
             if (branch.wasPrepared) {
                 prepared.add(branch.named());
             }
@@ -174,7 +177,7 @@ final class BranchStates {
     /** Returns the step that reports these branches finished; empty if there are none. */
     List<Step> report(Predicate<BranchState> which) {
         List<FinishedBranch> finished = new ArrayList<>();
-        for (BranchState branch : byNumber.values()) {
+        for (BranchState branch : byNumber) {
             if (which.test(branch)) {
                 finished.add(new FinishedBranch(branch.named().id(gtrid)));
             }
