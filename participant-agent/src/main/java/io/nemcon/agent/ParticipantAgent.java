@@ -135,6 +135,16 @@ public final class ParticipantAgent implements AutoCloseable {
     }
 
     /**
+     * Returns the number of the newest incident by which this resource was suspended, as far as its agent has seen; 0
+     * if there was none. Asks nobody. When the number changes, connections that were admitted before must not be used
+     * until {@link #refusal} allows it again.
+     */
+    public long suspension(ResourceName resource) {
+        ResourceAgent agent = agents.get(resource);
+        return agent == null ? 0 : agent.suspension();
+    }
+
+    /**
      * Returns the health of every registered resource's agent, sorted by name. Reads what the last rounds found, so it
      * never blocks.
      */

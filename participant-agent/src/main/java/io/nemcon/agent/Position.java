@@ -63,6 +63,20 @@ public interface Position<X extends Exception> {
         return "";
     }
 
+    /** The same for a commit of any process, at which the write-ahead log stood at this position. */
+    default String lostCommit(long timeline, long position) throws X {
+        return "";
+    }
+
+    /** Takes the positions in the write-ahead log of commits. Must not block. */
+    @FunctionalInterface
+    interface Commits {
+        void committedAt(long timeline, long position);
+    }
+
+    /** Called when the group accepts the positions of this process's commits, as it does from then on. */
+    default void reportCommitsTo(Commits group) {}
+
     /** Called when an incident says that the database was set back. */
     default void setBackIsKnown() {}
 

@@ -1,18 +1,15 @@
 package io.nemcon.agent;
 
 import io.nemcon.client.AgentPort;
-import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
-import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.RecoveryProtocol;
 import io.nemcon.core.recovery.RecoverySettings;
 import io.nemcon.node.host.Host;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -58,9 +55,6 @@ final class ResourceAgent implements AutoCloseable {
     /** Interval at which a standby agent looks for branches that the active one does not finish. */
     private static final long LOOK_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Age of a prepared branch that the active agent should have finished. */
-    private static final long NEGLECTED_AFTER_MS = 30_000;
-
     private static final long CLOSE_WAIT_MS = 5_000;
 
     private static final long SIGN_OFF_WAIT_MS = 2_000;
@@ -90,6 +84,9 @@ final class ResourceAgent implements AutoCloseable {
 
     /** Why this is not the database that the group knows by this name; empty if it is, as far as is known. */
     private volatile String otherDatabase = "";
+
+    /** See {@link ParticipantAgent#suspension}. */
+    private volatile long suspension;
 
     private long askedNanos;
 
@@ -188,6 +185,10 @@ final class ResourceAgent implements AutoCloseable {
     /** Runs a round if this agent is the active one. Returns the milliseconds to wait before the next call. */
     private long roundOrRest() {
         try {
+            long incident = new SetBack(group, port).openIncident(resource.name());
+            if (incident != 0) {
+                suspension = incident;
+            }
             if (!aside.isEmpty() && staysAside()) {
                 return STANDBY_INTERVAL_MS;
             }
@@ -286,11 +287,7 @@ final class ResourceAgent implements AutoCloseable {
         }
         lookedNanos = nowNanos;
         try {
-            List<Listed> neglected = RecoveryRound.preparedIn(resource).stream()
-                    .filter(this::isNeglected)
-                    .toList();
-            if (!neglected.isEmpty()) {
-                tellNeglected(neglected);
+            if (NeglectedBranches.areIn(resource, answers)) {
                 round();
             }
         } catch (ResourceUnreachableException silent) {
@@ -301,25 +298,6 @@ final class ResourceAgent implements AutoCloseable {
                 vitals.registered(false);
             }
         }
-    }
-
-    private void tellNeglected(List<Listed> neglected) {
-        String first = neglected.get(0).text();
-        if (answers.isNew("neglected", first)) {
-            LOG.warn(
-                    "resource {}: its active agent has left branches prepared, such as {}, so this one tries; have all"
-                            + " processes with this name the URL of the same database?",
-                    resource.name(),
-                    first);
-        }
-    }
-
-    private boolean isNeglected(Listed one) {
-        BranchId branch = one.branch();
-        return branch != null
-                && branch.resourceHash() == resource.name().hash()
-                && !one.atWork()
-                && one.preparedAgoMs() >= NEGLECTED_AFTER_MS;
     }
 
     private GroupId askGroupId() throws GroupUnreachableException, InterruptedException {
@@ -350,10 +328,14 @@ final class ResourceAgent implements AutoCloseable {
 
     private boolean isSetBack() throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         if (!checkable) {
-            return new SetBack(group, port).isSuspended(resource.name());
+            return new SetBack(group, port).openIncident(resource.name()) != 0;
         }
         unchecked = true;
         return !seeWhetherSetBack().refusal().isEmpty();
+    }
+
+    long suspension() {
+        return suspension;
     }
 
     /** See {@link ParticipantAgent#otherDatabase}. */

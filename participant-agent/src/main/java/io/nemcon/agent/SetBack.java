@@ -9,7 +9,6 @@ import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
-import io.nemcon.node.host.Host;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +38,7 @@ final class SetBack {
     /** Longest time for which new work waits for the reports of other databases. */
     static final Duration REPORTS_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Host host;
+    private final AgentPort port;
     private final AskedGroup group;
     private final Duration reportsTimeout;
 
@@ -54,7 +53,7 @@ final class SetBack {
     }
 
     SetBack(AskedGroup group, AgentPort port, Duration reportsTimeout) {
-        this.host = port.host();
+        this.port = port;
         this.group = group;
         this.reportsTimeout = reportsTimeout;
         this.ledgerFolder = port.ledgerFolder();
@@ -99,7 +98,7 @@ final class SetBack {
         long incident = standing.incident();
         boolean well = incident == 0;
         if (well) {
-            String evidence = goesOn ? position.lostCommits() : missingNumbers(number, standing.mark());
+            String evidence = goesOn ? lostCommits(resource, position) : missingNumbers(number, standing.mark());
             well = evidence.isEmpty();
             incident = well ? 0 : report(resource, evidence);
         }
@@ -119,21 +118,36 @@ final class SetBack {
         return new Finding("", suspended(resource, incident));
     }
 
+    /** Returns evidence from the write-ahead log that the database lacks commits; empty if there is none. */
+    private <X extends Exception> String lostCommits(ResourceName resource, Position<X> position)
+            throws X, GroupUnreachableException, InterruptedException {
+        Answer.LogPosition reached =
+                group.queryIfKnown(new DeciderQuery.LogPosition(resource), Answer.LogPosition.class);
+        String own = position.lostCommits();
+        if (reached == null) {
+            return own;
+        }
+        position.reportCommitsTo(
+                (timeline, at) -> port.reportLater(new DeciderCommand.Reached(resource, timeline, at)));
+        return own.isEmpty() && reached.timeline() != 0
+                ? position.lostCommit(reached.timeline(), reached.position())
+                : own;
+    }
+
     /**
      * Waits until other databases have reported the commits that they decided before this server's restart. Returns the
      * incident that these commits have opened; 0 if there is none.
      */
     private long incidentAfterReports(ResourceName resource) throws GroupUnreachableException, InterruptedException {
-        long untilNanos = host.nanoTime() + reportsTimeout.toNanos();
+        long untilNanos = port.host().nanoTime() + reportsTimeout.toNanos();
         while (true) {
             Answer.Deciders awaited =
                     group.queryIfKnown(new DeciderQuery.ReportsAwaited(resource), Answer.Deciders.class);
-            long incident = group.query(new Query.Standing(resource), Answer.Standing.class)
-                    .incident();
+            long incident = openIncident(resource);
             if (incident != 0 || awaited == null || awaited.silent().isEmpty() || reportsTimeout.isZero()) {
                 return incident;
             }
-            if (host.nanoTime() - untilNanos >= 0) {
+            if (port.host().nanoTime() - untilNanos >= 0) {
                 LOG.warn(
                         "resource {}: its server was restarted, and the agents of {} have not reported in {} s what"
                                 + " those databases decided before. Work goes on; if this database has lost such a"
@@ -147,9 +161,9 @@ final class SetBack {
         }
     }
 
-    /** Whether an incident says that the resource was set back. For one that has nothing by which to check that. */
-    boolean isSuspended(ResourceName resource) throws GroupUnreachableException, InterruptedException {
-        return group.query(new Query.Standing(resource), Answer.Standing.class).incident() != 0;
+    /** Returns the number of the open incident which says that the resource was set back; 0 if there is none. */
+    long openIncident(ResourceName resource) throws GroupUnreachableException, InterruptedException {
+        return group.query(new Query.Standing(resource), Answer.Standing.class).incident();
     }
 
     /**
@@ -221,8 +235,9 @@ final class SetBack {
         String way = ledgerFolder.isEmpty()
                 ? "it takes no new transactions until an operator closes the incident (nemcon incident show " + incident
                         + ")"
-                : "it takes no new transactions until you have checked what is missing. To use it as it is, stop this"
-                        + " application, see that nothing of it is prepared in its databases, and delete the folder of its ledger, "
+                : "it takes no new transactions until you have put back what is missing. Stop this application,"
+                        + " end what it has left prepared in its databases, correct the data, and then move away the"
+                        + " folder of its ledger, "
                         + ledgerFolder;
         return "resource " + resource + " is suspended by incident " + incident
                 + ": its database was set back to an older state, for example by a restored backup; " + way;

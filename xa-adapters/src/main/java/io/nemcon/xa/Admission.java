@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses the use of a restarted database until the group has confirmed that it was not set back to an older state.
+ * Refuses the use of a restarted database until the group has confirmed that it was not set back to an older state,
+ * and again if an incident says so later.
  * Costs one query for each connection of the pool, and one request to the group for each start of the server.
  * Behind a pooler it costs one query for each use of a connection. Thread-safe.
  */
@@ -28,11 +29,21 @@ final class Admission {
     private final AdaptedDatabase database;
     private final RecoveryRegistrar registrar;
 
-    /** The driver's own connections that were admitted already. */
-    private final Set<Connection> admitted =
-            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    /** What was admitted since the last suspension. The next one replaces it, and so has everything checked again. */
+    private static final class Admitted {
+        final long suspension;
 
-    private volatile String admittedLife = "";
+        /** The driver's own connections. */
+        final Set<Connection> connections = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+        volatile String life = "";
+
+        Admitted(long suspension) {
+            this.suspension = suspension;
+        }
+    }
+
+    private volatile Admitted admitted = new Admitted(0);
 
     private record Refused(String life, String why, long untilNanos) {}
 
@@ -55,17 +66,24 @@ final class Admission {
             throw refusal(other);
         }
         Connection physical = pooled.unwrap(Connection.class);
-        if (admitted.contains(physical)) {
+        Admitted known = admitted;
+        long suspension = registrar.suspension(name);
+        if (known.suspension != suspension) {
+            known = new Admitted(suspension);
+            admitted = known;
+        }
+        if (known.connections.contains(physical)) {
             if (!(database instanceof ChangingServer server && server.hasServerChanged(pooled))) {
                 return;
             }
-            admitted.remove(physical);
+            known.connections.remove(physical);
         }
         String life = database.lifeOf(pooled);
-        if (life != null && !life.equals(admittedLife)) {
+        if (life != null && !life.equals(known.life)) {
             admit(life, pooled);
+            known.life = life;
         }
-        admitted.add(physical);
+        known.connections.add(physical);
     }
 
     private void admit(String life, Connection pooled) throws SQLException {
@@ -78,7 +96,6 @@ final class Admission {
             refused = new Refused(life, why, System.nanoTime() + REFUSED_FOR_NANOS);
             throw refusal(why);
         }
-        admittedLife = life;
     }
 
     private static SQLException refusal(String why) {

@@ -39,6 +39,11 @@ public interface RecoveryRegistrar {
         return "";
     }
 
+    /** See {@link ParticipantAgent#suspension}. Called before each use. */
+    default long suspension(ResourceName name) {
+        return 0;
+    }
+
     /** The registrar of the agent inside a client's process. */
     static RecoveryRegistrar of(ParticipantAgent agent) {
         return new RecoveryRegistrar() {
@@ -55,6 +60,11 @@ public interface RecoveryRegistrar {
             @Override
             public String otherDatabase(ResourceName name) {
                 return agent.otherDatabase(name);
+            }
+
+            @Override
+            public long suspension(ResourceName name) {
+                return agent.suspension(name);
             }
 
             @Override

@@ -3,6 +3,7 @@ package io.nemcon.client;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
@@ -63,6 +64,9 @@ public interface AgentPort {
     default CompletableFuture<Void> reportCommits() {
         return CompletableFuture.completedFuture(null);
     }
+
+    /** Sends this position within a second, unless a newer one of its resource comes first. Never blocks. */
+    default void reportLater(DeciderCommand.Reached position) {}
 
     /** Sets the listener for news. Called once, when the agent is created. */
     void onAgentNews(AgentNews news);

@@ -3,6 +3,7 @@ package io.nemcon.client;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
@@ -91,6 +92,11 @@ final class ClientAgentPort implements AgentPort {
     @Override
     public CompletableFuture<Void> reportCommits() {
         return sessions.deciders().drain();
+    }
+
+    @Override
+    public void reportLater(DeciderCommand.Reached position) {
+        sessions.positions().add(position);
     }
 
     @Override

@@ -74,7 +74,8 @@ public final class DecisionCheck {
                 ? Finding.ok(
                         DECIDED_BY,
                         "this database (last resource commit), because it is a single PostgreSQL server that is reached"
-                                + " directly and forces its commits to disk")
+                                + " directly and forces its commits to disk. Of several such databases in a"
+                                + " transaction only one decides")
                 : byGroup(state.unsuitable());
     }
 

@@ -1,5 +1,6 @@
 package io.nemcon.xa.postgresql;
 
+import io.nemcon.agent.Position;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ final class NewestCommit {
     static final String ALLOWED = "has_function_privilege('pg_catalog.pg_current_wal_insert_lsn()', 'execute')"
             + " and has_function_privilege('pg_catalog.pg_last_wal_replay_lsn()', 'execute')";
 
-    private record Place(long timeline, long position, String text) {}
+    private record Place(long timeline, long position) {}
 
     /** One branch's share. */
     final class OfBranch {
@@ -43,12 +44,22 @@ final class NewestCommit {
         /** Called when the transaction is decided to commit. */
         void committed(@Nullable String position) {
             if (position != null) {
-                newest.accumulateAndGet(new Place(timeline, parse(position), position), NewestCommit::later);
+                Place place = new Place(timeline, parse(position));
+                if (place.equals(newest.accumulateAndGet(place, NewestCommit::later))) {
+                    group.committedAt(place.timeline, place.position);
+                }
             }
         }
     }
 
     private final AtomicReference<@Nullable Place> newest = new AtomicReference<>();
+
+    private volatile Position.Commits group = (timeline, position) -> {};
+
+    /** See {@link Position#reportCommitsTo}. */
+    void reportTo(Position.Commits listener) {
+        group = listener;
+    }
 
     /** @param timeline of the branch's server; {@link PostgresTimelines#UNKNOWN} to read no position */
     OfBranch ofBranch(long timeline) {
@@ -61,22 +72,31 @@ final class NewestCommit {
         return keeps ? known : next;
     }
 
-    /** See {@link io.nemcon.agent.Position#lostCommits}. */
+    /** See {@link Position#lostCommits}. */
     String lostBy(PostgresIdentity.Answers server) throws SQLException {
         Place known = newest.get();
-        if (known == null) {
+        return known == null ? "" : lostBy(server, known.timeline, known.position);
+    }
+
+    /** See {@link Position#lostCommit}. */
+    static String lostBy(PostgresIdentity.Answers server, long timeline, long position) throws SQLException {
+        long now = PostgresTimelines.parse(server.to(PostgresTimelines.question()));
+        if (now == PostgresTimelines.UNKNOWN || now == timeline) {
             return "";
         }
-        long timeline = PostgresTimelines.parse(server.to(PostgresTimelines.question()));
-        if (timeline == PostgresTimelines.UNKNOWN || timeline == known.timeline) {
-            return "";
-        }
-        String replayed = server.to("select pg_catalog.pg_last_wal_replay_lsn()::text");
-        return replayed == null || parse(replayed) >= known.position
+        String replayed = replayedBy(server);
+        return replayed == null || parse(replayed) >= position
                 ? ""
                 : "it took over with its write-ahead log up to " + replayed + ", but a branch was committed after "
-                        + known.text + " on timeline " + known.timeline + ": that branch is missing, and so is all"
-                        + " that was committed between the two positions";
+                        + "%X/%X".formatted(position >>> 32, (int) position) + " on timeline " + timeline
+                        + ": that branch is missing, and so is all that was committed between the two positions";
+    }
+
+    /** Returns null if the server has replayed nothing since its start, or this role may not ask. */
+    private static @Nullable String replayedBy(PostgresIdentity.Answers server) throws SQLException {
+        return "t".equals(server.to("select " + ALLOWED))
+                ? server.to("select pg_catalog.pg_last_wal_replay_lsn()::text")
+                : null;
     }
 
     /** Called when an incident has made the loss known, so that it is not reported again once that is closed. */

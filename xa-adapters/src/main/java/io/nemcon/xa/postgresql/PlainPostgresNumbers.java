@@ -109,6 +109,16 @@ public final class PlainPostgresNumbers {
             }
 
             @Override
+            public String lostCommit(long timeline, long position) throws SQLException {
+                return NewestCommit.lostBy(server, timeline, position);
+            }
+
+            @Override
+            public void reportCommitsTo(Commits group) {
+                newestCommit.reportTo(group);
+            }
+
+            @Override
             public void setBackIsKnown() {
                 newestCommit.forget();
             }

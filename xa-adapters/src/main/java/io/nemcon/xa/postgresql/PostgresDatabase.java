@@ -330,6 +330,16 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
             }
 
             @Override
+            public String lostCommit(long timeline, long position) throws SQLException {
+                return NewestCommit.lostBy(server, timeline, position);
+            }
+
+            @Override
+            public void reportCommitsTo(Commits group) {
+                newestCommit.reportTo(group);
+            }
+
+            @Override
             public void setBackIsKnown() {
                 newestCommit.forget();
             }

@@ -8,8 +8,10 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.spi.Mode;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** An asynchronous standby takes over, and another program uses up transaction ids before the application is back. */
@@ -77,6 +80,59 @@ class LaggingStandbyTest {
                     await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> execute(orders, "select 1"));
                     assertThat(setBack(nemcon)).isEmpty();
                 }
+            }
+        }
+    }
+
+    /** The instance that made the commit is idle or gone, so only the group can tell the other one of it. */
+    @Test
+    void anInstanceThatHasCommittedNothingNoticesTheLoss() throws Exception {
+        try (PostgresPair servers = PostgresPair.startPrimary(folder);
+                Nemcon nemcon = Nemcon.open(NemconConfig.inMemory())) {
+            servers.onPrimary("create table sale (id int primary key)");
+            servers.startStandby();
+            String standby = TestPostgres.asAdmin(servers.standbyUrl());
+            awaitSales(servers, "0");
+            try (NemconDataSource orders = open(nemcon, "two-phase", servers);
+                    NemconDataSource audit = NemconDataSource.builder(nemcon, "audit")
+                            .url("jdbc:h2:mem:lagging_idle")
+                            .build()) {
+                execute(audit, "create table sale (id int primary key)");
+                disconnectStandby(servers);
+                sell(nemcon, 1, orders, audit);
+                Query reached = new DeciderQuery.LogPosition(orders.name());
+                await().atMost(PATIENCE)
+                        .until(() -> !nemcon.agentPort().query(reached).get().equals(new Answer.LogPosition(0, 0)));
+            }
+            TestPostgres.execute(standby, "select pg_promote()");
+            TestPostgres.execute(
+                    standby,
+                    Collections.nCopies(IDS_OF_OTHERS, "select txid_current()").toArray(String[]::new));
+            servers.stopPrimary();
+
+            try (NemconDataSource other = open(nemcon, "two-phase", servers)) {
+                assertThatThrownBy(() -> execute(other, "select 1")).hasMessageContaining("was set back");
+                assertThat(setBack(nemcon)).singleElement().asString().contains("write-ahead log");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"two-phase", "own"})
+    void anInstanceAtWorkGetsNoConnectionOnceAnotherOneHasReportedALoss(String given) throws Exception {
+        try (PostgresPair servers = PostgresPair.startPrimary(folder);
+                Nemcon nemcon = Nemcon.open(NemconConfig.inMemory())) {
+            servers.startStandby();
+            try (NemconDataSource orders = open(nemcon, given, servers)) {
+                execute(orders, "select 1");
+
+                nemcon.agentPort()
+                        .request(new SessionCommand.OpenIncident(
+                                IncidentKind.RESOURCE_SET_BACK, orders.name(), "", "another instance saw it"))
+                        .get();
+
+                await().atMost(PATIENCE).untilAsserted(() -> assertThatThrownBy(() -> execute(orders, "select 1"))
+                        .hasMessageContaining("was set back"));
             }
         }
     }

@@ -48,6 +48,7 @@ public final class Sessions implements AutoCloseable {
     private final Host.Timer timer;
     private final LateReports<FinishedBranch> reports;
     private final Deciders deciders;
+    private final LogPositions positions;
     private final IncidentReports incidents = new IncidentReports(this);
     private final AdmittedRuns runs = new AdmittedRuns(this);
     private final Heartbeats heartbeats = new Heartbeats(this);
@@ -80,6 +81,7 @@ public final class Sessions implements AutoCloseable {
                 done -> {},
                 (finished, known) -> {});
         this.deciders = new Deciders(this, config.finishedMax());
+        this.positions = new LogPositions(this);
         this.lookingAtClaims = whileNeeded(LOOK_EVERY_MS, claims::any, claims::look);
         this.succession = new Succession(this, config);
     }
@@ -164,6 +166,11 @@ public final class Sessions implements AutoCloseable {
         return body instanceof DeciderCommand.Admitted admitted
                 ? runs.send(admitted)
                 : request(succession.current(), body);
+    }
+
+    /** Returns the reports of positions in the databases' write-ahead logs. */
+    public LogPositions positions() {
+        return positions;
     }
 
     AdmittedRuns runs() {
@@ -252,7 +259,7 @@ public final class Sessions implements AutoCloseable {
         }
         closing = true;
         awaitOpenOnes(patience);
-        await(CompletableFuture.allOf(reports.drain(), deciders.drain()));
+        await(CompletableFuture.allOf(reports.drain(), deciders.drain(), positions.send()));
         await(incidents.drain());
         ClientSession last = succession.current();
         if (!last.ended()) {

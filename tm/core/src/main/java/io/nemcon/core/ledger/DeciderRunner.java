@@ -4,6 +4,7 @@ import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Answer.Closing;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.DecidedBranch;
@@ -100,6 +101,18 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
             new ServerRestarts(ledger).admitted(session, command);
         }
         return alive == null ? new Result.SessionEnded(sender) : new Result.Done();
+    }
+
+    @Override
+    public Result reached(DeciderCommand.Reached command) {
+        Resources.Resource resource = ledger.resources.find(command.resource());
+        if (resource != null
+                && ledger.incidents.setBack(resource.name) == null
+                && (command.timeline() != resource.reached.timeline()
+                        || command.position() > resource.reached.position())) {
+            resource.reached = new Answer.LogPosition(command.timeline(), command.position());
+        }
+        return new Result.Done();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Answer;
 import java.util.Collection;
 
 /** The part of a snapshot about databases that decide. */
@@ -39,18 +40,20 @@ final class DecidersSnapshot {
         }
     }
 
-    static void writeOwedReports(ByteWriter out, Ledger ledger) {
+    static void writeReportsAndPositions(ByteWriter out, Ledger ledger) {
         for (Resources.Resource resource : ledger.resources.all()) {
             out.writeVar(resource.reportsOwed.size());
             resource.reportsOwed.forEach(out::writeVar);
+            out.writeLong(resource.reached.timeline()).writeLong(resource.reached.position());
         }
     }
 
-    static void readOwedReports(ByteReader in, Ledger ledger) {
+    static void readReportsAndPositions(ByteReader in, Ledger ledger) {
         for (Resources.Resource resource : ledger.resources.all()) {
             for (int left = in.readCount(Integer.MAX_VALUE); left > 0; left--) {
                 resource.reportsOwed.add(in.readVar());
             }
+            resource.reached = new Answer.LogPosition(in.readLong(), in.readLong());
         }
     }
 

@@ -30,7 +30,7 @@ public final class LedgerSnapshot {
 
     public static final int FORMAT_VERSION = 15;
 
-    /** Format without the reports that {@link ServerRestarts} asks for; only read. */
+    /** Format without log positions, and the reports that {@link ServerRestarts} asks for; only read. */
     private static final int WITHOUT_OWED_REPORTS = 14;
 
     /** Format without {@link ServerRuns}; still written where no session has any. */
@@ -76,7 +76,9 @@ public final class LedgerSnapshot {
     public static byte[] write(Ledger ledger) {
         ByteWriter out = new ByteWriter(4_096);
         boolean runs = ledger.sessions.all().stream().anyMatch(session -> !session.runs.isEmpty())
-                || ledger.resources.all().stream().anyMatch(resource -> !resource.reportsOwed.isEmpty());
+                || ledger.resources.all().stream()
+                        .anyMatch(resource ->
+                                !resource.reportsOwed.isEmpty() || !resource.reached.equals(Resources.NOWHERE));
         boolean ranges = runs || !ledger.ranges.isEmpty();
         boolean keptLocks = ranges || KeptLocksSnapshot.isNeeded(ledger);
         boolean audit = keptLocks || !ledger.audit.isEmpty();
@@ -159,7 +161,7 @@ public final class LedgerSnapshot {
         }
         if (runs) {
             ledger.sessions.all().forEach(session -> session.runs.writeTo(out));
-            DecidersSnapshot.writeOwedReports(out, ledger);
+            DecidersSnapshot.writeReportsAndPositions(out, ledger);
         }
         out.writeLong(ledger.hash());
         return out.writeInt(checksum(out.toByteArray(), out.length())).toByteArray();
@@ -242,7 +244,7 @@ public final class LedgerSnapshot {
                 ledger.sessions.all().forEach(session -> session.runs.readFrom(in, version > WITHOUT_OWED_REPORTS));
             }
             if (version > WITHOUT_OWED_REPORTS) {
-                DecidersSnapshot.readOwedReports(in, ledger);
+                DecidersSnapshot.readReportsAndPositions(in, ledger);
             }
         } catch (IllegalArgumentException badValue) {
             throw new MalformedBytesException("a snapshot with a bad value: " + badValue.getMessage());

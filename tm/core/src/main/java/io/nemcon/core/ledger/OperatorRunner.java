@@ -89,8 +89,15 @@ final class OperatorRunner implements OperatorCommand.Visitor<Result> {
         Resources.Resource resource = ledger.resources.find(name);
         if (resource != null) {
             resource.mark = 0;
+            resource.reached = Resources.NOWHERE;
         }
-        ledger.sessions.all().forEach(session -> session.runs.forgetNumbers(name));
+        for (Session session : ledger.sessions.all()) {
+            if (session.alive()) {
+                session.runs.forgetNumbers(name);
+            } else {
+                session.runs.forget(name);
+            }
+        }
     }
 
     /**

@@ -81,6 +81,9 @@ final class QueryRunner {
         } else if (query instanceof DeciderQuery.ReportsAwaited question) {
             List<ResourceName> awaited = firstOf(new ServerRestarts(ledger).awaitedBy(question.resource()));
             return new Answer.Deciders(awaited, awaited);
+        } else if (query instanceof DeciderQuery.LogPosition question) {
+            Resources.Resource resource = ledger.resources.find(question.resource());
+            return resource == null ? Resources.NOWHERE : resource.reached;
         }
         throw new IllegalArgumentException("no answer to " + query);
     }

@@ -434,6 +434,11 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
                 null);
         ledger.incidents.add(incident);
         ledger.emit(new Effect.IncidentOpened(incident));
+        Resources.Resource resource = ledger.resources.find(command.resource());
+        if (command.kind() == IncidentKind.RESOURCE_SET_BACK && resource != null) {
+            // every process that uses the database has an agent of it, and has to stop giving out connections
+            resource.agents.forEach(agent -> ledger.emit(new Effect.AgentWanted(agent, List.of(resource.name))));
+        }
         return incident.incident();
     }
 }

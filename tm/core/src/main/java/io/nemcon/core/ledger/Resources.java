@@ -2,6 +2,7 @@ package io.nemcon.core.ledger;
 
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.SessionCommand;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * registration.
  */
 final class Resources {
+
+    static final Answer.LogPosition NOWHERE = new Answer.LogPosition(0, 0);
 
     /** One resource. */
     static final class Resource {
@@ -39,6 +42,9 @@ final class Resources {
          * never goes back.
          */
         long mark;
+
+        /** Where its write-ahead log stood at the newest commit that was reported. */
+        Answer.LogPosition reached = NOWHERE;
 
         /** Sessions whose commits in this database its agent has to report: see {@link ServerRestarts}. */
         final TreeSet<Long> reportsOwed = new TreeSet<>();
@@ -165,6 +171,9 @@ final class Resources {
                 hash.add(resource.database).add(resource.databaseBy);
             }
             resource.reportsOwed.forEach(hash::add);
+            if (!resource.reached.equals(NOWHERE)) {
+                hash.add(resource.reached.timeline()).add(resource.reached.position());
+            }
         }
     }
 }

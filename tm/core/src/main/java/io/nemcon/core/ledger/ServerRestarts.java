@@ -76,8 +76,8 @@ final class ServerRestarts {
         if (loss != null && ledger.incidents.setBack(resource) == null) {
             String evidence = "its server started again with transaction number " + loss.first()
                     + ", but a branch that was committed before had number " + loss.committed()
-                    + ": the changes of its transactions from " + loss.first() + " on are missing. It may have taken"
-                    + " new work since";
+                    + ": the changes of its transactions from " + loss.first() + " on are missing. If another database"
+                    + " was down or had no agent when this one came back, this one may have taken new work since";
             DeciderRunner.open(
                     ledger, new SessionCommand.OpenIncident(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence));
         }

@@ -19,6 +19,7 @@ public sealed interface Answer
                 Answer.Resources,
                 Answer.Rehearsed,
                 Answer.Standing,
+                Answer.LogPosition,
                 Answer.Deciders,
                 Answer.Audit,
                 Answer.Status,
@@ -262,6 +263,9 @@ public sealed interface Answer
      * @param incident the open {@link IncidentKind#RESOURCE_SET_BACK}, 0 if there is none
      */
     record Standing(long mark, long incident) implements Answer {}
+
+    /** Answers {@link DeciderQuery.LogPosition}. Both are 0 if no position is known. */
+    record LogPosition(long timeline, long position) implements Answer {}
 
     /**
      * Answers {@link DeciderQuery.DecidersOf}: the databases that may have decided a transaction in the group's place.

@@ -33,6 +33,7 @@ public final class AnswerCodec {
 
     private static final int DECIDERS = 13;
     private static final int AUDIT = 14;
+    private static final int LOG_POSITION = 15;
 
     private AnswerCodec() {}
 
@@ -68,6 +69,8 @@ public final class AnswerCodec {
             out.writeByte(REHEARSED).writeString(rehearsed.refusal());
         } else if (answer instanceof Answer.Standing standing) {
             out.writeByte(STANDING).writeVar(standing.mark()).writeVar(standing.incident());
+        } else if (answer instanceof Answer.LogPosition reached) {
+            out.writeByte(LOG_POSITION).writeLong(reached.timeline()).writeLong(reached.position());
         } else if (answer instanceof Answer.Deciders deciders) {
             DeciderCodec.writeResources(out.writeByte(DECIDERS), deciders.resources());
             DeciderCodec.writeResources(out, deciders.silent());
@@ -112,6 +115,7 @@ public final class AnswerCodec {
             case RESOURCES -> new Answer.Resources(readList(in, OperatorRows::readResource), in.readBoolean());
             case REHEARSED -> new Answer.Rehearsed(in.readString());
             case STANDING -> new Answer.Standing(in.readVar(), in.readVar());
+            case LOG_POSITION -> new Answer.LogPosition(in.readLong(), in.readLong());
             case DECIDERS -> new Answer.Deciders(DeciderCodec.readResources(in), DeciderCodec.readResources(in));
             case AUDIT -> new Answer.Audit(in.readBoolean(), readList(in, OperatorRows::readAudit), in.readBoolean());
             case LOCKS, CLAIMS -> LockCodec.read(tag, in);

@@ -128,6 +128,7 @@ public final class CommandCodec {
                     DeciderCodec.DECIDES_NO_MORE,
                     DeciderCodec.ADMITTED,
                     DeciderCodec.UNREPORTED,
+                    DeciderCodec.REACHED,
                     DeciderCodec.SETTLE,
                     DeciderCodec.SETTLE_WITH_TAGS,
                     DeciderCodec.SETTLED,

@@ -24,6 +24,7 @@ final class DeciderCodec {
     static final int DECIDES_NO_MORE = 67;
     static final int ADMITTED = 68;
     static final int UNREPORTED = 69;
+    static final int REACHED = 70;
 
     /** Tags of queries. */
     static final int TO_SETTLE = 14;
@@ -31,6 +32,7 @@ final class DeciderCodec {
     static final int DECIDERS_OF = 15;
     static final int REPORTS_OWED = 18;
     static final int REPORTS_AWAITED = 19;
+    static final int LOG_POSITION = 23;
 
     private DeciderCodec() {}
 
@@ -43,6 +45,8 @@ final class DeciderCodec {
             return ADMITTED;
         } else if (command instanceof DeciderCommand.Unreported) {
             return UNREPORTED;
+        } else if (command instanceof DeciderCommand.Reached) {
+            return REACHED;
         } else if (command instanceof DeciderCommand.Settle settle) {
             return settle.deciders().isEmpty() ? SETTLE : SETTLE_WITH_TAGS;
         }
@@ -64,6 +68,7 @@ final class DeciderCodec {
             case SETTLE -> new DeciderCommand.Settle(new ResourceName(in.readString()), readGtrids(in));
             case ADMITTED ->
                 new DeciderCommand.Admitted(new ResourceName(in.readString()), in.readLong(), in.readLong());
+            case REACHED -> new DeciderCommand.Reached(new ResourceName(in.readString()), in.readLong(), in.readLong());
             case UNREPORTED ->
                 new DeciderCommand.Unreported(
                         new ResourceName(in.readString()),
@@ -89,6 +94,8 @@ final class DeciderCodec {
             out.writeByte(REPORTS_OWED).writeString(question.decider().value());
         } else if (query instanceof DeciderQuery.ReportsAwaited question) {
             out.writeByte(REPORTS_AWAITED).writeString(question.resource().value());
+        } else if (query instanceof DeciderQuery.LogPosition question) {
+            out.writeByte(LOG_POSITION).writeString(question.resource().value());
         }
     }
 
@@ -97,6 +104,7 @@ final class DeciderCodec {
             case TO_SETTLE -> new DeciderQuery.ToSettle(new ResourceName(in.readString()));
             case REPORTS_OWED -> new DeciderQuery.ReportsOwed(new ResourceName(in.readString()));
             case REPORTS_AWAITED -> new DeciderQuery.ReportsAwaited(new ResourceName(in.readString()));
+            case LOG_POSITION -> new DeciderQuery.LogPosition(new ResourceName(in.readString()));
             default -> new DeciderQuery.DecidersOf(Gtrid.readFrom(in));
         };
     }
@@ -155,6 +163,13 @@ final class DeciderCodec {
             return out.writeString(command.resource().value())
                     .writeLong(command.run())
                     .writeLong(command.number());
+        }
+
+        @Override
+        public ByteWriter reached(DeciderCommand.Reached command) {
+            return out.writeString(command.resource().value())
+                    .writeLong(command.timeline())
+                    .writeLong(command.position());
         }
 
         @Override

@@ -79,6 +79,18 @@ public sealed interface DeciderCommand extends SessionCommand {
     }
 
     /**
+     * Reports where a database's write-ahead log stood at a commit of this process. A standby that takes over with less
+     * has lost that commit, which transaction numbers show only until other programs have used them again.
+     */
+    record Reached(ResourceName resource, long timeline, long position) implements DeciderCommand {
+
+        @Override
+        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
+            return visitor.reached(this);
+        }
+    }
+
+    /**
      * Reports how far the commits reach that a database has decided for a session, and that the group does not know.
      * The transactions themselves are left to their owner, which may be alive. Sent by the agent of the deciding
      * database when {@link DeciderQuery.ReportsOwed} names the session.
@@ -246,6 +258,8 @@ public sealed interface DeciderCommand extends SessionCommand {
         R decidesNoMore(DecidesNoMore command);
 
         R admitted(Admitted command);
+
+        R reached(Reached command);
 
         R unreported(Unreported command);
 

@@ -27,4 +27,7 @@ public sealed interface DeciderQuery extends Query {
      * Answered with {@link Answer.Deciders}.
      */
     record ReportsAwaited(ResourceName resource) implements DeciderQuery {}
+
+    /** Asks for the newest {@link DeciderCommand.Reached} of a resource. Answered with {@link Answer.LogPosition}. */
+    record LogPosition(ResourceName resource) implements DeciderQuery {}
 }

@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  * 7   only databases that could have decided a transaction are asked about it; a session decides in any number of
  *     them, and withdraws one that it has closed; a database that was set back is not believed when it says no;
  *     commits that are reported after a restore still show it ({@link DeciderCommand.Admitted}), and
- *     agents are asked for them ({@link DeciderCommand.Unreported})
+ *     agents are asked for them ({@link DeciderCommand.Unreported}); positions in the
+ *     write-ahead logs of databases ({@link DeciderCommand.Reached})
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -86,6 +87,7 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
         if (request.body() instanceof DeciderCommand.DecidesNoMore
                 || request.body() instanceof DeciderCommand.Admitted
                 || request.body() instanceof DeciderCommand.Unreported
+                || request.body() instanceof DeciderCommand.Reached
                 || request.body() instanceof DeciderCommand.Settle settle
                         && !settle.deciders().isEmpty()) {
             return WITH_DECIDER_TAGS;

@@ -165,7 +165,8 @@ final class HostileRequests {
     }
 
     private DeciderCommand deciderCommand() {
-        return switch (random.nextInt(8)) {
+        return switch (random.nextInt(9)) {
+            case 7 -> new DeciderCommand.Reached(any(RESOURCES), any(-1L, 0L, 1L, 2L), any(-1L, 0L, 7L));
             case 6 -> new DeciderCommand.Unreported(any(RESOURCES), gtrid().session(), list(2, this::branch));
             case 0 ->
                 new DeciderCommand.DecidesIn(

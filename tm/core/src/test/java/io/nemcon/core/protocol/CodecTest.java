@@ -41,8 +41,8 @@ class CodecTest {
             new Codec<>("entry", 1, CodecTest::entry, EntryCodec::encode, EntryCodec::decode),
             new Codec<>("vote", 1, RandomWords::vote, JoinedVote::toBytes, JoinedVote::fromBytes),
             new Codec<>("result", 18, RandomWords::result, ResultCodec::encode, ResultCodec::decode),
-            new Codec<>("query", 24, RandomWords::query, QueryCodec::encode, QueryCodec::decode),
-            new Codec<>("answer", 17, RandomWords::answer, AnswerCodec::encode, AnswerCodec::decode),
+            new Codec<>("query", 25, RandomWords::query, QueryCodec::encode, QueryCodec::decode),
+            new Codec<>("answer", 18, RandomWords::answer, AnswerCodec::encode, AnswerCodec::decode),
             new Codec<>("change", 3, RandomWords::change, CodecTest::encodeChange, CodecTest::decodeChange));
 
     private static byte[] encodeChange(Change change) {
@@ -237,7 +237,7 @@ class CodecTest {
         assertThat(tags)
                 .containsExactly(
                         1, 2, 3, 4, 5, 6, 7, 8, 16, 20, 21, 22, 24, 25, 26, 27, 28, 32, 33, 34, 35, 40, 41, 42, 43, 44,
-                        45, 46, 50, 51, 52, 53, 54, 60, 61, 62, 63, 66, 67, 68, 69);
+                        45, 46, 50, 51, 52, 53, 54, 60, 61, 62, 63, 66, 67, 68, 69, 70);
         assertThat(CommandCodec.encode(new Command.LeaderStarted())).containsExactly(2);
         assertThat(ResultCodec.encode(new Result.Decided(Outcome.FORGOTTEN, Reason.OPERATOR)))
                 .containsExactly(5, 3, 8);

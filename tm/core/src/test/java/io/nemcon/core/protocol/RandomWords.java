@@ -90,7 +90,8 @@ final class RandomWords {
     }
 
     private DeciderCommand deciderCommand() {
-        return switch (random.nextInt(8)) {
+        return switch (random.nextInt(9)) {
+            case 7 -> new DeciderCommand.Reached(resource(), number(), number());
             case 6 -> new DeciderCommand.Unreported(resource(), session(), list(3, this::decided));
             case 0 -> new DeciderCommand.DecidesIn(list(5, this::resource), number());
             case 1 -> new DeciderCommand.Settle(resource(), list(5, this::gtrid));
@@ -236,7 +237,8 @@ final class RandomWords {
     }
 
     Query query() {
-        return switch (random.nextInt(24)) {
+        return switch (random.nextInt(25)) {
+            case 24 -> new DeciderQuery.LogPosition(resource());
             case 22 -> new DeciderQuery.ReportsOwed(resource());
             case 23 -> new DeciderQuery.ReportsAwaited(resource());
             case 19 -> new LockQuery.Awaited(text(200), text(200), page());
@@ -267,7 +269,8 @@ final class RandomWords {
     }
 
     Answer answer() {
-        return switch (random.nextInt(17)) {
+        return switch (random.nextInt(18)) {
+            case 17 -> new Answer.LogPosition(number(), number());
             case 16 -> new Answer.Audit(random.nextBoolean(), list(4, this::auditRow), random.nextBoolean());
             case 15 -> new Answer.Deciders(list(4, this::resource), list(4, this::resource));
             case 14 -> new RegistryAnswer.SameInstances();

@@ -93,7 +93,8 @@ public final class Changes {
         if (request instanceof RegistryCommand
                 || request instanceof DeciderCommand.DecidesIn
                 || request instanceof DeciderCommand.Admitted
-                || request instanceof DeciderCommand.Unreported) {
+                || request instanceof DeciderCommand.Unreported
+                || request instanceof DeciderCommand.Reached) {
             return NOTHING; // most of them renew something; effects tell of changed instances
         } else if (request instanceof LockCommand && !(request instanceof LockCommand.Announce)) {
             return of(Topic.LOCKS);
