@@ -41,6 +41,7 @@ final class PoolSettings {
 
     /** @param url null to take that of the pool's configuration */
     PoolSettings(ResourceName name, HikariConfig config, @Nullable String url) {
+        requireHikari6(name, HikariConfig.class.getClassLoader());
         String there = url == null ? config.getJdbcUrl() : url;
         if (there == null) {
             throw new IllegalStateException("resource " + name + ": no url was given");
@@ -49,6 +50,19 @@ final class PoolSettings {
         this.config = config;
         this.url = there;
         this.live = config;
+    }
+
+    /** A framework's dependency management may have replaced the HikariCP that Nemcon asks for by an older one. */
+    static void requireHikari6(ResourceName name, ClassLoader ofHikari) {
+        try {
+            Class.forName("com.zaxxer.hikari.util.Credentials", false, ofHikari);
+        } catch (ClassNotFoundException older) {
+            throw new IllegalStateException(
+                    "resource " + name + ": Nemcon needs HikariCP 6 or newer, and the application has an older one."
+                            + " Spring Boot brings it from version 3.5 on; with an earlier one set the build property"
+                            + " hikaricp.version to 6.3.3",
+                    older);
+        }
     }
 
     String url() {

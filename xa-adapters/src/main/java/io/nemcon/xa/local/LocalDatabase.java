@@ -43,8 +43,7 @@ public final class LocalDatabase implements AdaptedDatabase {
     private static final long LENT_IDLE_MS = TimeUnit.SECONDS.toMillis(10);
 
     private static final String LIMITS =
-            "it can't prepare, and its own commit decides the transaction, so a transaction can have only one such"
-                    + " database beside others that can prepare. A stored procedure that commits is not noticed.";
+            "A transaction can have only one database that can't prepare, beside others that can. A stored procedure that commits is not noticed.";
 
     private static final String H2_IS_LATE =
             " H2 writes a commit to its file half a second later: append ;WRITE_DELAY=0 to the URL, or it may lose a"

@@ -403,7 +403,7 @@ class OwnDataSourcesTest {
     }
 
     @Test
-    void aNamedDatabaseThatIsNotEnlistedOnlyReadsAndIsNotThePrimaryOne() {
+    void aNamedDatabaseThatIsNotEnlistedCommitsByItselfAndIsNotThePrimaryOne() {
         try (ConfigurableApplicationContext shop = start(
                 JdbcTransactionsTest.Shop.class,
                 "nemcon.datasource.a-replica.url=${second.url}",
@@ -411,9 +411,12 @@ class OwnDataSourcesTest {
                 "nemcon.datasource.orders.url=${first.url}")) {
             HikariDataSource replica = shop.getBean("a-replica", HikariDataSource.class);
 
-            assertThat(new JdbcTemplate(replica).queryForObject("select count(*) from sale", Integer.class))
-                    .isZero();
-            assertThat(replica.isReadOnly()).isTrue();
+            new Run(shop).in(PROPAGATION_REQUIRED, status -> {
+                new JdbcTemplate(replica).update("insert into sale (id) values (1)");
+                status.setRollbackOnly();
+            });
+
+            assertThat(Applications.sales(shop, "second")).containsExactly("1:0");
             assertThat(shop.getBean(DataSource.class)).isSameAs(shop.getBean("orders"));
         }
     }

@@ -64,14 +64,13 @@ final class ConfiguredDatabases {
         return database;
     }
 
-    /** Opens a read-only pool that takes no part in transactions, such as that of a standby. */
-    HikariDataSource openReadOnly(String name, String prefix) {
+    /** Opens a pool that takes no part in transactions, such as that of a standby. */
+    HikariDataSource openOutside(String name, String prefix) {
         DatabaseProperties wanted = propertiesOf(prefix);
         HikariDataSource pool = new HikariDataSource();
         pool.setPoolName(name);
         configure(pool, prefix, wanted);
         wanted.getProperties().forEach(pool::addDataSourceProperty);
-        pool.setReadOnly(true);
         return closedLast.add(pool);
     }
 

@@ -53,7 +53,7 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
             // a factory method, because Spring AOT can't generate code for a supplier
             BeanDefinitionBuilder definition = BeanDefinitionBuilder.rootBeanDefinition(
                             enlisted ? NemconDataSource.class : HikariDataSource.class)
-                    .setFactoryMethodOnBean(enlisted ? "open" : "openReadOnly", NemconAutoConfiguration.DATABASES)
+                    .setFactoryMethodOnBean(enlisted ? "open" : "openOutside", NemconAutoConfiguration.DATABASES)
                     .addConstructorArgValue(name)
                     .addConstructorArgValue(prefixOf(name))
                     .setPrimary(primary && enlisted)
