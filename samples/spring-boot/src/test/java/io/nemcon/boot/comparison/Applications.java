@@ -32,7 +32,9 @@ final class Applications {
     private static EmbeddedPostgres startServer() {
         try {
             EmbeddedPostgres server = EmbeddedPostgres.builder()
-                    .setServerConfig("max_prepared_transactions", "20")
+                    .setServerConfig("max_connections", "100")
+                    .setServerConfig("max_prepared_transactions", "100")
+                    .setServerConfig("synchronous_commit", "on")
                     .setServerConfig("fsync", "on")
                     .start();
             JdbcTemplate admin = new JdbcTemplate(server.getPostgresDatabase());
