@@ -1,5 +1,6 @@
 package io.nemcon.xa.postgresql;
 
+import java.util.Objects;
 import io.nemcon.agent.Position;
 import io.nemcon.agent.WitnessedBranch;
 import io.nemcon.core.id.BranchId;
@@ -33,7 +34,10 @@ final class PostgresUndoLog implements UndoLog {
 
     private static final String NO_SUCH_FUNCTION = "42883";
 
-    private final UndoSchema schema = new PostgresUndoSchema();
+    /** The hint of an undo that fails for another cause than a row that somebody has changed. */
+    private static final String NOT_CHANGED = "The row was not changed by others.";
+
+    private final PostgresUndoSchema schema = new PostgresUndoSchema();
     private final PostgresDecisionTable decisions = new PostgresDecisionTable();
 
     /** Position after which {@link #ended} continues. */
@@ -160,8 +164,12 @@ final class PostgresUndoLog implements UndoLog {
         if (said == null || !ChangedRowException.STATE.equals(refusal.getSQLState())) {
             return refusal;
         }
-        return new ChangedRowException(
-                String.valueOf(said.getTable()), String.valueOf(said.getColumn()), String.valueOf(said.getDetail()));
+        String table = Objects.toString(said.getTable(), "");
+        String key = Objects.toString(said.getColumn(), "");
+        String detail = String.valueOf(said.getDetail());
+        return NOT_CHANGED.equals(said.getHint())
+                ? ChangedRowException.notRestored(table, key, detail)
+                : new ChangedRowException(table, key, detail);
     }
 
     @Override
@@ -287,7 +295,7 @@ final class PostgresUndoLog implements UndoLog {
 
     @Override
     public String damage(Connection connection) throws SQLException {
-        return schema.verify(connection).stream()
+        return schema.damage(connection).stream()
                 .map(UndoSchema.Difference::sentence)
                 .collect(Collectors.joining(". "));
     }

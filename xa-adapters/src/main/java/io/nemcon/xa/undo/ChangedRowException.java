@@ -3,8 +3,8 @@ package io.nemcon.xa.undo;
 import java.sql.SQLException;
 
 /**
- * Thrown when a row is not as the branch to undo left it: somebody changed it past the guard triggers. Nothing was
- * undone, since that would overwrite the other change. A person has to settle the row.
+ * Thrown when a row is not as the branch to undo left it: somebody changed it past the guard triggers. Or
+ * when it can't be written back as it was. Nothing was undone. A person has to settle the row.
  */
 public final class ChangedRowException extends SQLException {
 
@@ -21,9 +21,21 @@ public final class ChangedRowException extends SQLException {
      * @param difference in words: {@code balance is 70, the branch had left 90 and found 100}; or that the row is gone
      */
     public ChangedRowException(String table, String key, String difference) {
-        super("row " + key + " of table " + table + " was changed past its guard: " + difference, STATE);
+        this(table, key, " was changed past its guard: ", difference);
+    }
+
+    private ChangedRowException(String table, String key, String what, String cause) {
+        super((key.isEmpty() ? "a row" : "row " + key) + (table.isEmpty() ? "" : " of table " + table) + what + cause, STATE);
         this.table = table;
         this.key = key;
+    }
+
+    /**
+     * Creates the exception for a row that nobody has changed, and that can't be written back all the same. Table and
+     * key are empty if the database does not name them.
+     */
+    public static ChangedRowException notRestored(String table, String key, String cause) {
+        return new ChangedRowException(table, key, " can't be restored: ", cause);
     }
 
     public String table() {

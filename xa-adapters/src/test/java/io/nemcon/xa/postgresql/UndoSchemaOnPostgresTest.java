@@ -1,5 +1,6 @@
 package io.nemcon.xa.postgresql;
 
+import io.nemcon.xa.undo.Undo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -154,6 +155,38 @@ class UndoSchemaOnPostgresTest extends PostgresUndoTest {
         assertThat(ask("select count(*) from added")).isEqualTo("0");
         dba("alter table account drop column owner", "drop table added");
         assertThat(verify()).isEmpty();
+    }
+
+    @Test
+    void anOwnerCanDropAColumnBetweenMakeWayAndUpdate() throws SQLException {
+        dba("alter table account add column junk int");
+        install();
+        Undo undo = Undo.in(url, null, null);
+
+        undo.makeWay();
+        dba("alter table account drop column junk");
+        undo.update();
+
+        assertThat(verify()).isEmpty();
+        assertThat(ask("select count(*) from nemcon_settled.account")).isEqualTo("2");
+    }
+
+    @Test
+    void imagesCanBeRemovedUnderAPublicationOfAllTables() throws SQLException {
+        administer("create publication everything for all tables");
+        try {
+            install();
+            Branch branch = ending(withdrawTen(open("orders")));
+            branch.prepare();
+
+            assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
+            branch.release();
+            dba("select nemcon.remove_images(array(select tx from nemcon.branch))");
+
+            assertThat(ask("select count(*) from nemcon.image_1")).isEqualTo("0");
+        } finally {
+            administer("drop publication everything");
+        }
     }
 
     @Test

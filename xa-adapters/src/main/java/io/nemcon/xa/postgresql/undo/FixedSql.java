@@ -24,6 +24,7 @@ final class FixedSql {
             "capture.sql",
             "kept.sql",
             "takeback.sql",
+            "undo.sql",
             "views.sql",
             "fitness.sql",
             "upkeep.sql",

@@ -23,6 +23,13 @@ public final class PostgresUndoSchema implements UndoSchema {
     private static final Step BY_ITSELF =
             new Step("This script does all by itself", "select set_config('nemcon.upkeep', 'on', true)");
 
+    private static final Step NOTE_CATALOG = new Step(
+            "Checks all of it, so that the first application need not", "select count(*) from nemcon.damage()");
+
+    /** An undo log of an earlier release lacks the function, and counts new tables as damage. */
+    private static final String HAS_NEW_TABLES = "select p.proname from pg_proc p join pg_namespace n on n.oid ="
+            + " p.pronamespace where n.nspname = 'nemcon' and p.proname = 'new_tables' and has_schema_privilege(n.oid, 'usage')";
+
     /** Finds a table by its name as users write it: with or without schema, quoted or not. */
     private static final String TABLE_NAMED = """
             select c.oid::text from pg_class c join pg_namespace n on n.oid = c.relnamespace
@@ -64,6 +71,7 @@ public final class PostgresUndoSchema implements UndoSchema {
             }
             if (!steps.isEmpty()) {
                 steps.add(0, BY_ITSELF);
+                steps.add(NOTE_CATALOG);
             }
             return new Script(steps, List.of(), sql.texts("select * from nemcon.notes()"));
         });
@@ -134,6 +142,14 @@ public final class PostgresUndoSchema implements UndoSchema {
     }
 
     @Override
+    public Script makeWay(Connection connection) throws SQLException {
+        List<Step> steps = isInstalled(connection)
+                ? List.of(BY_ITSELF, new Step("Views forbid changes of their columns", "select nemcon.make_way()"))
+                : List.of();
+        return new Script(steps, List.of(), List.of());
+    }
+
+    @Override
     public List<Captured> captured(Connection connection) throws SQLException {
         if (!isInstalled(connection)) {
             return List.of();
@@ -156,9 +172,26 @@ public final class PostgresUndoSchema implements UndoSchema {
 
     @Override
     public List<Difference> verify(Connection connection) throws SQLException {
+        List<Difference> all = new ArrayList<>(damage(connection));
         try (Statement statement = connection.createStatement()) {
-            return new Sql(statement)
-                    .differences("select d.relation, d.words, " + literal(INSTALL) + " from nemcon.damage() d");
+            Sql sql = new Sql(statement);
+            if (sql.text(HAS_NEW_TABLES) != null) {
+                differences(sql, "new_tables").stream()
+                        .filter(one -> !all.contains(one))
+                        .forEach(all::add);
+            }
+        }
+        return all;
+    }
+
+    private static List<Difference> differences(Sql sql, String function) throws SQLException {
+        return sql.differences("select d.relation, d.words, " + literal(INSTALL) + " from nemcon." + function + "() d");
+    }
+
+    /** Returns the differences that keep all transactions from using the undo log. */
+    public List<Difference> damage(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            return differences(new Sql(statement), "damage");
         } catch (SQLException e) {
             Difference missing = missing(String.valueOf(e.getSQLState()));
             if (missing == null) {

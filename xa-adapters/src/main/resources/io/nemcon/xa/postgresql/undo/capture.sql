@@ -44,6 +44,9 @@ begin
   end if;
   capture := coalesce(current_setting('nemcon.capture', true), '');
   if capture = 'undo' and nemcon.undoes() then
+    if tg_nargs = 0 then -- the undo checks its own result by these, and removes them
+      insert into nemcon.%10$I (tx, seq, op, %11$s) values (pg_current_xact_id(), nextval('nemcon.image_seq'), left(tg_op, 1)::"char", %12$s, %13$s);
+    end if;
     return null;
   end if;
   if tg_op = 'DELETE' then

@@ -11,16 +11,35 @@ begin
       and (position(lower(t.relname) in lower(p_statement)) > 0 or p_statement !~* '(alter|drop)\s+table') -- else it stands in a function, and may be any
   loop
     execute format('drop view %s', old_view);
+    perform set_config('nemcon.views_dropped', 'on', true);
   end loop;
 end $$;
 
 --- Before a table is altered or dropped. The views come back when that is done.
 create or replace function nemcon.before_change() returns event_trigger
 language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
+declare
+  callers text;
 begin
   if current_setting('nemcon.upkeep', true) is distinct from 'on' then
-    perform set_config('nemcon.upkeep', 'on', true), nemcon.make_way(current_query()), set_config('nemcon.upkeep', '', true);
+    get diagnostics callers = pg_context; -- has the statement's own text if a PL/pgSQL function runs it
+    perform set_config('nemcon.upkeep', 'on', true), nemcon.make_way(coalesce(substring(callers from '^[^\n]*?\nSQL statement "(.*?)"\nPL/pgSQL function'), current_query())), set_config('nemcon.upkeep', '', true);
   end if;
+end $$;
+
+--- The guarded tables that a statement may have changed. One about tables has locked those, and a foreign key concerns both of its sides. Any other may concern all.
+create or replace function nemcon.tables_touched_by(p_tag text) returns int[]
+language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  if p_tag !~ '(TABLE|TABLE AS|INDEX|TRIGGER|VIEW|SEQUENCE|POLICY|RULE|COMMENT|GRANT|REVOKE)$' then
+    return array(select g.no from nemcon.guarded_table g);
+  end if;
+  return array(
+    with locked (relation) as (
+      select distinct nemcon.root_of(coalesce(x.indrelid, l.relation)) from pg_locks l left join pg_index x on x.indexrelid = l.relation
+      where l.pid = pg_backend_pid() and l.locktype = 'relation' and l.mode not in ('AccessShareLock', 'RowShareLock', 'RowExclusiveLock'))
+    select g.no from nemcon.guarded_table g
+    where g.relation in (select l.relation from locked l union select unnest(array[f.conrelid, f.confrelid]) from locked l, nemcon.foreign_keys_of(l.relation) f));
 end $$;
 
 --- After each change of the schema: brings the triggers of guarded tables up to date, or refuses the change while a transaction still needs the table as it was.
@@ -29,16 +48,25 @@ language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
 declare
   t record;
   step record;
+  is_permanent boolean;
+  touched int[];
   stale int[];
 begin
-  if current_setting('nemcon.upkeep', true) = 'on' or not exists (select from pg_event_trigger_ddl_commands() c where c.schema_name is distinct from 'pg_temp')
-      and exists (select from pg_event_trigger_ddl_commands()) then
+  if current_setting('nemcon.upkeep', true) = 'on' then
     return;
   end if;
-  perform set_config('nemcon.changed_schema', tg_tag, true); -- the vote looks at it
+  is_permanent := coalesce(current_setting('nemcon.dropped', true) = 'on', false) or exists (select from pg_event_trigger_ddl_commands() c where c.schema_name is distinct from 'pg_temp');
+  if not is_permanent and current_setting('nemcon.views_dropped', true) is distinct from 'on' then
+    return;
+  end if;
+  perform set_config('nemcon.dropped', '', true), set_config('nemcon.views_dropped', '', true);
+  if is_permanent then
+    perform set_config('nemcon.changed_schema', tg_tag, true); -- the vote looks at it
+  end if;
+  touched := nemcon.tables_touched_by(tg_tag);
   for t in
     select g.relation, g.image_table, m.now[1:2] is distinct from g.manifest[1:2] as other_shape, u.words, u.mend
-    from nemcon.guarded_table g cross join lateral nemcon.manifest_of(g.relation, g.no) m (now) left join lateral nemcon.unfit(g.relation) u on true
+    from (select * from nemcon.guarded_table d where d.no = any (touched) offset 0) g cross join lateral nemcon.manifest_of(g.relation, g.no) m (now) left join lateral nemcon.unfit(g.relation) u on true
     where g.manifest <> '{}' and m.now is distinct from g.manifest
   loop
     if t.words is not null then
@@ -54,15 +82,16 @@ begin
       execute step.sql;
     end loop;
   end loop;
+  touched := nemcon.tables_touched_by(tg_tag);
   stale := array(select g.no from nemcon.guarded_table g
-    where g.manifest is distinct from nemcon.manifest_of(g.relation, g.no)
+    where case when g.no = any (touched) or g.manifest = '{}' then g.manifest is distinct from nemcon.manifest_of(g.relation, g.no) end
       or (select count(*) from pg_class v join pg_namespace n on n.oid = v.relnamespace
         where n.nspname in ('nemcon_settled', 'nemcon_locked') and v.relname = nemcon.view_name(g.relation, g.no)) < 2);
   for step in select * from nemcon.upkeep(stale) loop
     execute step.sql;
   end loop;
   if stale <> '{}' then
-    perform nemcon.note_manifests();
+    perform nemcon.note_manifests(stale);
   end if;
   perform set_config('nemcon.upkeep', '', true);
 end $$;
@@ -73,6 +102,9 @@ language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
 declare
   t record;
 begin
+  if current_setting('nemcon.upkeep', true) is distinct from 'on' and exists (select from pg_event_trigger_dropped_objects() d where d.original and not d.is_temporary) then
+    perform set_config('nemcon.dropped', 'on', true); -- follow_change is not told what was dropped
+  end if;
   for t in
     select g.no, g.image_table, d.object_identity from pg_event_trigger_dropped_objects() d join nemcon.guarded_table g on g.relation::oid = d.objid
     where d.classid = 'pg_class'::regclass and d.objsubid = 0

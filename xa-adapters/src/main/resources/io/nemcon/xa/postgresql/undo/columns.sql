@@ -20,6 +20,55 @@ begin
   order by a.attnum;
 end $$;
 
+--- The partitioned table at the top of a partition; any other table itself. Has no search path of its own, so that the server can inline it.
+create or replace function nemcon.root_of(p_table oid) returns oid
+language sql stable as $$
+  select coalesce(pg_catalog.pg_partition_root(p_table::pg_catalog.regclass)::pg_catalog.oid, p_table)
+$$;
+
+--- A table with all its partitions.
+create or replace function nemcon.with_partitions(p_table oid) returns oid[]
+language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+begin
+  return array(select p_table union select q.relid::oid from pg_partition_tree(p_table) q);
+end $$;
+
+--- The numbers that these columns of a partition have in the table at its top.
+create or replace function nemcon.columns_in_root(p_table oid, p_columns int2[]) returns int2[]
+language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+begin
+  return array(
+    select r.attnum from unnest(p_columns) with ordinality c (num, place) join pg_attribute a on a.attrelid = p_table and a.attnum = c.num
+      join pg_attribute r on r.attrelid = nemcon.root_of(p_table) and r.attname = a.attname
+    order by c.place);
+end $$;
+
+--- The unique indexes and exclusion constraints of a table, and those that its partitions have of their own. Of equal ones on several partitions only one: each is guarded as if it were on the whole table.
+create or replace function nemcon.unique_indexes(p_table oid) returns oid[]
+language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+declare
+  parts oid[] := nemcon.with_partitions(p_table);
+begin
+  return array(
+    select min(x.indexrelid) from pg_index x join pg_class i on i.oid = x.indexrelid left join pg_constraint e on e.conindid = x.indexrelid and e.conrelid = x.indrelid and e.contype = 'x'
+    where x.indrelid = any (parts) and (x.indisunique or x.indisexclusion) and (x.indrelid = p_table or not i.relispartition)
+    group by case when x.indrelid = p_table then x.indexrelid::text else substring(pg_get_indexdef(x.indexrelid) from ' USING .*') end, e.conexclop);
+end $$;
+
+--- The foreign keys from and to a table or its partitions, each as if it were between the tables at the top. Of equal ones on several partitions only one.
+create or replace function nemcon.foreign_keys_of(p_table oid) returns table (oid oid, conrelid oid, confrelid oid, conkey int2[], confkey int2[], conindid oid, conpfeqop oid[])
+language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+#variable_conflict use_column
+declare
+  parts oid[] := nemcon.with_partitions(p_table);
+begin
+  return query
+  select min(f.oid), nemcon.root_of(f.conrelid), nemcon.root_of(f.confrelid), nemcon.columns_in_root(f.conrelid, f.conkey), nemcon.columns_in_root(f.confrelid, f.confkey), f.conindid, f.conpfeqop
+  from pg_constraint f
+  where f.contype = 'f' and f.conparentid = 0 and (f.conrelid = any (parts) or f.confrelid = any (parts))
+  group by 2, 3, 4, 5, 6, 7;
+end $$;
+
 --- An operator as it can be written anywhere.
 create or replace function nemcon.operator_named(p_operator oid) returns text
 language plpgsql stable set search_path = pg_catalog, pg_temp as $$

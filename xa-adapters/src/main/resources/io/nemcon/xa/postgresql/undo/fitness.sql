@@ -18,8 +18,8 @@ begin
     (pg_has_role(c.relowner, 'USAGE') and not pg_has_role(l.nspowner, c.relowner, 'USAGE'), format('it belongs to %s, and the undo log to %s', pg_get_userbyid(c.relowner), pg_get_userbyid(l.nspowner)),
       format('ALTER TABLE %s OWNER TO %I', c.oid::regclass, pg_get_userbyid(l.nspowner))),
     (exists (select from pg_attribute a where a.attrelid = c.oid and a.attgenerated <> '' and (
-        exists (select from pg_index x where x.indrelid = c.oid and (x.indisunique or x.indisexclusion) and a.attnum = any (nemcon.columns_of_index(x.indexrelid)))
-        or exists (select from pg_constraint f where f.contype = 'f' and (f.conrelid = c.oid and a.attnum = any (f.conkey) or f.confrelid = c.oid and a.attnum = any (f.confkey))))),
+        exists (select from pg_index x where x.indexrelid = any (nemcon.unique_indexes(c.oid)) and a.attnum = any (nemcon.columns_in_root(x.indrelid, nemcon.columns_of_index(x.indexrelid))))
+        or exists (select from nemcon.foreign_keys_of(c.oid) f where f.conrelid = c.oid and a.attnum = any (f.conkey) or f.confrelid = c.oid and a.attnum = any (f.confkey)))),
       'it has a key on a generated column', 'use a unique index on the expression')) r (so, words, mend)
   where c.oid = p_table and r.so;
 end $$;
@@ -41,8 +41,7 @@ create or replace function nemcon.is_linked(p_table oid) returns boolean
 language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 begin
   return (
-  select exists (select from pg_constraint f join nemcon.guarded_table g on g.relation in (f.conrelid, f.confrelid) and g.capture = 'undo'
-    where f.contype = 'f' and p_table in (f.conrelid, f.confrelid) and f.conrelid <> f.confrelid));
+  select exists (select from nemcon.foreign_keys_of(p_table) f join nemcon.guarded_table g on g.relation in (f.conrelid, f.confrelid) and g.capture = 'undo' where f.conrelid <> f.confrelid));
 end $$;
 
 --- Tables that an application may have, and that are not guarded.

@@ -56,10 +56,10 @@ language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 begin
   return query
   select format(E'create or replace function nemcon.part_%s_%s(%s) returns %s\nlanguage sql immutable set search_path = pg_catalog, pg_temp as $body$select %s$body$',
-    x.indexrelid, k + 1, (select string_agg(d.name || ' ' || d.type_is, ', ' order by d.num) from nemcon.columns_of(p_table) d where d.num = any (nemcon.columns_of_index(x.indexrelid))),
+    x.indexrelid, k + 1, (select string_agg(d.name || ' ' || d.type_is, ', ' order by d.num) from nemcon.columns_of(x.indrelid) d where d.num = any (nemcon.columns_of_index(x.indexrelid))),
     format_type(a.atttypid, a.atttypmod), pg_get_indexdef(x.indexrelid, k + 1, false))
   from pg_index x, generate_series(0, x.indnkeyatts - 1) k, pg_attribute a
-  where x.indrelid = p_table and (x.indisunique or x.indisexclusion) and x.indkey[k] = 0 and a.attrelid = x.indexrelid and a.attnum = k + 1
+  where x.indexrelid = any (nemcon.unique_indexes(p_table)) and x.indkey[k] = 0 and a.attrelid = x.indexrelid and a.attnum = k + 1
   order by x.indexrelid, k;
 end $$;
 
@@ -68,7 +68,9 @@ end $$;
 create or replace function nemcon.hash_sql(p_equality oid, p_value text, p_seed text) returns text
 language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 begin
-  return case when exists (select from pg_amop o join pg_am m on m.oid = o.amopmethod and m.amname = 'hash' where o.amopopr = p_equality)
+  return case when exists (select from pg_amop o join pg_am m on m.oid = o.amopmethod and m.amname = 'hash' join pg_type t on t.oid = o.amoplefttype
+      where o.amopopr = p_equality and (t.typtype <> 'p' or t.typname = 'anyenum') -- the elements of arrays, ranges and records may have no hash function
+        and exists (select from pg_amproc p where p.amprocfamily = o.amopfamily and p.amproclefttype = o.amoplefttype and p.amprocnum = 2))
     then format('case when %1$s is not null then hash_array_extended(array[%1$s], %2$s) end', p_value, p_seed) else p_seed end;
 end $$;
 
@@ -90,8 +92,8 @@ language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 #variable_conflict use_column
 begin
   return query
-  select x.indexrelid, nemcon.columns_of_index(x.indexrelid),
-    case when p.plain and not x.indisprimary then (select string_agg(quote_ident('old_' || c.kept), ', ' order by k) from generate_series(0, x.indnkeyatts - 1) k, nemcon.columns_of(p_table) c where c.num = x.indkey[k]) end,
+  select x.indexrelid, nemcon.columns_in_root(x.indrelid, nemcon.columns_of_index(x.indexrelid)),
+    case when p.plain and not x.indisprimary then (select string_agg(quote_ident('old_' || c.kept), ', ' order by k) from generate_series(0, x.indnkeyatts - 1) k, nemcon.columns_of(x.indrelid) c where c.num = x.indkey[k]) end,
     case when x.indisprimary then null
     when p.plain then format('(select i.tx from nemcon.%I i where i.freed and %s order by i.seq desc limit 1)', p_image,
       string_agg(format('%s %s %s', q.in_image, nemcon.operator_named(q.operator), q.in_new), ' and ' order by q.place))
@@ -104,8 +106,8 @@ begin
   from pg_index x cross join lateral nemcon.parts_of(x.indexrelid) q
     cross join lateral (select coalesce((to_jsonb(x) ->> 'indnullsnotdistinct')::boolean, false)) n (nulls_equal)
     cross join lateral (select not x.indisexclusion and not 0 = any (x.indkey::int2[]) and not n.nulls_equal and x.indpred is null, n.nulls_equal, not x.indisexclusion and not n.nulls_equal) p (plain, nulls_equal, hashed)
-  where x.indrelid = p_table and (x.indisunique or x.indisexclusion)
-  group by x.indexrelid, x.indisprimary, x.indnkeyatts, x.indkey, p.plain, p.nulls_equal, p.hashed;
+  where x.indexrelid = any (nemcon.unique_indexes(p_table))
+  group by x.indexrelid, x.indrelid, x.indisprimary, x.indnkeyatts, x.indkey, p.plain, p.nulls_equal, p.hashed;
 end $$;
 
 --- The branch that put a parent there: who has its row, if that inserted it or changed its keys.
@@ -140,11 +142,11 @@ begin
       string_agg(format('old.%s %s i.%I', p.name, nemcon.operator_named(f.conpfeqop[k]), 'old_' || c.kept), ' and ' order by k), nemcon.differs_sql(f.confrelid, f.confkey)),
     nemcon.hash_of_all(f.conpfeqop, array_agg('old.' || c.name order by k)),
     nemcon.hash_of_all(f.conpfeqop, array_agg('old.' || p.name order by k))
-  from pg_constraint f
+  from nemcon.foreign_keys_of(p_table) f
     join nemcon.guarded_table ct on ct.relation = f.conrelid and ct.capture = 'undo'
     join nemcon.guarded_table pt on pt.relation = f.confrelid and pt.capture = 'undo',
     generate_series(1, cardinality(f.conkey)) k, nemcon.columns_of(f.conrelid) c, nemcon.columns_of(f.confrelid) p
-  where f.contype = 'f' and f.conparentid = 0 and (f.conrelid = p_table or f.confrelid = p_table) and c.num = f.conkey[k] and p.num = f.confkey[k]
+  where c.num = f.conkey[k] and p.num = f.confkey[k]
   group by f.oid, f.conrelid, f.confrelid, f.conkey, f.confkey, f.conindid, f.conpfeqop, ct.image_table, pt.image_table, pt.relation;
 end $$;
 
@@ -158,12 +160,13 @@ begin
 end $$;
 
 --- Notes what a change gives up, for writers with an older snapshot, who can't see its image. Those in one place at once write to different slots, so that they don't wait for each other.
+--- A transaction writes each note once: every further version would slow down the next look at it.
 create or replace function nemcon.give_up_sql(p_table oid, p_image text) returns text
 language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 begin
   return (
-  select format(E'insert into nemcon.given_up (place, value, slot)\n        select v.place, v.value, case when v.coarse then pg_backend_pid() & 31 else 0 end from (values\n          %s) v (place, value, coarse, so)\n'
-      || E'        where v.so and v.value is not null on conflict (place, value, slot) do update set made = excluded.made;',
+  select format(E'insert into nemcon.given_up as g (place, value, slot, tx)\n        select v.place, v.value, case when v.coarse then pg_backend_pid() & 31 else 0 end, pg_current_xact_id() from (values\n          %s) v (place, value, coarse, so)\n'
+      || E'        where v.so and v.value is not null on conflict (place, value, slot) do update set made = excluded.made, tx = excluded.tx where g.tx is distinct from excluded.tx;',
     string_agg(format('(%s::oid, %s, %s, tg_op = ''DELETE'' or %s)', g.id, g.given_up, g.coarse::text, nemcon.differs_sql(p_table, g.columns)), E',\n          ' order by g.id))
   from (
     select k.id, k.given_up, k.coarse, k.columns from nemcon.keys_of(p_table, p_image) k

@@ -27,6 +27,8 @@ begin
     return query select 'A column with another name', format('alter table nemcon.%I rename column %I to %I', p_image, side || (known ->> c.num::text), side || c.kept)
       from nemcon.columns_of(p_table) c, (values ('old_'), ('new_')) s (side) where known ->> c.num::text <> c.kept;
   end if;
+  return query select 'Under a publication FOR ALL TABLES nothing could be deleted from it otherwise', format('alter table nemcon.%I replica identity full', p_image)
+    where not exists (select from pg_class c where c.oid = to_regclass('nemcon.' || quote_ident(p_image)) and c.relreplident = 'f');
 end $$;
 
 --- What finds an image: by its branch, by its row, by what was given up.

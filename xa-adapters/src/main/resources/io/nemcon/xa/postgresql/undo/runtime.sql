@@ -1,6 +1,68 @@
+--- The server counts changed rows anyway, but includes those of the session's last transactions. So this and the next function only tell when a closer look is needed.
+--- They have no search path of their own, so that the server can inline them into their callers, which have one.
+create or replace function nemcon.may_have_written(p_table oid) returns boolean
+language sql volatile as $$
+  select pg_stat_get_xact_tuples_inserted(p_table) + pg_stat_get_xact_tuples_updated(p_table) + pg_stat_get_xact_tuples_deleted(p_table) > 0 or current_setting('track_counts') = 'off'
+$$;
+
+--- Nearly every change of the schema writes to one of these catalogs.
+create or replace function nemcon.may_have_changed_schema() returns boolean
+language sql volatile as $$
+  select pg_stat_get_xact_tuples_inserted('pg_depend'::regclass) + pg_stat_get_xact_tuples_deleted('pg_depend'::regclass)
+    + pg_stat_get_xact_tuples_updated('pg_class'::regclass) + pg_stat_get_xact_tuples_updated('pg_attribute'::regclass) + pg_stat_get_xact_tuples_updated('pg_trigger'::regclass)
+    + pg_stat_get_xact_tuples_updated('pg_proc'::regclass) + pg_stat_get_xact_tuples_inserted('pg_enum'::regclass)
+    + pg_stat_get_xact_tuples_inserted('pg_namespace'::regclass) + pg_stat_get_xact_tuples_deleted('pg_namespace'::regclass) > 0
+    or current_setting('track_counts') = 'off'
+$$;
+
+--- Whether a row of the catalog that this transaction sees was written by it, or by one of its subtransactions.
+create or replace function nemcon.is_own(p_xmin xid) returns boolean
+language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  return txid_status(txid_current() + ((p_xmin::text::bigint - txid_current()) & 4294967295)) = 'in progress';
+exception when invalid_parameter_value then
+  return false; -- a frozen row, whose number is in the future again
+end $$;
+
+--- Describes a change of the schema that this transaction has made; null if it has made none, or only to temporary objects. For databases without the event triggers, which only a superuser can create.
+--- What was dropped is known only by its lock.
+create or replace function nemcon.schema_change() returns text
+language plpgsql set search_path = pg_catalog, pg_temp as $$
+declare
+  has_temporary boolean := pg_my_temp_schema() <> 0;
+  locked oid[];
+  dropped_from oid[];
+  permanent oid[];
+begin
+  select coalesce(array_agg(l.relation) filter (where l.locktype = 'relation'), '{}'), coalesce(array_agg(l.classid) filter (where l.locktype = 'object' and l.mode = 'AccessExclusiveLock'), '{}')
+  into locked, dropped_from from pg_locks l where l.pid = pg_backend_pid() and l.mode in ('ShareLock', 'ShareRowExclusiveLock', 'AccessExclusiveLock');
+  permanent := array(select c.oid from pg_class c where c.oid = any (locked) and c.relpersistence <> 't');
+  if exists (select from unnest(locked) r, nemcon.choice c where not exists (select from pg_class t where t.oid = r) and (not has_temporary or r = any (c.relations)))
+      or dropped_from <> '{}' and (not has_temporary or permanent <> '{}' or dropped_from && array['pg_proc'::regclass, 'pg_namespace'::regclass]::oid[]) then
+    return 'DROP';
+  end if;
+  return (
+  select 'CREATE or ALTER of ' || pg_describe_object(w.catalog, w.object, 0) from (
+    select 'pg_class'::regclass, c.oid, c.xmin from pg_class c where c.relpersistence <> 't'
+    union all select 'pg_class'::regclass, a.attrelid, a.xmin from pg_attribute a where a.attrelid = any (permanent)
+    union all select 'pg_class'::regclass, c.conrelid, c.xmin from pg_constraint c where c.conrelid = any (permanent)
+    union all select 'pg_class'::regclass, t.tgrelid, t.xmin from pg_trigger t where t.tgrelid = any (permanent)
+    union all select 'pg_class'::regclass, r.ev_class, r.xmin from pg_rewrite r where r.ev_class = any (permanent)
+    union all select 'pg_class'::regclass, p.polrelid, p.xmin from pg_policy p where p.polrelid = any (permanent)
+    union all select 'pg_proc'::regclass, p.oid, p.xmin from pg_proc p where p.pronamespace <> pg_my_temp_schema()
+    union all select 'pg_type'::regclass, t.oid, t.xmin from pg_type t join pg_namespace n on n.oid = t.typnamespace where n.nspname !~ '^pg_(toast_)?temp_'
+    union all select 'pg_type'::regclass, e.enumtypid, e.xmin from pg_enum e
+    union all select 'pg_namespace'::regclass, n.oid, n.xmin from pg_namespace n where n.nspname !~ '^pg_(toast_)?temp_') w (catalog, object, written_by)
+  where case when (w.written_by::text::bigint - (select txid_current())) & 4294967295 < 100000000 then nemcon.is_own(w.written_by) end
+  limit 1);
+end $$;
+
 --- Says why a branch can't vote.
 create or replace function nemcon.refuse_vote(p_decided boolean) returns void
 language plpgsql set search_path = pg_catalog, pg_temp as $$
+declare
+  left_out text := nullif(current_setting('nemcon.left_out', true), '');
+  change text := nullif(current_setting('nemcon.changed_schema', true), '');
 begin
   if current_setting('nemcon.capture', true) is distinct from 'on' then
     raise exception 'the work of this branch was not captured, for its session lost the setting nemcon.capture'
@@ -11,13 +73,19 @@ begin
     raise exception 'a SERIALIZABLE transaction can''t take part in undo mode' using errcode = '0A000',
       hint = 'Use READ COMMITTED or REPEATABLE READ, with SELECT ... FOR UPDATE or a lock of Nemcon where that is not enough.';
   end if;
-  if not p_decided and current_setting('nemcon.left_out', true) <> '' then
-    raise exception 'table % is not guarded, so what this transaction did there could not be taken back', current_setting('nemcon.left_out')
-      using errcode = '55000', hint = format('nemcon undo install --tables %s; or, if its rows may stay whatever becomes of their transaction: ALTER TABLE %1$s DISABLE TRIGGER "Z_nemcon_left_out"', current_setting('nemcon.left_out'));
+  if not p_decided and left_out is null and (select c.unnoticed <> '{}' from nemcon.choice c) then
+    left_out := (select nemcon.shown(nemcon.root_of(l.relation)) from pg_locks l, nemcon.choice c
+      where l.pid = pg_backend_pid() and l.mode = 'RowExclusiveLock' and l.relation = any (c.unnoticed) and nemcon.may_have_written(l.relation) limit 1);
   end if;
-  if not p_decided and current_setting('nemcon.changed_schema', true) <> '' then
-    raise exception '% can''t be taken back, so a transaction of undo mode can''t have it', current_setting('nemcon.changed_schema')
-      using errcode = '0A000', hint = 'Change the schema outside of transactions.';
+  if not p_decided and left_out is not null then
+    raise exception 'table % is not guarded, so what this transaction did there could not be taken back', left_out
+      using errcode = '55000', hint = format('nemcon undo install --tables %s; or, if its rows may stay whatever becomes of their transaction: ALTER TABLE %1$s DISABLE TRIGGER "Z_nemcon_left_out"', left_out);
+  end if;
+  if not p_decided and change is null and nemcon.may_have_changed_schema() and not exists (select from pg_event_trigger e where e.evtname = 'nemcon_table_changed' and e.evtenabled <> 'D') then
+    change := nemcon.schema_change();
+  end if;
+  if not p_decided and change is not null then
+    raise exception '% can''t be taken back, so a transaction of undo mode can''t have it', change using errcode = '0A000', hint = 'Change the schema outside of transactions.';
   end if;
   if not p_decided and pg_stat_get_xact_tuples_inserted('pg_largeobject'::regclass) + pg_stat_get_xact_tuples_updated('pg_largeobject'::regclass)
       + pg_stat_get_xact_tuples_deleted('pg_largeobject'::regclass) > 0 then
@@ -49,7 +117,7 @@ end $$;
 
 --- The vote of a branch, in the transaction that did its work: once this commits, the branch is prepared, or over if it was decided. Commits others too, if there are any.
 --- Answers the transaction's number in all but the last five bits; in four of them, how many of the others it has committed; in the last one, whether the transaction had to wait for a branch.
---- As few functions as can be, for each of them costs as much as to find a row. So one condition finds all that is out of the ordinary; its last part is a look at large objects.
+--- As few functions as can be, for each of them costs as much as to find a row. So one condition finds all that is out of the ordinary; the count of scans is a look at large objects.
 create or replace function nemcon.vote(p_gtrid bytea, p_bqual bytea, p_decided boolean, p_others bytea[]) returns bigint
 language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
 declare
@@ -57,9 +125,12 @@ declare
   remarks int := 0;
 begin
   if concat(current_setting('nemcon.capture', true), current_setting('transaction_isolation'), current_setting('nemcon.left_out', true), current_setting('nemcon.changed_schema', true),
-      current_setting('nemcon.waited', true), pg_stat_get_xact_numscans(2683)) <> 'onread committed0' then -- pg_largeobject_loid_pn_index
+      current_setting('nemcon.waited', true), pg_stat_get_xact_numscans(2683)) <> 'onread committed0' -- pg_largeobject_loid_pn_index
+      or not p_decided and nemcon.may_have_changed_schema() then
     perform nemcon.refuse_vote(p_decided);
     remarks := case when current_setting('nemcon.waited', true) = 'on' then 1 else 0 end;
+  elsif not p_decided then
+    perform nemcon.refuse_vote(false) from nemcon.choice c where c.unnoticed <> '{}' and exists (select from unnest(c.unnoticed) t where nemcon.may_have_written(t));
   end if;
   if application in ('', 'PostgreSQL JDBC Driver') then
     application := concat_ws(' at ', session_user, host(inet_client_addr()));

@@ -87,6 +87,9 @@ insert into nemcon.choice default values on conflict do nothing;
 --- Each undecided branch below this number is watched.
 alter table nemcon.choice add column if not exists watched_before xid8 not null default '0';
 
+--- As of catalog_then: the relations that are not temporary, and the tables that have no trigger of the undo log at all.
+alter table nemcon.choice add column if not exists relations oid[] not null default '{}', add column if not exists unnoticed oid[] not null default '{}';
+
 --- What was given up lately: met by writers with an older snapshot, who can't see its image. A crash may empty it, for it ends them too.
 create unlogged table if not exists nemcon.given_up (
   place oid,
@@ -95,6 +98,9 @@ create unlogged table if not exists nemcon.given_up (
   made timestamptz not null default clock_timestamp(),
   primary key (place, value, slot)
 );
+
+--- The local transaction that wrote the note last.
+alter table nemcon.given_up add column if not exists tx xid8;
 
 --- Tells this run of the server and this database from others, by bits above any number of a transaction. So settled_before counts for nothing in a dump restored elsewhere, or in a standby.
 --- Immutable, for no session outlives its server's run: so it is computed once in each session and not once in each transaction.

@@ -4,10 +4,9 @@ language sql stable set search_path = pg_catalog, pg_temp as $$
   select array[
     (select md5(p_table::regclass::text || string_agg(concat_ws(' ', a.attnum, a.attname, a.atttypid, a.atttypmod, a.attcollation, a.attgenerated, a.attidentity), ',' order by a.attnum))
       from pg_attribute a where a.attrelid = p_table and a.attnum > 0 and not a.attisdropped),
-    md5(concat((select string_agg(pg_get_indexdef(x.indexrelid), ',' order by x.indexrelid) from pg_index x where x.indrelid = p_table and x.indisunique),
-      (select string_agg(pg_get_constraintdef(f.oid), ',' order by f.oid) from pg_constraint f
-        join nemcon.guarded_table c on c.relation = f.conrelid join nemcon.guarded_table p on p.relation = f.confrelid
-        where f.contype = 'f' and f.conparentid = 0 and p_table in (f.conrelid, f.confrelid)))),
+    md5(concat((select string_agg(pg_get_indexdef(x), ',' order by x) from unnest(nemcon.unique_indexes(p_table)) x),
+      (select string_agg(pg_get_constraintdef(f.oid), ',' order by f.oid) from nemcon.foreign_keys_of(p_table) f
+        join nemcon.guarded_table c on c.relation = f.conrelid join nemcon.guarded_table p on p.relation = f.confrelid))),
     (select string_agg(t.tgname || ' ' || t.tgenabled::text, ',' order by t.tgrelid, t.tgname) from pg_trigger t join pg_proc p on p.oid = t.tgfoid join pg_namespace n on n.oid = p.pronamespace
       where n.nspname = 'nemcon' and t.tgrelid in (select p_table union all select q.relid from pg_partition_tree(p_table) q where q.relid <> p_table)),
     (select md5(string_agg(p.prosrc, ',' order by p.proname)) from pg_proc p join pg_namespace n on n.oid = p.pronamespace
@@ -22,7 +21,7 @@ language sql stable set search_path = pg_catalog, pg_temp as $$
   ), wanted (relation, name, made) as (
     select p_table, 'Z_nemcon', format('after insert or update or delete on %s for each row execute function nemcon.capture_%s()', p_table::regclass, p_no)
     union all
-    select p_table, 'Z_nemcon_at_commit', format('constraint %s', p_no) where exists (select from pg_constraint c where c.condeferrable and p_table in (c.conrelid, c.confrelid))
+    select p_table, 'Z_nemcon_at_commit', format('constraint %s', p_no) where exists (select from pg_constraint c where c.condeferrable and exists (select from part p where p.relation in (c.conrelid, c.confrelid)))
     union all
     select relation, 'Z_nemcon_truncate', format('before truncate on %s for each statement execute function nemcon.refuse_truncate(%L)', relation::regclass, p_no) from part
   )
@@ -125,8 +124,8 @@ begin
         ('nemcon_table_changed', 'ddl_command_end', '', 'follow_change', 'Takes changes of guarded tables up in their own transaction')) e (name, event, filter, runs, why)
       where not exists (select from pg_event_trigger v where v.evtname = e.name);
   end if;
-  if rewritten or exists (select from nemcon.guarded_table g where g.manifest <> nemcon.manifest_of(g.relation, g.no)) then
-    return query select 'What the tables look like now', 'select nemcon.note_manifests()';
+  if rewritten or exists (select from nemcon.guarded_table g where (p_only is null or g.no = any (p_only)) and g.manifest <> nemcon.manifest_of(g.relation, g.no)) then
+    return query select 'What the tables look like now', format('select nemcon.note_manifests(%L)', p_only);
   end if;
   if (select r.rolsuper and (rewritten and r.oid <> n.nspowner or exists (select from nemcon.of_others()))
       from pg_roles r, pg_namespace n where r.rolname = current_user and n.nspname = 'nemcon') then
@@ -138,10 +137,17 @@ begin
 end $f$;
 
 --- Notes what each table looks like, to be compared from now on.
-create or replace function nemcon.note_manifests() returns void
+create or replace function nemcon.note_manifests(p_only int[]) returns void
 language sql set search_path = pg_catalog, pg_temp as $$
   update nemcon.guarded_table g set manifest = nemcon.manifest_of(g.relation, g.no),
     columns = (select jsonb_object_agg(c.num, c.kept) from nemcon.columns_of(g.relation) c)
+  where p_only is null or g.no = any (p_only)
+$$;
+
+--- The same for all tables.
+create or replace function nemcon.note_manifests() returns void
+language sql set search_path = pg_catalog, pg_temp as $$
+  select nemcon.note_manifests(null)
 $$;
 
 --- What is not as it was when the triggers were written, a row for each table and thing.
@@ -161,8 +167,12 @@ language sql stable set search_path = pg_catalog, pg_temp as $$
   where d.so
   union all
   select '', 'the undo log was written in another server or database, where numbers of transactions mean others' from nemcon.choice c where c.server is distinct from nemcon.server_now()
-  union all
-  select nemcon.shown(l.relation), 'it is new, and not guarded yet' from nemcon.choice c, nemcon.left_out() l where c.all_tables and l.is_fit
+$$;
+
+--- Tables that the next install would guard. They keep only those transactions from voting that change them.
+create or replace function nemcon.new_tables() returns table (relation text, words text)
+language sql stable security definer set search_path = pg_catalog, pg_temp as $$
+  select nemcon.shown(l.relation), 'it is new, and not guarded yet' from nemcon.choice c, nemcon.left_out() l where c.all_tables and l.is_fit or l.is_linked
 $$;
 
 --- Tells one state of what matters in the catalog from another, without reading what it says.
@@ -184,13 +194,22 @@ language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
 #variable_conflict use_column
 declare
   state text := nemcon.catalog_now();
+  without_trigger oid[];
 begin
   if state = (select c.catalog_then from nemcon.choice c) then
     return;
   end if;
   return query select * from nemcon.differences();
-  if not found and current_setting('transaction_read_only') = 'off' and current_setting('transaction_isolation') = 'read committed' then
-    update nemcon.choice c set catalog_then = state where c.one = (select n.one from nemcon.choice n for update skip locked); -- somebody else notes the same
+  if found then
+    return;
+  end if;
+  without_trigger := array(select unnest(nemcon.with_partitions(t)) from nemcon.application_tables() t
+    where not exists (select from pg_trigger g where g.tgrelid = t and g.tgname in ('Z_nemcon', 'Z_nemcon_left_out')));
+  if current_setting('transaction_read_only') = 'off' and current_setting('transaction_isolation') = 'read committed' then
+    update nemcon.choice c set catalog_then = state, unnoticed = without_trigger, relations = array(select r.oid from pg_class r where r.oid >= 16384 and r.relpersistence <> 't')
+    where c.one = (select n.one from nemcon.choice n for update skip locked); -- somebody else notes the same
+  else -- votes would not look at these
+    return query select nemcon.shown(t), 'it is new, and not guarded yet' from unnest(without_trigger) t, nemcon.choice c where t <> all (c.unnoticed);
   end if;
 end $$;
 
@@ -254,7 +273,7 @@ begin
       execute 'select has_parameter_privilege(current_user, ''session_replication_role'', ''SET'')' into may_silence;
     end if;
     if not may_silence then
-      return next format('An undo has to lock tables that have triggers of their own, to keep these out of it. It need not after GRANT SET ON PARAMETER session_replication_role TO %I (PostgreSQL 15 and later, as a superuser).', current_user);
+      return next format('An undo has to lock tables that have triggers or rules of their own, to keep these out of it. It need not after GRANT SET ON PARAMETER session_replication_role TO %I (PostgreSQL 15 and later, as a superuser).', current_user);
     end if;
   end if;
   select string_agg(nemcon.shown(l.relation), ', ' order by nemcon.shown(l.relation)) into others from nemcon.left_out() l;

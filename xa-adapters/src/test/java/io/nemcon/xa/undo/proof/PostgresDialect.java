@@ -1,5 +1,7 @@
 package io.nemcon.xa.undo.proof;
 
+import java.util.ArrayList;
+import java.util.Random;
 import static io.nemcon.xa.undo.proof.Kind.key;
 import static io.nemcon.xa.undo.proof.Kind.plain;
 
@@ -20,7 +22,12 @@ final class PostgresDialect implements ProofDialect {
         return List.of(
                 "create type mood as enum ('low', 'high', 'Low')",
                 "create type pair as (a int, b text)",
-                "create domain price as numeric check (value > -1000000)");
+                "create domain price as numeric check (value > -1000000)",
+                "create function lowest() returns bigint language sql immutable as 'select -1000000::bigint'",
+                "create function is_sane(n bigint) returns boolean language plpgsql immutable as"
+                        + " 'begin return n > lowest(); end'",
+                "create function count_change() returns trigger language plpgsql as"
+                        + " 'begin new.n := old.n + 1; return new; end'");
     }
 
     @Override
@@ -118,6 +125,38 @@ final class PostgresDialect implements ProofDialect {
     @Override
     public List<String> uniqueTails() {
         return List.of("", "", " deferrable initially immediate", " deferrable initially deferred");
+    }
+
+    @Override
+    public List<String> create(Random random, MadeTable table) {
+        List<String> statements = new ArrayList<>();
+        String name = table.name();
+        if (table.uniques().isEmpty() && random.nextInt(3) == 0) {
+            MadeColumn by = table.key().get(0);
+            String part = "part_" + Integer.toHexString(name.hashCode());
+            statements.add(table.definition(" partition by list (" + by.name() + ")"));
+            statements.add("create table " + part + "_a partition of " + name + " for values in ("
+                    + by.kind().any(random) + ")");
+            statements.add("create table " + part + "_b partition of " + name + " default");
+        } else {
+            statements.add(table.definition(""));
+        }
+        if (random.nextInt(3) == 0) {
+            statements.add("create trigger count_change before update on " + name
+                    + " for each row execute function count_change()");
+        }
+        if (random.nextInt(3) == 0) {
+            statements.add("alter table " + name + " add check (is_sane(n))");
+        }
+        if (random.nextInt(5) == 0) {
+            statements.add("create rule keep as on delete to " + name + " where old.n = 7 do instead nothing");
+        }
+        if (random.nextInt(5) == 0) { // like a policy by tenant, whose setting an agent does not have
+            statements.add("alter table " + name + " enable row level security, force row level security");
+            statements.add("create policy known on " + name
+                    + " using (current_setting('nemcon.capture', true) is distinct from 'undo')");
+        }
+        return statements;
     }
 
     @Override

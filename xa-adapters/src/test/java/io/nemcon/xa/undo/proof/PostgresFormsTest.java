@@ -19,13 +19,9 @@ class PostgresFormsTest {
 
     @BeforeAll
     static void open() {
-        shop = shop(new PostgresEngine(), "forms");
-    }
-
-    private static GuardedShop shop(TestServer engine, String name) {
-        return new GuardedShop(
-                engine,
-                name,
+        shop = new GuardedShop(
+                new PostgresEngine(),
+                "forms",
                 "create table account (id bigint generated always as identity primary key, owner text not null unique,"
                         + " balance numeric(18,2) not null, doubled numeric generated always as (balance * 2) stored,"
                         + " tags text[], notes jsonb, raw json, picture bytea, opened timestamptz not null default now())",
@@ -110,14 +106,10 @@ class PostgresFormsTest {
                 "insert into order_line values (1, 1, 2, 3)");
     }
 
-    /**
-     * Without the right to silence triggers the key is checked after each row, and the undo takes that for a changed
-     * row.
-     */
     @Test
     void deferrablePrimaryKeysThatChangePlaces() throws Exception {
         try (GuardedShop slots = new GuardedShop(
-                PostgresEngine.withTheRightToSilenceTriggers(),
+                new PostgresEngine(),
                 "slots",
                 "create table slot (place int primary key deferrable initially immediate, what text)",
                 "insert into slot values (1, 'x'), (2, 'y'), (3, 'z')")) {
@@ -159,17 +151,12 @@ class PostgresFormsTest {
         shop.leavesNoTrace("delete from account");
     }
 
-    /**
-     * An undo restores an identity by DELETE and INSERT. Without the right to silence triggers, that DELETE cascades to
-     * the children.
-     */
     @Test
     void generatedAndIdentityColumns() throws Exception {
-        try (GuardedShop silencing = shop(PostgresEngine.withTheRightToSilenceTriggers(), "identities")) {
-            silencing.leavesNoTrace(
+            shop.leavesNoTrace(
                     "insert into account (id, owner, balance) overriding system value values (99, 'x', 1)");
-            silencing.leavesNoTrace("update account set id = default where owner = 'ada'");
-            silencing.leavesNoTrace(connection -> {
+            shop.leavesNoTrace("update account set id = default where owner = 'ada'");
+            shop.leavesNoTrace(connection -> {
                 try (Statement insert = connection.createStatement()) {
                     insert.execute(
                             "insert into account (owner, balance) values ('k', 3)", Statement.RETURN_GENERATED_KEYS);
@@ -178,7 +165,6 @@ class PostgresFormsTest {
                     }
                 }
             });
-        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.nemcon.xa.undo.proof;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
@@ -11,11 +12,16 @@ import org.junit.jupiter.api.Test;
 /** Random transactions in random schemas of PostgreSQL, taken back and committed. */
 class PostgresProofTest {
 
-    /**
-     * Without this right an undo cannot finish in a table that has both a trigger of the application and a deferrable
-     * constraint, and the random schemas have such tables.
-     */
-    private static final TestServer ENGINE = PostgresEngine.withTheRightToSilenceTriggers();
+    /** Seeds take turns with these. A plain owner is there twice, because only its undo fires foreign keys. */
+    private static final List<TestServer> ENGINES = List.of(
+            new PostgresEngine(),
+            PostgresEngine.installedBySuperuser(),
+            new PostgresEngine(),
+            PostgresEngine.withTheRightToSilenceTriggers());
+
+    private static TestServer engine(long seed) {
+        return ENGINES.get(Math.floorMod(seed, ENGINES.size()));
+    }
 
     @Test
     void whatIsTakenBackLeavesTheDatabaseByteForByteAsItWas() throws Exception {
@@ -70,13 +76,13 @@ class PostgresProofTest {
     }
 
     private static void live(long seed, int transactions) throws Exception {
-        try (GuardedWorld world = new GuardedWorld(ENGINE, seed)) {
+        try (GuardedWorld world = new GuardedWorld(engine(seed), seed)) {
             world.live(transactions);
         }
     }
 
     private static void crowd(long seed, int rounds, Map<String, Integer> seen) throws Exception {
-        try (Crowd crowd = new Crowd(ENGINE, seed, seen)) {
+        try (Crowd crowd = new Crowd(engine(seed), seed, seen)) {
             crowd.live(rounds);
         }
     }

@@ -1,5 +1,6 @@
 package io.nemcon.xa.undo.proof;
 
+import java.util.Random;
 import java.util.List;
 
 /** Writes generated schemas and statements in the SQL of one database. */
@@ -42,6 +43,11 @@ interface ProofDialect {
 
     /** An application's trigger that writes into the journal whenever a row of the table changes. */
     List<String> journalTrigger(MadeTable table, MadeTable journal, String name);
+
+    /** Creates the table, and whatever an application may have on it besides foreign keys and the journal's trigger. */
+    default List<String> create(Random random, MadeTable table) {
+        return List.of(table.definition(tableTail()));
+    }
 
     /** Inserts rows of one table into another. */
     default String insertFrom(Phrases phrases, MadeTable source, MadeTable target) {

@@ -73,7 +73,7 @@ final class SchemaMaker {
         for (int i = 0; i < 2 + random.nextInt(3); i++) {
             MadeTable table = table(dialect.quoted(names.get(i)));
             tables.add(table);
-            statements.add(table.definition(dialect.tableTail()));
+            statements.addAll(dialect.create(random, table));
             for (Reference reference : table.references()) {
                 statements.add("alter table " + table.name() + " add " + reference.definition());
             }
