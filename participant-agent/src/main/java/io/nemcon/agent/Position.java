@@ -48,6 +48,14 @@ public interface Position<X extends Exception> {
     }
 
     /**
+     * Whether this database, whose numbers are too low, is an older copy in the place of the one that {@code before}
+     * identifies. Then it was set back, and is no other database.
+     */
+    default boolean isRestoredFrom(String before) throws X {
+        return false;
+    }
+
+    /**
      * Called if the group knows another database by this name. Returns whether work may begin all the same; then the
      * numbers of this one must not be reported to the group.
      */

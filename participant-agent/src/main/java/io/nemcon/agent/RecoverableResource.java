@@ -198,6 +198,11 @@ public interface RecoverableResource extends AutoCloseable {
         return false;
     }
 
+    /** Whether this database is an older copy of another one: see {@link Position#isRestoredFrom}. */
+    default boolean isRestoredFrom(String before) throws ResourceUnreachableException {
+        return false;
+    }
+
     /**
      * Explains why this agent can't finish branches although the resource answers, and what to do about it; empty if no
      * reason is known. Called after each round, so it asks the database only if a branch could not be finished.

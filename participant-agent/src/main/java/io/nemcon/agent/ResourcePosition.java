@@ -24,6 +24,11 @@ record ResourcePosition(RecoverableResource resource) implements Position<Resour
     }
 
     @Override
+    public boolean isRestoredFrom(String before) throws ResourceUnreachableException {
+        return resource.isRestoredFrom(before);
+    }
+
+    @Override
     public boolean succeeds(String before) throws ResourceUnreachableException {
         return resource.succeeds(before);
     }

@@ -190,7 +190,9 @@ final class SetBack {
         if (!(result instanceof Result.Refused)) {
             position.timelinesTaken();
         }
-        return result instanceof Result.OtherDatabase other ? otherDatabase(resource, database, other) : "";
+        return result instanceof Result.OtherDatabase other && (goesOn || !position.isRestoredFrom(other.known()))
+                ? otherDatabase(resource, database, other)
+                : "";
     }
 
     /**

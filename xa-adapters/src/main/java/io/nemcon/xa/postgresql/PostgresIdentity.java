@@ -82,4 +82,17 @@ record PostgresIdentity(int major, String cluster, String oid, String name) {
         }
         return known.oid.equals(now.oid) || server.to("select 1 from pg_database where oid = " + known.oid) == null;
     }
+
+    /**
+     * Whether the database behind the connection was created in place of one with this identity, in its own cluster.
+     */
+    static boolean isCreatedAnew(Answers server, String before) throws SQLException {
+        PostgresIdentity known = parse(before);
+        PostgresIdentity now = parse(wordsOf(server));
+        return known != null
+                && now != null
+                && known.cluster.equals(now.cluster)
+                && known.name.equals(now.name)
+                && succeeds(server, before);
+    }
 }

@@ -168,7 +168,7 @@ final class PostgresUndoDatabase implements AdaptedDatabase, ChangingServer {
 
     @Override
     public String lifeOf(Connection connection) throws SQLException {
-        return plain.lifeOf(connection);
+        return plain.lifeOf(connection) + " " + PostgresTimelines.ask(connection, "select " + UndoPosition.LOG, 1)[0];
     }
 
     @Override
@@ -183,7 +183,8 @@ final class PostgresUndoDatabase implements AdaptedDatabase, ChangingServer {
 
     @Override
     public Position<SQLException> whereaboutsOf(Connection connection) {
-        return plain.whereaboutsOf(connection);
+        return new UndoPosition(
+                plain.whereaboutsOf(connection), question -> PostgresTimelines.ask(connection, question, 1)[0]);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.nemcon.xa.postgresql;
 
-import java.util.Objects;
 import io.nemcon.agent.Position;
 import io.nemcon.agent.WitnessedBranch;
 import io.nemcon.core.id.BranchId;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLException;
@@ -42,6 +42,12 @@ final class PostgresUndoLog implements UndoLog {
 
     /** Position after which {@link #ended} continues. */
     private volatile long place = -1;
+
+    /** The oid of the undo log, as {@link #backlog} last found it. */
+    private volatile long oid;
+
+    /** Whether that oid has changed since the position was last asked for, as it does when a dump is restored. */
+    private volatile boolean hasOtherOid;
 
     private interface Answer<T> {
         T read(ResultSet rows) throws SQLException;
@@ -231,8 +237,14 @@ final class PostgresUndoLog implements UndoLog {
     @Override
     public Backlog backlog(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("select undecided, oldest_ms from nemcon.backlog()")) {
+                ResultSet rows = statement.executeQuery(
+                        "select undecided, oldest_ms, " + UndoPosition.LOG + " from nemcon.backlog()")) {
             rows.next();
+            long before = oid;
+            oid = rows.getLong(3);
+            if (before != 0 && before != oid) {
+                hasOtherOid = true;
+            }
             return new Backlog(rows.getLong(1), Math.max(0, rows.getLong(2)), 0);
         }
     }
@@ -263,7 +275,7 @@ final class PostgresUndoLog implements UndoLog {
     @Override
     public Position<SQLException> whereabouts(Connection connection) {
         PostgresIdentity.Answers server = question -> text(connection, question);
-        return new Position<>() {
+        Position<SQLException> plain = new Position<>() {
             @Override
             public long run() throws SQLException {
                 return PostgresIdentity.runOf(server);
@@ -284,6 +296,13 @@ final class PostgresUndoLog implements UndoLog {
                 return PostgresIdentity.succeeds(server, before);
             }
         };
+        hasOtherOid = false;
+        return new UndoPosition(plain, server);
+    }
+
+    @Override
+    public boolean isToTellAgain() {
+        return hasOtherOid;
     }
 
     private static @Nullable String text(Connection connection, String question) throws SQLException {

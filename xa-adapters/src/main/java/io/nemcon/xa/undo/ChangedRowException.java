@@ -25,7 +25,9 @@ public final class ChangedRowException extends SQLException {
     }
 
     private ChangedRowException(String table, String key, String what, String cause) {
-        super((key.isEmpty() ? "a row" : "row " + key) + (table.isEmpty() ? "" : " of table " + table) + what + cause, STATE);
+        super(
+                (key.isEmpty() ? "a row" : "row " + key) + (table.isEmpty() ? "" : " of table " + table) + what + cause,
+                STATE);
         this.table = table;
         this.key = key;
     }

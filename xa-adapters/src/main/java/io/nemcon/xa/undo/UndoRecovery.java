@@ -194,6 +194,11 @@ public final class UndoRecovery implements RecoverableResource {
     }
 
     @Override
+    public boolean isRestoredFrom(String before) throws ResourceUnreachableException {
+        return log.hasPositions() && ask(open -> log.whereabouts(open).isRestoredFrom(before));
+    }
+
+    @Override
     public boolean hasWitness() {
         return true;
     }

@@ -221,7 +221,7 @@ class UndoOddCasesTest extends TestBank {
                 .isEqualTo("7,100");
     }
 
-    /** Without the right to silence triggers the undo fails with the server's own error, which names no changed row. */
+    /** With the right to silence triggers the server does not check the key, so the undo has to. */
     @Test
     void aValueThatSomebodyTookPastItsGuardIsNotThereTwice() throws SQLException {
         TestPostgres.letOwnerSilenceTriggers(true);

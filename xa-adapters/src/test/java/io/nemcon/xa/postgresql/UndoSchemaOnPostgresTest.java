@@ -1,6 +1,5 @@
 package io.nemcon.xa.postgresql;
 
-import io.nemcon.xa.undo.Undo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.postgresql.undo.PostgresUndoSchema;
 import io.nemcon.xa.testkit.TestPostgres;
+import io.nemcon.xa.undo.Undo;
 import io.nemcon.xa.undo.install.UndoSchema.Capture;
 import io.nemcon.xa.undo.install.UndoSchema.Choice;
 import io.nemcon.xa.undo.install.UndoSchema.Difference;

@@ -90,6 +90,12 @@ alter table nemcon.choice add column if not exists watched_before xid8 not null 
 --- As of catalog_then: the relations that are not temporary, and the tables that have no trigger of the undo log at all.
 alter table nemcon.choice add column if not exists relations oid[] not null default '{}', add column if not exists unnoticed oid[] not null default '{}';
 
+--- The table of branches has another oid after a dump was restored. restored_at is the local transaction that noticed the last restore.
+alter table nemcon.choice add column if not exists log oid, add column if not exists restored_at xid8;
+
+---
+update nemcon.choice set log = 'nemcon.branch'::regclass::oid where log is null;
+
 --- What was given up lately: met by writers with an older snapshot, who can't see its image. A crash may empty it, for it ends them too.
 create unlogged table if not exists nemcon.given_up (
   place oid,

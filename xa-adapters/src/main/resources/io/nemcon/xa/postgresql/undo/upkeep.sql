@@ -59,7 +59,27 @@ begin
       || ' where (tx >= pg_snapshot_xmax(pg_current_snapshot()) or tx = any ($1)) and tx < ''4611686018427387904''', changed) using undecided;
   end loop;
   update nemcon.branch set watched = true where state in ('V', 'U');
-  update nemcon.choice set server = nemcon.server_now(), watched_before = begun;
+  update nemcon.choice set server = nemcon.server_now(), watched_before = begun, restored_at = case when server is not null then pg_current_xact_id() end;
+end $$;
+
+--- The number that the group compares with the highest one that it has seen committed here. A server goes on counting when an older dump is restored into it, so from a restore until the next vote
+--- the number is the one after the last branch in the undo log.
+create or replace function nemcon.position() returns bigint
+language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
+declare
+  taken_over constant xid8 := '4611686018427387904';
+  known nemcon.choice;
+begin
+  select * into known from nemcon.choice;
+  if known.log <> 'nemcon.branch'::regclass::oid then
+    if current_setting('transaction_read_only') = 'off' then
+      update nemcon.choice set log = 'nemcon.branch'::regclass::oid, restored_at = pg_current_xact_id() where log = known.log;
+    end if;
+  elsif known.server = nemcon.server_now()
+      and (known.restored_at is null or exists (select from nemcon.branch b where b.tx > known.restored_at and b.tx < taken_over and b.place is not null)) then
+    return txid_current();
+  end if;
+  return least(txid_current(), 1 + (select coalesce(max(b.tx::text::bigint % taken_over::text::bigint), 0) from nemcon.branch b where b.place is not null));
 end $$;
 
 --- What a superuser has added to the log of another role, and how it gets to that one: the functions call each other with the rights of their owners.

@@ -1,11 +1,11 @@
 package io.nemcon.xa.undo.proof;
 
-import java.util.ArrayList;
-import java.util.Random;
 import static io.nemcon.xa.undo.proof.Kind.key;
 import static io.nemcon.xa.undo.proof.Kind.plain;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 
 /** PostgreSQL. */
 final class PostgresDialect implements ProofDialect {

@@ -153,18 +153,16 @@ class PostgresFormsTest {
 
     @Test
     void generatedAndIdentityColumns() throws Exception {
-            shop.leavesNoTrace(
-                    "insert into account (id, owner, balance) overriding system value values (99, 'x', 1)");
-            shop.leavesNoTrace("update account set id = default where owner = 'ada'");
-            shop.leavesNoTrace(connection -> {
-                try (Statement insert = connection.createStatement()) {
-                    insert.execute(
-                            "insert into account (owner, balance) values ('k', 3)", Statement.RETURN_GENERATED_KEYS);
-                    try (ResultSet keys = insert.getGeneratedKeys()) {
-                        assertThat(keys.next()).isTrue();
-                    }
+        shop.leavesNoTrace("insert into account (id, owner, balance) overriding system value values (99, 'x', 1)");
+        shop.leavesNoTrace("update account set id = default where owner = 'ada'");
+        shop.leavesNoTrace(connection -> {
+            try (Statement insert = connection.createStatement()) {
+                insert.execute("insert into account (owner, balance) values ('k', 3)", Statement.RETURN_GENERATED_KEYS);
+                try (ResultSet keys = insert.getGeneratedKeys()) {
+                    assertThat(keys.next()).isTrue();
                 }
-            });
+            }
+        });
     }
 
     @Test

@@ -3,8 +3,6 @@ package io.nemcon.xa.undo.proof;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nemcon.client.branch.PrepareAnswer;
-import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.undo.UndoRecovery;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -78,7 +76,8 @@ class PostgresOwnersSchemasTest {
                 "create policy own on note using (tenant::text = current_setting('shop.tenant', true))");
         shop.execute("set shop.tenant = '1'");
 
-        shop.leavesNoTrace("set local shop.tenant = '1'", "insert into note values (3, 1)", "delete from note where id = 1");
+        shop.leavesNoTrace(
+                "set local shop.tenant = '1'", "insert into note values (3, 1)", "delete from note where id = 1");
 
         assertThat(shop.ask("select count(*) from note")).containsExactly("0");
         shop.execute("delete from note");

@@ -1,9 +1,9 @@
 package io.nemcon.xa.undo.proof;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;

@@ -1,7 +1,7 @@
 package io.nemcon.xa.undo.proof;
 
-import java.util.Random;
 import java.util.List;
+import java.util.Random;
 
 /** Writes generated schemas and statements in the SQL of one database. */
 interface ProofDialect {
