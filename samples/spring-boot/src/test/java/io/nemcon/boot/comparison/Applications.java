@@ -67,6 +67,12 @@ final class Applications {
                 .run();
     }
 
+    /** Creates a further database without tables, which outlives each start, and returns its URL. */
+    static String newDatabase(String name) {
+        new JdbcTemplate(SERVER.getPostgresDatabase()).execute("create database " + name + " owner shop");
+        return SERVER.getJdbcUrl("shop", name);
+    }
+
     private static String emptyDatabase(String name) {
         String url = SERVER.getJdbcUrl("shop", name);
         JdbcTemplate owner = new JdbcTemplate(new DriverManagerDataSource(url));

@@ -31,6 +31,9 @@ final class ConfiguredDatabases {
 
     private static final Pattern IN_MEMORY = Pattern.compile("jdbc:(h2:mem|hsqldb:mem|derby:memory):");
 
+    /** Flyway takes up to two, and the undo log one beside them. */
+    private static final int MIGRATION_CONNECTIONS = 4;
+
     private final Set<ResourceName> inMemory = ConcurrentHashMap.newKeySet();
     private final Nemcon nemcon;
     private final Binder binder;
@@ -59,19 +62,48 @@ final class ConfiguredDatabases {
      */
     NemconDataSource open(String resource, String prefix) {
         DatabaseProperties wanted = propertiesOf(prefix);
+        if (wanted.getMode() == Mode.UNDO) {
+            return migrateAndOpen(resource, prefix, wanted);
+        }
+        if (!wanted.getUndoTables().isEmpty()) {
+            throw new DatabaseRefusedException(
+                    resource, prefix, new IllegalArgumentException("undo-tables needs " + prefix + ".mode=undo"));
+        }
         NemconDataSource database = create(resource, prefix, wanted, pool -> configure(pool, prefix, wanted));
-        migrations.run(resource, wanted, database);
+        migrations.run(resource, wanted, database, () -> {});
         return database;
+    }
+
+    /**
+     * A data source in undo mode needs an undo log that fits the tables, so a plain pool does the migrations first. It
+     * stays open until then, because a database in memory may end with its last connection.
+     */
+    private NemconDataSource migrateAndOpen(String resource, String prefix, DatabaseProperties wanted) {
+        try (HikariDataSource plain = plainPool(resource + "-migrations", prefix, wanted)) {
+            plain.setMinimumIdle(1);
+            plain.setMaximumPoolSize(MIGRATION_CONNECTIONS);
+            plain.setAutoCommit(true);
+            GuardedTables tables = new GuardedTables(plain, wanted.getUndoTables());
+            migrations.run(resource, wanted, plain, tables::makeWay);
+            tables.install();
+            return create(resource, prefix, wanted, pool -> configure(pool, prefix, wanted));
+        } catch (SQLException refused) {
+            throw new DatabaseRefusedException(resource, prefix, refused);
+        }
     }
 
     /** Opens a pool that takes no part in transactions, such as that of a standby. */
     HikariDataSource openOutside(String name, String prefix) {
-        DatabaseProperties wanted = propertiesOf(prefix);
+        return closedLast.add(plainPool(name, prefix, propertiesOf(prefix)));
+    }
+
+    /** The pool connects when it is first used. */
+    private HikariDataSource plainPool(String name, String prefix, DatabaseProperties wanted) {
         HikariDataSource pool = new HikariDataSource();
         pool.setPoolName(name);
         configure(pool, prefix, wanted);
         wanted.getProperties().forEach(pool::addDataSourceProperty);
-        return closedLast.add(pool);
+        return pool;
     }
 
     /** Whether this is a database that ends with the process. */

@@ -2,7 +2,9 @@ package io.nemcon.spring.boot;
 
 import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.xa.spi.Mode;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
@@ -40,6 +42,12 @@ public class DatabaseProperties {
      */
     private boolean enlist = true;
 
+    /**
+     * Tables that undo mode guards, or * for all. The undo log is then installed at startup, after the migrations of
+     * this database's flyway or liquibase properties. That takes the rights of the tables' owner.
+     */
+    private List<String> undoTables = new ArrayList<>();
+
     /** Additional properties for the JDBC driver. */
     private Map<String, String> properties = new LinkedHashMap<>();
 
@@ -53,6 +61,14 @@ public class DatabaseProperties {
     /** HikariCP settings of the connection pool. */
     @NestedConfigurationProperty
     private HikariConfig hikari = new HikariConfig();
+
+    public List<String> getUndoTables() {
+        return undoTables;
+    }
+
+    public void setUndoTables(List<String> undoTables) {
+        this.undoTables = undoTables;
+    }
 
     public @Nullable String getUrl() {
         return url;

@@ -1,15 +1,22 @@
 package io.nemcon.spring.boot;
 
+import java.sql.Connection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import javax.sql.DataSource;
+import liquibase.Liquibase;
+import liquibase.changelog.ChangeSet;
+import liquibase.changelog.DatabaseChangeLog;
+import liquibase.changelog.visitor.AbstractChangeExecListener;
+import liquibase.database.Database;
+import liquibase.exception.LiquibaseException;
 import liquibase.integration.spring.SpringLiquibase;
 import org.flywaydb.core.Flyway;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.ClassUtils;
 
 /**
- * Migrates a database's tables as soon as it is open, before anybody uses it, and outside of transactions. Spring
+ * Migrates a database's tables before anybody uses it, and outside of transactions. Spring
  * Boot's own Flyway and Liquibase migrate the primary database only.
  */
 final class Migrations {
@@ -20,16 +27,17 @@ final class Migrations {
         this.files = files;
     }
 
-    void run(String resource, DatabaseProperties wanted, DataSource database) {
+    /** @param beforeChange is called, once or more, before a migration changes anything */
+    void run(String resource, DatabaseProperties wanted, DataSource database, Runnable beforeChange) {
         ClassLoader loader = files.getClassLoader();
         if (!wanted.getFlyway().isEmpty()) {
             require(resource, "flyway", "org.flywaydb.core.Flyway", loader);
-            WithFlyway.run(wanted.getFlyway(), database, loader);
+            WithFlyway.run(wanted.getFlyway(), database, loader, beforeChange);
         }
         String changeLog = wanted.getLiquibase().getChangeLog();
         if (changeLog != null) {
             require(resource, "liquibase", "liquibase.integration.spring.SpringLiquibase", loader);
-            WithLiquibase.run(changeLog, database, files);
+            WithLiquibase.run(changeLog, database, files, beforeChange);
         }
     }
 
@@ -42,14 +50,17 @@ final class Migrations {
 
     /** A class of its own, because the library may be missing. */
     private static final class WithFlyway {
-        static void run(Map<String, String> settings, DataSource database, ClassLoader loader) {
+        static void run(Map<String, String> settings, DataSource database, ClassLoader loader, Runnable beforeChange) {
             Map<String, String> named = new LinkedHashMap<>();
             settings.forEach((key, value) -> named.put("flyway." + camelCase(key), value));
-            Flyway.configure(loader)
+            Flyway flyway = Flyway.configure(loader)
                     .dataSource(database)
                     .configuration(named)
-                    .load()
-                    .migrate();
+                    .load();
+            if (flyway.info().pending().length > 0) {
+                beforeChange.run();
+            }
+            flyway.migrate();
         }
 
         private static String camelCase(String key) {
@@ -62,8 +73,21 @@ final class Migrations {
     }
 
     private static final class WithLiquibase {
-        static void run(String changeLog, DataSource database, ResourceLoader files) {
-            SpringLiquibase liquibase = new SpringLiquibase();
+        static void run(String changeLog, DataSource database, ResourceLoader files, Runnable beforeChange) {
+            SpringLiquibase liquibase = new SpringLiquibase() {
+                @Override
+                protected Liquibase createLiquibase(Connection connection) throws LiquibaseException {
+                    Liquibase created = super.createLiquibase(connection);
+                    created.setChangeExecListener(new AbstractChangeExecListener() {
+                        @Override
+                        public void willRun(
+                                ChangeSet changes, DatabaseChangeLog log, Database in, ChangeSet.RunStatus status) {
+                            beforeChange.run();
+                        }
+                    });
+                    return created;
+                }
+            };
             liquibase.setDataSource(database);
             liquibase.setChangeLog(changeLog);
             liquibase.setResourceLoader(files);

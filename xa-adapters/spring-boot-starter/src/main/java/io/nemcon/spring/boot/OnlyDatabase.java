@@ -40,6 +40,7 @@ class OnlyDatabase {
             "driverclassname",
             "hikari",
             "mode",
+            "undotables",
             "xadatasource",
             "properties",
             "flyway",

@@ -1,5 +1,6 @@
 package io.nemcon.spring.boot.test;
 
+import io.nemcon.xa.spi.Mode;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
@@ -44,9 +46,20 @@ public final class ThrowAwayDatabasesOfTests implements ContextCustomizerFactory
                     replaced.put(prefix + ".url", database.url());
                     replaced.put(prefix + ".username", database.user());
                     replaced.put(prefix + ".password", "");
+                    if (hasNoUndoLog(Binder.get(environment), prefix)) {
+                        replaced.put(prefix + ".undo-tables", "*");
+                    }
                 }
             }
             environment.getPropertySources().addFirst(new MapPropertySource(SOURCE, replaced));
+        }
+
+        /** Whether the database is in undo mode, and somebody else has installed the undo log of the real one. */
+        private static boolean hasNoUndoLog(Binder binder, String prefix) {
+            String key = ConfigurationPropertyName.adapt(prefix, '.').toString();
+            return binder.bind(key + ".mode", Mode.class).orElse(Mode.TWO_PHASE) == Mode.UNDO
+                    && !binder.bind(key + ".undo-tables", Bindable.listOf(String.class))
+                            .isBound();
         }
 
         private static Set<String> prefixes(ConfigurableEnvironment environment) {

@@ -1,0 +1,63 @@
+package io.nemcon.boot.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRED;
+
+import io.nemcon.boot.comparison.Comparison.Run;
+import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** A database in undo mode whose tables are created and changed by migrations at the start. */
+@Tag("long")
+class UndoMigrationsTest {
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "flyway.locations | item | classpath:db/undo/first | classpath:db/undo/first,classpath:db/undo/second",
+                "liquibase.change-log | * | classpath:db/undo/first.sql | classpath:db/undo/second.sql"
+            })
+    void aRollbackRestoresTheRowsAfterTheFirstStartAndAfterAReleaseThatChangesColumns(
+            String key, String tables, String first, String second) {
+        String url = Applications.newDatabase(key.substring(0, key.indexOf('.')));
+
+        assertThat(rowsAfterRollback(url, tables, key + "=" + first)).containsExactly(Map.of("id", 1, "junk", 0));
+        assertThat(rowsAfterRollback(url, tables, key + "=" + second)).containsExactly(Map.of("id", 1, "pieces", 7));
+    }
+
+    /**
+     * The other database can't prepare, so it commits last, and finds its duplicate when the items are gone already.
+     */
+    private static List<Map<String, Object>> rowsAfterRollback(String url, String tables, String migrations) {
+        try (ConfigurableApplicationContext shop = Applications.start(
+                JdbcTransactionsTest.Shop.class,
+                true,
+                Applications.WITHOUT_JPA,
+                "spring.datasource.url=${first.url}",
+                "spring.datasource.mode=local",
+                "nemcon.datasource.stock.url=" + url,
+                "nemcon.datasource.stock.mode=undo",
+                "nemcon.datasource.stock.undo-tables=" + tables,
+                "nemcon.datasource.stock." + migrations)) {
+            JdbcTemplate stock = new JdbcTemplate(shop.getBean("stock", DataSource.class));
+            Run run = new Run(shop);
+
+            assertThatThrownBy(() -> run.in(PROPAGATION_REQUIRED, status -> {
+                        stock.update("delete from item");
+                        run.jdbc().update("insert into sale (id, receipt) values (1, 7), (2, 7)");
+                    }))
+                    .isInstanceOf(DuplicateKeyException.class);
+
+            return stock.queryForList("select * from item");
+        }
+    }
+}

@@ -1,0 +1,5 @@
+--liquibase formatted sql logicalFilePath:item
+
+--changeset shop:1
+create table item (id int primary key, junk int);
+insert into item values (1, 0);

@@ -1,0 +1,43 @@
+package io.nemcon.spring.boot;
+
+import io.nemcon.xa.undo.Undo;
+import java.sql.SQLException;
+import java.util.List;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the undo log of the tables in a database's {@code undo-tables}. Does nothing if there are none. One thread. */
+final class GuardedTables {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GuardedTables.class);
+
+    private final Undo undo;
+    private final List<String> tables;
+    private boolean wayIsMade;
+
+    GuardedTables(DataSource owner, List<String> tables) {
+        this.undo = Undo.in(owner);
+        this.tables = tables;
+    }
+
+    /** Called before each migration, and so not at a start that has none, which other instances would notice. */
+    void makeWay() {
+        if (tables.isEmpty() || wayIsMade) {
+            return;
+        }
+        try {
+            undo.makeWay();
+            wayIsMade = true;
+        } catch (SQLException failed) {
+            throw new IllegalStateException("the undo log is in the way of migrations: " + failed.getMessage(), failed);
+        }
+    }
+
+    void install() throws SQLException {
+        if (!tables.isEmpty()) {
+            List<String> notes = tables.contains("*") ? undo.installAll() : undo.install(tables.toArray(String[]::new));
+            notes.forEach(LOG::debug);
+        }
+    }
+}
