@@ -9,7 +9,6 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.redo.ReachedNumber;
 import io.nemcon.xa.spi.AdapterSettings;
-import io.nemcon.xa.undo.ChangedRowException;
 import io.nemcon.xa.undo.UndoLog;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
@@ -21,8 +20,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.mariadb.jdbc.Configuration;
 
 /**
@@ -32,9 +29,6 @@ import org.mariadb.jdbc.Configuration;
 final class MariaDbUndoLog implements UndoLog {
 
     private static final String MEND = "run nemcon undo install";
-
-    /** Error of a procedure about a row that is not as its branch left it: table, key, difference. */
-    private static final Pattern CHANGED = Pattern.compile("(?s)(?:\\(conn=[0-9]+\\) )?(.*?) \\| (.*?) \\| (.*)");
 
     private static final int BLOCK = 40;
 
@@ -156,7 +150,7 @@ final class MariaDbUndoLog implements UndoLog {
         return undo(connection, branch, true)
                 .leftAlone()
                 .lines()
-                .map(line -> changed(line).getMessage())
+                .map(line -> RowProblems.parse(line).getMessage())
                 .distinct()
                 .toList();
     }
@@ -173,20 +167,8 @@ final class MariaDbUndoLog implements UndoLog {
                 return new Undone(state(row.getString(1)), row.getString(2));
             }
         } catch (SQLException e) {
-            if (ChangedRowException.STATE.equals(e.getSQLState())) {
-                ChangedRowException changed = changed(String.valueOf(e.getMessage()));
-                changed.initCause(e);
-                throw changed;
-            }
-            throw e;
+            throw RowProblems.isReport(e) ? RowProblems.read(connection, e) : e;
         }
-    }
-
-    private static ChangedRowException changed(String words) {
-        Matcher parts = CHANGED.matcher(words);
-        return parts.matches()
-                ? new ChangedRowException(parts.group(1), parts.group(2), parts.group(3))
-                : new ChangedRowException("?", "?", words);
     }
 
     @Override

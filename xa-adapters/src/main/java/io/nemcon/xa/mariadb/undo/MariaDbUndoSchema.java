@@ -136,6 +136,7 @@ public final class MariaDbUndoSchema implements UndoSchema {
         steps.add(Base.VIEW);
         steps.add(Undoing.images(tables));
         steps.add(Undoing.HOLDERS);
+        steps.add(Restoring.procedure(tables));
         steps.add(Undoing.procedure(words, tables));
         steps.addAll(BranchProcedures.steps(words, tables));
         steps.add(Cleaning.procedure(words, tables, true));

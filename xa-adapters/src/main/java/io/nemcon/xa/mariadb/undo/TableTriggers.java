@@ -205,8 +205,10 @@ final class TableTriggers {
         return image("D", true, false) + keys.afterDelete();
     }
 
+    /** The write by which an undo restores a row needs no image, unlike those that triggers add to it. */
     private String image(String op, boolean old, boolean young) {
-        return "IF @nemcon_capture IS NOT NULL" + (op.equals("U") ? marked() : "") + " THEN\n"
+        return "IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> " + table.number() + "))"
+                + (op.equals("U") ? marked() : "") + " THEN\n"
                 + insertImage(op, old, young, KeyGuards.ME) + "  SET " + Names.changed(table)
                 + " = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);\nEND IF;\n";
     }

@@ -4,20 +4,13 @@ import io.nemcon.xa.undo.install.UndoSchema.Step;
 import java.util.List;
 
 /**
- * The procedure that undoes a branch, whatever tables it wrote to, and the view of all images.
- *
- * <p>The application's own triggers run during an undo as well: no server lets them rest. So what they do to other
- * tables is captured like a branch's work, and taken back at once, before the next change is undone. Foreign keys are
- * not looked at meanwhile, for a row that names itself could not be changed in one step; guards have kept parents and
- * children. Time is taken in a zone in which no hour comes twice.
+ * The procedure that undoes a branch, whatever tables it wrote to, and the view of all images. It manages the branch's
+ * state and the transactions, and leaves the rows to {@link Restoring}.
  */
 final class Undoing {
 
     /** Seconds to wait for a locked row. Its lock lasts until a transaction ends, so a long wait is of no use. */
     private static final int LOCK_WAIT_S = 2;
-
-    /** Maximum number of changes that triggers cause while others are taken back. More than that have no end. */
-    private static final int CAUSED_MAX = 1_000_000;
 
     private Undoing() {}
 
@@ -36,29 +29,22 @@ final class Undoing {
     }
 
     static Step procedure(Dialect words, List<WatchedTable> tables) {
-        boolean triggers = tables.stream().anyMatch(table -> !table.triggers().isEmpty());
         return new Step("takes a branch back, or keeps it from voting", """
                 CREATE OR REPLACE PROCEDURE nemcon_undo (IN the_gtrid VARBINARY(28), IN the_bqual VARBINARY(12), IN leave_changed BOOLEAN)
                   MODIFIES SQL DATA SQL SECURITY DEFINER
                 BEGIN
                   DECLARE of_tx, me BIGINT;
-                  DECLARE of_seq, caused_seq, before_seq BIGINT UNSIGNED;
                   DECLARE of_state CHAR(1);
-                  DECLARE of_number, rounds, missing, of_images INT DEFAULT 0;
-                  DECLARE done BOOLEAN DEFAULT FALSE;
-                  DECLARE why, left_alone LONGTEXT DEFAULT '';
+                  DECLARE missing, of_images INT DEFAULT 0;
+                  DECLARE why, left_alone LONGTEXT CHARACTER SET utf8mb4 DEFAULT '';
                   DECLARE code INT;
                   DECLARE wait_before INT DEFAULT @@innodb_lock_wait_timeout;
-                  DECLARE capture_before INT DEFAULT @nemcon_capture;
-                  DECLARE keys_before INT DEFAULT @@foreign_key_checks;
-                  DECLARE zone_before VARCHAR(64) DEFAULT @@time_zone;
-                  DECLARE changes CURSOR FOR SELECT number, seq FROM nemcon_images WHERE tx = of_tx ORDER BY seq DESC;
-                  DECLARE CONTINUE HANDLER FOR NOT FOUND SET done = TRUE;
+                  DECLARE CONTINUE HANDLER FOR NOT FOUND BEGIN END;
                   DECLARE EXIT HANDLER FOR SQLEXCEPTION
                   BEGIN
                     GET DIAGNOSTICS CONDITION 1 code = MYSQL_ERRNO;
                     ROLLBACK;
-                    SET @nemcon_capture = capture_before, @nemcon_restores = NULL, SESSION innodb_lock_wait_timeout = wait_before, SESSION time_zone = zone_before, SESSION foreign_key_checks = keys_before;
+                    SET SESSION innodb_lock_wait_timeout = wait_before;
                     SAVEPOINT nemcon;
                     IF code = 1205 THEN
                       SET why = nemcon_holders();
@@ -66,25 +52,25 @@ final class Undoing {
                     END IF;
                     RESIGNAL;
                   END;
-                  SET @nemcon_capture = NULL, SESSION innodb_lock_wait_timeout = %1$d, SESSION time_zone = '+00:00', SESSION foreign_key_checks = 0;
+                  SET @nemcon_problem = NULL, SESSION innodb_lock_wait_timeout = %1$d;
                   ROLLBACK;
                   SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
                   START TRANSACTION;
                   SELECT tx, state INTO of_tx, of_state FROM nemcon_branch WHERE gtrid = the_gtrid AND bqual = the_bqual FOR UPDATE;
                   IF of_tx IS NULL THEN
-                    %6$sINSERT IGNORE INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since, shipped)
-                      VALUES (%7$s, the_gtrid, the_bqual, 'R', 0, '', UNIX_TIMESTAMP(SYSDATE(3)) * 1000, 2);
+                    %5$sINSERT IGNORE INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since, shipped)
+                      VALUES (%6$s, the_gtrid, the_bqual, 'R', 0, '', UNIX_TIMESTAMP(SYSDATE(3)) * 1000, 2);
                     IF ROW_COUNT() = 0 THEN -- it has voted at this moment
                       SELECT tx, state INTO of_tx, of_state FROM nemcon_branch WHERE gtrid = the_gtrid AND bqual = the_bqual FOR UPDATE;
                     END IF;
                   END IF;
                   IF of_state IN ('V', 'U') THEN -- first of all whoever waits for its rows is told to let them go
                     UPDATE nemcon_branch SET state = 'U', worker = CONNECTION_ID() WHERE tx = of_tx;
-                %5$s
+                %4$s
                     COMMIT; -- without auto-commit even the sequence has begun a transaction
                     SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
                     START TRANSACTION;
-                    %6$sSET me = %7$s;
+                    %5$sSET me = %6$s;
                     SET of_state = NULL;
                     SELECT state INTO of_state FROM nemcon_branch WHERE tx = of_tx AND worker = CONNECTION_ID() FOR UPDATE;
                     IF IFNULL(of_state, '') <> 'U' THEN
@@ -96,94 +82,27 @@ final class Undoing {
                       IF NOT leave_changed THEN SIGNAL SQLSTATE 'NU001' SET MYSQL_ERRNO = %2$d, MESSAGE_TEXT = why; END IF;
                       SET left_alone = CONCAT(why, '\\n');
                     END IF;
-                    OPEN changes;
-                    SET done = FALSE;
-                    each_change: LOOP
-                      FETCH changes INTO of_number, of_seq;
-                      IF done THEN LEAVE each_change; END IF;
-                      BEGIN
-                        DECLARE EXIT HANDLER FOR %2$d
-                        BEGIN
-                          IF NOT leave_changed THEN RESIGNAL; END IF;
-                          GET DIAGNOSTICS CONDITION 1 why = MESSAGE_TEXT;
-                          SET left_alone = CONCAT(left_alone, why, '\\n');
-                        END;
+                    CALL nemcon_restore(of_tx, me, leave_changed, left_alone);
                 %3$s
-                      END;
-                      SET done = FALSE;
-                    END LOOP;
-                    CLOSE changes;
-                %4$s
                     UPDATE nemcon_branch SET state = 'R', worker = NULL, shipped = 2 WHERE tx = of_tx;
                     SET of_state = 'R';
                   END IF;
                   COMMIT;
-                  SET @nemcon_capture = capture_before, SESSION innodb_lock_wait_timeout = wait_before, SESSION time_zone = zone_before, SESSION foreign_key_checks = keys_before;
+                  SET SESSION innodb_lock_wait_timeout = wait_before;
                   SAVEPOINT nemcon;
                   SELECT IFNULL(of_state, 'R') AS state, left_alone;
                 END""".formatted(
-                LOCK_WAIT_S,
-                TableUndo.CHANGED,
-                SqlPieces.indented(
-                        8, triggers ? takeBackWithCaused(tables) : takeBack(tables, "of_number", "of_tx", "of_seq")),
-                SqlPieces.join(tables, "\n", table -> SqlPieces.indented(4, forget(table))),
-                SqlPieces.indented(4, News.commitAndTell(words, "CONCAT(" + News.entry("of_tx", "U") + ")")),
-                words.draw(),
-                words.next()));
-    }
-
-    private static String takeBack(List<WatchedTable> tables, String number, String tx, String seq) {
-        return tables.isEmpty()
-                ? "BEGIN END;"
-                : "CASE " + number + "\n"
-                        + SqlPieces.join(
-                                tables,
-                                "\n",
-                                table -> "WHEN " + table.number() + " THEN CALL " + TableUndo.procedure(table) + "("
-                                        + tx + ", " + seq + ");")
-                        + "\nEND CASE;";
-    }
-
-    /**
-     * What is captured while a change is taken back is that change itself, which is wanted, and what triggers do
-     * because of it, which is taken back at once.
-     */
-    private static String takeBackWithCaused(List<WatchedTable> tables) {
-        return """
-                SET @nemcon_capture = 2, before_seq = UUID_SHORT();
-                %1$s
-                %2$s
-                caused: LOOP
-                  SET caused_seq = NULL, rounds = rounds + 1;
-                  SELECT number, seq INTO of_number, caused_seq FROM nemcon_images WHERE tx = me ORDER BY seq DESC LIMIT 1;
-                  IF caused_seq IS NULL THEN LEAVE caused; END IF;
-                  IF rounds > %3$d THEN SIGNAL SQLSTATE '54000' SET MESSAGE_TEXT = 'triggers of the application go on answering each other'; END IF;
-                  SET before_seq = UUID_SHORT();
-                %4$s
-                %5$s
-                END LOOP;
-                SET @nemcon_capture = NULL;
-                """.formatted(
-                        takeBack(tables, "of_number", "of_tx", "of_seq"),
-                        wanted(tables, "seq > before_seq"),
-                        CAUSED_MAX,
-                        SqlPieces.indented(2, takeBack(tables, "of_number", "me", "caused_seq")),
-                        SqlPieces.indented(2, wanted(tables, "(seq > before_seq OR seq = caused_seq)")));
-    }
-
-    private static String wanted(List<WatchedTable> tables, String which) {
-        return "CASE of_number\n"
-                + SqlPieces.join(
-                        tables,
-                        "\n",
-                        table -> "WHEN " + table.number() + " THEN DELETE FROM " + Names.image(table)
-                                + " WHERE tx = me AND " + which + ";")
-                + "\nEND CASE;";
+                        LOCK_WAIT_S,
+                        Restoring.ERROR,
+                        SqlPieces.join(tables, "\n", table -> SqlPieces.indented(4, forget(table))),
+                        SqlPieces.indented(4, News.commitAndTell(words, "CONCAT(" + News.entry("of_tx", "U") + ")")),
+                        words.draw(),
+                        words.next()));
     }
 
     /** Images, and what was kept from others. */
     private static String forget(WatchedTable table) {
-        return "DELETE FROM " + Names.image(table) + " WHERE tx = of_tx;\n"
+        return "DELETE FROM " + Names.image(table) + " WHERE tx IN (of_tx, me);\n"
                 + SqlPieces.join(
                         table.keys(),
                         "\n",

@@ -38,6 +38,11 @@ record WatchedTable(
         return SqlPieces.name(name);
     }
 
+    /** Returns the application's triggers on INSERT, UPDATE or DELETE. */
+    List<AppTrigger> triggersOn(String event) {
+        return triggers.stream().filter(one -> one.event().equals(event)).toList();
+    }
+
     /** Those that are written, and so have images. */
     List<Column> written() {
         return columns.stream().filter(column -> !column.generated()).toList();

@@ -141,7 +141,7 @@ BEGIN
   IF NOT (NEW.`id` <=> OLD.`id` AND BINARY NEW.`mail` <=> BINARY OLD.`mail`) THEN
     SET NEW.nemcon_tx = IF(@nemcon_capture = 1, IF(OLD.nemcon_tx = -@nemcon_me OR NOT (NEW.`id` <=> OLD.`id`), -@nemcon_me, @nemcon_me), NULL);
   END IF;
-  IF @nemcon_capture IS NOT NULL AND (@nemcon_capture = 2 OR ABS(NEW.nemcon_tx) = @nemcon_me) THEN
+  IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) AND (@nemcon_capture = 2 OR ABS(NEW.nemcon_tx) = @nemcon_me) THEN
     INSERT INTO `nemcon_image_person` (tx, seq, op, `old_id`, `old_mail`, `new_id`, `new_mail`)
       VALUES (@nemcon_me, UUID_SHORT(), 'U', OLD.`id`, OLD.`mail`, NEW.`id`, NEW.`mail`);
     SET @nemcon_changed_1 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
@@ -248,7 +248,7 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_ai_person` AFTER INSERT ON `person` FOR EACH ROW
 BEGIN
-  IF @nemcon_capture IS NOT NULL THEN
+  IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) THEN
     INSERT INTO `nemcon_image_person` (tx, seq, op, `new_id`, `new_mail`)
       VALUES (@nemcon_me, UUID_SHORT(), 'I', NEW.`id`, NEW.`mail`);
     SET @nemcon_changed_1 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
@@ -356,7 +356,7 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_ad_person` AFTER DELETE ON `person` FOR EACH ROW
 BEGIN
-  IF @nemcon_capture IS NOT NULL THEN
+  IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) THEN
     INSERT INTO `nemcon_image_person` (tx, seq, op, `old_id`, `old_mail`)
       VALUES (@nemcon_me, UUID_SHORT(), 'D', OLD.`id`, OLD.`mail`);
     SET @nemcon_changed_1 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
@@ -409,40 +409,53 @@ BEGIN
   END WHILE;
 END
 ;;
-CREATE OR REPLACE PROCEDURE `nemcon_undo_person` (IN of_tx BIGINT, IN of_seq BIGINT UNSIGNED)
+CREATE OR REPLACE PROCEDURE `nemcon_undo_person` (IN of_tx BIGINT, IN of_seq BIGINT UNSIGNED, OUT problem TEXT CHARACTER SET utf8mb4)
   MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
   DECLARE nemcon_image ROW TYPE OF `nemcon_image_person`;
-  DECLARE difference TEXT CHARACTER SET utf8mb4;
+  DECLARE difference, failure TEXT CHARACTER SET utf8mb4;
   DECLARE as_before BOOLEAN DEFAULT FALSE;
+  DECLARE CONTINUE HANDLER FOR NOT FOUND BEGIN END;
   SELECT * INTO nemcon_image FROM `nemcon_image_person` i WHERE i.tx = of_tx AND i.seq = of_seq;
-  IF nemcon_image.op <> 'D' THEN
-    SET difference = IF(nemcon_image.op = 'I', NULL, 'it is gone');
-    SELECT CONCAT_WS('; ', IF(nemcon_image.`new_id` IS NULL OR `person`.`id` <=> nemcon_image.`new_id`, NULL, CONCAT('id is ', IFNULL(LEFT(`person`.`id`, 60), 'NULL'), ', the branch had left ', IFNULL(LEFT(nemcon_image.`new_id`, 60), 'NULL'), ' and found ', IFNULL(LEFT(nemcon_image.`old_id`, 60), 'NULL'))),
+  BEGIN
+    DECLARE EXIT HANDLER FOR 1020, 1205, 1213, 1021, 1030, 1037, 1038, 1041, 1114, 1197, 1206, 1047, 1290, 1836, 1053, 1317, 1927, 1969 RESIGNAL;
+    DECLARE EXIT HANDLER FOR SQLEXCEPTION GET DIAGNOSTICS CONDITION 1 failure = MESSAGE_TEXT;
+    IF nemcon_image.op <> 'D' THEN
+      SET difference = IF(nemcon_image.op = 'I', NULL, 'it is gone');
+      SELECT CONCAT_WS('; ', IF(nemcon_image.`new_id` IS NULL OR `person`.`id` <=> nemcon_image.`new_id`, NULL, CONCAT('id is ', IFNULL(LEFT(`person`.`id`, 60), 'NULL'), ', the branch had left ', IFNULL(LEFT(nemcon_image.`new_id`, 60), 'NULL'), ' and found ', IFNULL(LEFT(nemcon_image.`old_id`, 60), 'NULL'))),
         IF(BINARY `person`.`mail` <=> BINARY nemcon_image.`new_mail`, NULL, CONCAT('mail is ', IFNULL(LEFT(CONVERT(`person`.`mail` USING utf8mb4), 60), 'NULL'), ', the branch had left ', IFNULL(LEFT(CONVERT(nemcon_image.`new_mail` USING utf8mb4), 60), 'NULL'), ' and found ', IFNULL(LEFT(CONVERT(nemcon_image.`old_mail` USING utf8mb4), 60), 'NULL'))))
-      INTO difference FROM `person` WHERE `person`.`id` = nemcon_image.`new_id` FOR UPDATE;
-  END IF;
-  IF nemcon_image.op <> 'I' AND IFNULL(difference, '-') <> '' OR nemcon_image.op = 'U' AND NOT (nemcon_image.`new_id` <=> nemcon_image.`old_id`) THEN -- another row may have got what was meant for this one
-    SELECT `person`.`id` <=> nemcon_image.`old_id` AND BINARY `person`.`mail` <=> BINARY nemcon_image.`old_mail` INTO as_before FROM `person` WHERE `person`.`id` = nemcon_image.`old_id` FOR UPDATE;
-  END IF;
-  IF difference IS NULL AND nemcon_image.op = 'I' OR as_before THEN
-    SET as_before = TRUE; -- IGNORE has left it as it was, after its triggers had run
-  ELSE
-    IF difference <> '' THEN
-      SET difference = LEFT(CONCAT('person', ' | ', CONCAT_WS(', ', CONCAT('id=', LEFT(IFNULL(nemcon_image.`new_id`, nemcon_image.`old_id`), 60))), ' | ', difference), 500);
-      SIGNAL SQLSTATE 'NU001' SET MYSQL_ERRNO = 30301, MESSAGE_TEXT = difference;
+        INTO difference FROM `person` WHERE `person`.`id` = nemcon_image.`new_id` FOR UPDATE;
     END IF;
-    SET @nemcon_restores = 1, @nemcon_of = of_tx, @nemcon_seq = of_seq;
-    CASE nemcon_image.op
-    WHEN 'I' THEN
-      DELETE FROM `person` WHERE `person`.`id` = nemcon_image.`new_id`;
-    WHEN 'U' THEN
-      UPDATE `person` SET `id` = nemcon_image.`old_id`, `mail` = nemcon_image.`old_mail` WHERE `person`.`id` = nemcon_image.`new_id`;
-    ELSE
-      INSERT INTO `person` (`id`, `mail`) VALUES (nemcon_image.`old_id`, nemcon_image.`old_mail`);
-    END CASE;
-    SET @nemcon_restores = NULL;
+    IF nemcon_image.op <> 'I' AND IFNULL(difference, '-') <> '' OR nemcon_image.op = 'U' AND NOT (nemcon_image.`new_id` <=> nemcon_image.`old_id`) THEN -- another row may have got what was meant for this one
+      SELECT `person`.`id` <=> nemcon_image.`old_id` AND BINARY `person`.`mail` <=> BINARY nemcon_image.`old_mail` INTO as_before FROM `person` WHERE `person`.`id` = nemcon_image.`old_id` FOR UPDATE;
+    END IF;
+    IF difference IS NULL AND nemcon_image.op = 'I' OR as_before THEN -- IGNORE has left it as it was, after its triggers had run
+      SET difference = '';
+    ELSEIF IFNULL(difference, '') = '' THEN
+      SET @nemcon_restores = 1, @nemcon_of = of_tx, @nemcon_seq = of_seq;
+      CASE nemcon_image.op
+      WHEN 'I' THEN
+        DELETE FROM `person` WHERE `person`.`id` = nemcon_image.`new_id`;
+      WHEN 'U' THEN
+        UPDATE `person` SET `id` = nemcon_image.`old_id`, `mail` = nemcon_image.`old_mail` WHERE `person`.`id` = nemcon_image.`new_id`;
+      ELSE
+        INSERT INTO `person` (`id`, `mail`) VALUES (nemcon_image.`old_id`, nemcon_image.`old_mail`);
+      END CASE;
+      IF nemcon_image.op = 'I' THEN
+        SELECT 'it is still there after it was deleted' INTO failure FROM `person` WHERE `person`.`id` = nemcon_image.`new_id` FOR UPDATE;
+      ELSE
+        SET failure = 'it is missing after it was written';
+        SELECT CONCAT_WS('; ', IF(`person`.`id` <=> nemcon_image.`old_id`, NULL, CONCAT('id is ', IFNULL(LEFT(`person`.`id`, 60), 'NULL'), ' instead of ', IFNULL(LEFT(nemcon_image.`old_id`, 60), 'NULL'))),
+          IF(BINARY `person`.`mail` <=> BINARY nemcon_image.`old_mail`, NULL, CONCAT('mail is ', IFNULL(LEFT(CONVERT(`person`.`mail` USING utf8mb4), 60), 'NULL'), ' instead of ', IFNULL(LEFT(CONVERT(nemcon_image.`old_mail` USING utf8mb4), 60), 'NULL'))))
+          INTO failure FROM `person` WHERE `person`.`id` = nemcon_image.`old_id` FOR UPDATE;
+      END IF;
+    END IF;
+  END;
+  SET @nemcon_restores = NULL;
+  IF failure <> '' THEN
+    SET difference = CONCAT('not restored: ', failure, CASE nemcon_image.op WHEN 'I' THEN '' WHEN 'U' THEN '' ELSE '' END, IF(nemcon_image.op = 'I', '', CONCAT('; its old values: ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(nemcon_image.`old_id`, 60), 'NULL')), CONCAT('mail=', IFNULL(LEFT(CONVERT(nemcon_image.`old_mail` USING utf8mb4), 60), 'NULL'))))));
   END IF;
+  SET problem = IF(difference <> '', CONCAT('person', ' | ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(IFNULL(nemcon_image.`new_id`, nemcon_image.`old_id`), 60), 'NULL'))), ' | ', difference), NULL);
 END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_bi_pet` BEFORE INSERT ON `pet` FOR EACH ROW
@@ -496,7 +509,7 @@ BEGIN
       SET NEW.`id` = nemcon_image.`old_id`, NEW.`owner` = nemcon_image.`old_owner`, NEW.`changed` = nemcon_image.`old_changed`;
     END;
   END IF;
-  IF @nemcon_capture IS NOT NULL AND (@nemcon_capture = 2 OR ABS(NEW.nemcon_tx) = @nemcon_me) THEN
+  IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 2)) AND (@nemcon_capture = 2 OR ABS(NEW.nemcon_tx) = @nemcon_me) THEN
     INSERT INTO `nemcon_image_pet` (tx, seq, op, `old_id`, `old_owner`, `old_changed`, `new_id`, `new_owner`, `new_changed`)
       VALUES (@nemcon_me, UUID_SHORT(), 'U', OLD.`id`, OLD.`owner`, OLD.`changed`, NEW.`id`, NEW.`owner`, NEW.`changed`);
     SET @nemcon_changed_2 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
@@ -593,7 +606,7 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_ai_pet` AFTER INSERT ON `pet` FOR EACH ROW
 BEGIN
-  IF @nemcon_capture IS NOT NULL THEN
+  IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 2)) THEN
     INSERT INTO `nemcon_image_pet` (tx, seq, op, `new_id`, `new_owner`, `new_changed`)
       VALUES (@nemcon_me, UUID_SHORT(), 'I', NEW.`id`, NEW.`owner`, NEW.`changed`);
     SET @nemcon_changed_2 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
@@ -700,7 +713,7 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_ad_pet` AFTER DELETE ON `pet` FOR EACH ROW
 BEGIN
-  IF @nemcon_capture IS NOT NULL THEN
+  IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 2)) THEN
     INSERT INTO `nemcon_image_pet` (tx, seq, op, `old_id`, `old_owner`, `old_changed`)
       VALUES (@nemcon_me, UUID_SHORT(), 'D', OLD.`id`, OLD.`owner`, OLD.`changed`);
     SET @nemcon_changed_2 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
@@ -713,41 +726,55 @@ BEGIN
   END IF;
 END
 ;;
-CREATE OR REPLACE PROCEDURE `nemcon_undo_pet` (IN of_tx BIGINT, IN of_seq BIGINT UNSIGNED)
+CREATE OR REPLACE PROCEDURE `nemcon_undo_pet` (IN of_tx BIGINT, IN of_seq BIGINT UNSIGNED, OUT problem TEXT CHARACTER SET utf8mb4)
   MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
   DECLARE nemcon_image ROW TYPE OF `nemcon_image_pet`;
-  DECLARE difference TEXT CHARACTER SET utf8mb4;
+  DECLARE difference, failure TEXT CHARACTER SET utf8mb4;
   DECLARE as_before BOOLEAN DEFAULT FALSE;
+  DECLARE CONTINUE HANDLER FOR NOT FOUND BEGIN END;
   SELECT * INTO nemcon_image FROM `nemcon_image_pet` i WHERE i.tx = of_tx AND i.seq = of_seq;
-  IF nemcon_image.op <> 'D' THEN
-    SET difference = IF(nemcon_image.op = 'I', NULL, 'it is gone');
-    SELECT CONCAT_WS('; ', IF(nemcon_image.`new_id` IS NULL OR `pet`.`id` <=> nemcon_image.`new_id`, NULL, CONCAT('id is ', IFNULL(LEFT(`pet`.`id`, 60), 'NULL'), ', the branch had left ', IFNULL(LEFT(nemcon_image.`new_id`, 60), 'NULL'), ' and found ', IFNULL(LEFT(nemcon_image.`old_id`, 60), 'NULL'))),
+  BEGIN
+    DECLARE EXIT HANDLER FOR 1020, 1205, 1213, 1021, 1030, 1037, 1038, 1041, 1114, 1197, 1206, 1047, 1290, 1836, 1053, 1317, 1927, 1969 RESIGNAL;
+    DECLARE EXIT HANDLER FOR SQLEXCEPTION GET DIAGNOSTICS CONDITION 1 failure = MESSAGE_TEXT;
+    IF nemcon_image.op <> 'D' THEN
+      SET difference = IF(nemcon_image.op = 'I', NULL, 'it is gone');
+      SELECT CONCAT_WS('; ', IF(nemcon_image.`new_id` IS NULL OR `pet`.`id` <=> nemcon_image.`new_id`, NULL, CONCAT('id is ', IFNULL(LEFT(`pet`.`id`, 60), 'NULL'), ', the branch had left ', IFNULL(LEFT(nemcon_image.`new_id`, 60), 'NULL'), ' and found ', IFNULL(LEFT(nemcon_image.`old_id`, 60), 'NULL'))),
         IF(`pet`.`owner` <=> nemcon_image.`new_owner`, NULL, CONCAT('owner is ', IFNULL(LEFT(`pet`.`owner`, 60), 'NULL'), ', the branch had left ', IFNULL(LEFT(nemcon_image.`new_owner`, 60), 'NULL'), ' and found ', IFNULL(LEFT(nemcon_image.`old_owner`, 60), 'NULL'))),
         IF(nemcon_image.`new_changed` IS NULL OR `pet`.`changed` <=> nemcon_image.`new_changed`, NULL, CONCAT('changed is ', IFNULL(LEFT(`pet`.`changed`, 60), 'NULL'), ', the branch had left ', IFNULL(LEFT(nemcon_image.`new_changed`, 60), 'NULL'), ' and found ', IFNULL(LEFT(nemcon_image.`old_changed`, 60), 'NULL'))))
-      INTO difference FROM `pet` WHERE `pet`.`id` = nemcon_image.`new_id` FOR UPDATE;
-  END IF;
-  IF nemcon_image.op <> 'I' AND IFNULL(difference, '-') <> '' OR nemcon_image.op = 'U' AND NOT (nemcon_image.`new_id` <=> nemcon_image.`old_id`) THEN -- another row may have got what was meant for this one
-    SELECT `pet`.`id` <=> nemcon_image.`old_id` AND `pet`.`owner` <=> nemcon_image.`old_owner` AND `pet`.`changed` <=> nemcon_image.`old_changed` INTO as_before FROM `pet` WHERE `pet`.`id` = nemcon_image.`old_id` FOR UPDATE;
-  END IF;
-  IF difference IS NULL AND nemcon_image.op = 'I' OR as_before THEN
-    SET as_before = TRUE; -- IGNORE has left it as it was, after its triggers had run
-  ELSE
-    IF difference <> '' THEN
-      SET difference = LEFT(CONCAT('pet', ' | ', CONCAT_WS(', ', CONCAT('id=', LEFT(IFNULL(nemcon_image.`new_id`, nemcon_image.`old_id`), 60))), ' | ', difference), 500);
-      SIGNAL SQLSTATE 'NU001' SET MYSQL_ERRNO = 30301, MESSAGE_TEXT = difference;
+        INTO difference FROM `pet` WHERE `pet`.`id` = nemcon_image.`new_id` FOR UPDATE;
     END IF;
-    SET @nemcon_restores = 2, @nemcon_of = of_tx, @nemcon_seq = of_seq;
-    CASE nemcon_image.op
-    WHEN 'I' THEN
-      DELETE FROM `pet` WHERE `pet`.`id` = nemcon_image.`new_id`;
-    WHEN 'U' THEN
-      UPDATE `pet` SET `id` = nemcon_image.`old_id`, `owner` = nemcon_image.`old_owner`, `changed` = nemcon_image.`old_changed` WHERE `pet`.`id` = nemcon_image.`new_id`;
-    ELSE
-      INSERT INTO `pet` (`id`, `owner`, `changed`) VALUES (nemcon_image.`old_id`, nemcon_image.`old_owner`, nemcon_image.`old_changed`);
-    END CASE;
-    SET @nemcon_restores = NULL;
+    IF nemcon_image.op <> 'I' AND IFNULL(difference, '-') <> '' OR nemcon_image.op = 'U' AND NOT (nemcon_image.`new_id` <=> nemcon_image.`old_id`) THEN -- another row may have got what was meant for this one
+      SELECT `pet`.`id` <=> nemcon_image.`old_id` AND `pet`.`owner` <=> nemcon_image.`old_owner` AND `pet`.`changed` <=> nemcon_image.`old_changed` INTO as_before FROM `pet` WHERE `pet`.`id` = nemcon_image.`old_id` FOR UPDATE;
+    END IF;
+    IF difference IS NULL AND nemcon_image.op = 'I' OR as_before THEN -- IGNORE has left it as it was, after its triggers had run
+      SET difference = '';
+    ELSEIF IFNULL(difference, '') = '' THEN
+      SET @nemcon_restores = 2, @nemcon_of = of_tx, @nemcon_seq = of_seq;
+      CASE nemcon_image.op
+      WHEN 'I' THEN
+        DELETE FROM `pet` WHERE `pet`.`id` = nemcon_image.`new_id`;
+      WHEN 'U' THEN
+        UPDATE `pet` SET `id` = nemcon_image.`old_id`, `owner` = nemcon_image.`old_owner`, `changed` = nemcon_image.`old_changed` WHERE `pet`.`id` = nemcon_image.`new_id`;
+      ELSE
+        INSERT INTO `pet` (`id`, `owner`, `changed`) VALUES (nemcon_image.`old_id`, nemcon_image.`old_owner`, nemcon_image.`old_changed`);
+      END CASE;
+      IF nemcon_image.op = 'I' THEN
+        SELECT 'it is still there after it was deleted' INTO failure FROM `pet` WHERE `pet`.`id` = nemcon_image.`new_id` FOR UPDATE;
+      ELSE
+        SET failure = 'it is missing after it was written';
+        SELECT CONCAT_WS('; ', IF(`pet`.`id` <=> nemcon_image.`old_id`, NULL, CONCAT('id is ', IFNULL(LEFT(`pet`.`id`, 60), 'NULL'), ' instead of ', IFNULL(LEFT(nemcon_image.`old_id`, 60), 'NULL'))),
+          IF(`pet`.`owner` <=> nemcon_image.`old_owner`, NULL, CONCAT('owner is ', IFNULL(LEFT(`pet`.`owner`, 60), 'NULL'), ' instead of ', IFNULL(LEFT(nemcon_image.`old_owner`, 60), 'NULL'))),
+          IF(`pet`.`changed` <=> nemcon_image.`old_changed`, NULL, CONCAT('changed is ', IFNULL(LEFT(`pet`.`changed`, 60), 'NULL'), ' instead of ', IFNULL(LEFT(nemcon_image.`old_changed`, 60), 'NULL'))))
+          INTO failure FROM `pet` WHERE `pet`.`id` = nemcon_image.`old_id` FOR UPDATE;
+      END IF;
+    END IF;
+  END;
+  SET @nemcon_restores = NULL;
+  IF failure <> '' THEN
+    SET difference = CONCAT('not restored: ', failure, CASE nemcon_image.op WHEN 'I' THEN '' WHEN 'U' THEN '; its UPDATE fires the application''s triggers stamp' ELSE '' END, IF(nemcon_image.op = 'I', '', CONCAT('; its old values: ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(nemcon_image.`old_id`, 60), 'NULL')), CONCAT('owner=', IFNULL(LEFT(nemcon_image.`old_owner`, 60), 'NULL')), CONCAT('changed=', IFNULL(LEFT(nemcon_image.`old_changed`, 60), 'NULL'))))));
   END IF;
+  SET problem = IF(difference <> '', CONCAT('pet', ' | ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(IFNULL(nemcon_image.`new_id`, nemcon_image.`old_id`), 60), 'NULL'))), ' | ', difference), NULL);
 END
 ;;
 CREATE OR REPLACE SQL SECURITY DEFINER VIEW `nemcon_settled_person` AS
@@ -783,27 +810,78 @@ BEGIN
   RETURN LEFT(CONCAT('another transaction holds a row that is needed', IFNULL(CONCAT(', one of: ', who), '')), 400);
 END
 ;;
-CREATE OR REPLACE PROCEDURE nemcon_undo (IN the_gtrid VARBINARY(28), IN the_bqual VARBINARY(12), IN leave_changed BOOLEAN)
+CREATE OR REPLACE PROCEDURE nemcon_restore (IN of_tx BIGINT, IN me BIGINT, IN leave_changed BOOLEAN, INOUT left_alone LONGTEXT CHARACTER SET utf8mb4)
   MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
-  DECLARE of_tx, me BIGINT;
-  DECLARE of_seq, caused_seq, before_seq BIGINT UNSIGNED;
-  DECLARE of_state CHAR(1);
-  DECLARE of_number, rounds, missing, of_images INT DEFAULT 0;
-  DECLARE done BOOLEAN DEFAULT FALSE;
-  DECLARE why, left_alone LONGTEXT DEFAULT '';
-  DECLARE code INT;
-  DECLARE wait_before INT DEFAULT @@innodb_lock_wait_timeout;
+  DECLARE of_seq, started BIGINT UNSIGNED;
+  DECLARE of_number INT;
+  DECLARE caused INT DEFAULT 0;
+  DECLARE problem TEXT CHARACTER SET utf8mb4;
   DECLARE capture_before INT DEFAULT @nemcon_capture;
   DECLARE keys_before INT DEFAULT @@foreign_key_checks;
   DECLARE zone_before VARCHAR(64) DEFAULT @@time_zone;
   DECLARE changes CURSOR FOR SELECT number, seq FROM nemcon_images WHERE tx = of_tx ORDER BY seq DESC;
-  DECLARE CONTINUE HANDLER FOR NOT FOUND SET done = TRUE;
+  DECLARE CONTINUE HANDLER FOR NOT FOUND BEGIN END;
+  DECLARE EXIT HANDLER FOR SQLEXCEPTION
+  BEGIN
+    SET @nemcon_capture = capture_before, @nemcon_undoing = NULL, @nemcon_restores = NULL, SESSION time_zone = zone_before, SESSION foreign_key_checks = keys_before;
+    RESIGNAL;
+  END;
+  SET @nemcon_capture = 2, @nemcon_undoing = 1, SESSION time_zone = '+00:00', SESSION foreign_key_checks = 0;
+  OPEN changes;
+  each_change: LOOP
+    SET of_number = NULL, caused = caused + 1;
+    IF @nemcon_capture = 2 AND started IS NOT NULL THEN
+      SELECT number, seq INTO of_number, of_seq FROM nemcon_images WHERE tx = me AND seq > started ORDER BY seq DESC LIMIT 1;
+    END IF;
+    IF of_number IS NULL THEN
+      FETCH changes INTO of_number, of_seq;
+      IF of_number IS NULL THEN LEAVE each_change; END IF;
+      SET caused = 0, started = UUID_SHORT();
+    END IF;
+    IF leave_changed THEN SAVEPOINT nemcon_change; END IF;
+    IF caused > 1000000 THEN
+      SELECT CONCAT(MAX(g.name), ' | ? | not restored: the triggers of the application fire each other without end'), NULL
+        INTO problem, started FROM nemcon_guarded_table g WHERE g.number = of_number;
+    ELSE
+      CASE of_number
+      WHEN 1 THEN CALL `nemcon_undo_person`(IF(caused > 0, me, of_tx), of_seq, problem);
+      WHEN 2 THEN CALL `nemcon_undo_pet`(IF(caused > 0, me, of_tx), of_seq, problem);
+      END CASE;
+    END IF;
+    IF problem IS NOT NULL AND leave_changed THEN
+      ROLLBACK TO SAVEPOINT nemcon_change;
+      SET left_alone = CONCAT(left_alone, REPLACE(REPLACE(problem, '\r', ' '), '\n', ' '), '\n');
+    ELSEIF problem IS NOT NULL THEN
+      SET @nemcon_problem = problem, problem = LEFT(problem, 500);
+      SIGNAL SQLSTATE 'NU001' SET MYSQL_ERRNO = 30301, MESSAGE_TEXT = problem;
+    END IF;
+    IF caused > 0 THEN
+      CASE of_number
+      WHEN 1 THEN DELETE FROM `nemcon_image_person` WHERE tx = me AND seq = of_seq;
+      WHEN 2 THEN DELETE FROM `nemcon_image_pet` WHERE tx = me AND seq = of_seq;
+      END CASE;
+    END IF;
+  END LOOP;
+  CLOSE changes;
+  SET @nemcon_capture = capture_before, @nemcon_undoing = NULL, @nemcon_restores = NULL, SESSION time_zone = zone_before, SESSION foreign_key_checks = keys_before;
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_undo (IN the_gtrid VARBINARY(28), IN the_bqual VARBINARY(12), IN leave_changed BOOLEAN)
+  MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE of_tx, me BIGINT;
+  DECLARE of_state CHAR(1);
+  DECLARE missing, of_images INT DEFAULT 0;
+  DECLARE why, left_alone LONGTEXT CHARACTER SET utf8mb4 DEFAULT '';
+  DECLARE code INT;
+  DECLARE wait_before INT DEFAULT @@innodb_lock_wait_timeout;
+  DECLARE CONTINUE HANDLER FOR NOT FOUND BEGIN END;
   DECLARE EXIT HANDLER FOR SQLEXCEPTION
   BEGIN
     GET DIAGNOSTICS CONDITION 1 code = MYSQL_ERRNO;
     ROLLBACK;
-    SET @nemcon_capture = capture_before, @nemcon_restores = NULL, SESSION innodb_lock_wait_timeout = wait_before, SESSION time_zone = zone_before, SESSION foreign_key_checks = keys_before;
+    SET SESSION innodb_lock_wait_timeout = wait_before;
     SAVEPOINT nemcon;
     IF code = 1205 THEN
       SET why = nemcon_holders();
@@ -811,7 +889,7 @@ BEGIN
     END IF;
     RESIGNAL;
   END;
-  SET @nemcon_capture = NULL, SESSION innodb_lock_wait_timeout = 2, SESSION time_zone = '+00:00', SESSION foreign_key_checks = 0;
+  SET @nemcon_problem = NULL, SESSION innodb_lock_wait_timeout = 2;
   ROLLBACK;
   SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
   START TRANSACTION;
@@ -850,58 +928,18 @@ BEGIN
       IF NOT leave_changed THEN SIGNAL SQLSTATE 'NU001' SET MYSQL_ERRNO = 30301, MESSAGE_TEXT = why; END IF;
       SET left_alone = CONCAT(why, '\n');
     END IF;
-    OPEN changes;
-    SET done = FALSE;
-    each_change: LOOP
-      FETCH changes INTO of_number, of_seq;
-      IF done THEN LEAVE each_change; END IF;
-      BEGIN
-        DECLARE EXIT HANDLER FOR 30301
-        BEGIN
-          IF NOT leave_changed THEN RESIGNAL; END IF;
-          GET DIAGNOSTICS CONDITION 1 why = MESSAGE_TEXT;
-          SET left_alone = CONCAT(left_alone, why, '\n');
-        END;
-        SET @nemcon_capture = 2, before_seq = UUID_SHORT();
-        CASE of_number
-        WHEN 1 THEN CALL `nemcon_undo_person`(of_tx, of_seq);
-        WHEN 2 THEN CALL `nemcon_undo_pet`(of_tx, of_seq);
-        END CASE;
-        CASE of_number
-        WHEN 1 THEN DELETE FROM `nemcon_image_person` WHERE tx = me AND seq > before_seq;
-        WHEN 2 THEN DELETE FROM `nemcon_image_pet` WHERE tx = me AND seq > before_seq;
-        END CASE;
-        caused: LOOP
-          SET caused_seq = NULL, rounds = rounds + 1;
-          SELECT number, seq INTO of_number, caused_seq FROM nemcon_images WHERE tx = me ORDER BY seq DESC LIMIT 1;
-          IF caused_seq IS NULL THEN LEAVE caused; END IF;
-          IF rounds > 1000000 THEN SIGNAL SQLSTATE '54000' SET MESSAGE_TEXT = 'triggers of the application go on answering each other'; END IF;
-          SET before_seq = UUID_SHORT();
-          CASE of_number
-          WHEN 1 THEN CALL `nemcon_undo_person`(me, caused_seq);
-          WHEN 2 THEN CALL `nemcon_undo_pet`(me, caused_seq);
-          END CASE;
-          CASE of_number
-          WHEN 1 THEN DELETE FROM `nemcon_image_person` WHERE tx = me AND (seq > before_seq OR seq = caused_seq);
-          WHEN 2 THEN DELETE FROM `nemcon_image_pet` WHERE tx = me AND (seq > before_seq OR seq = caused_seq);
-          END CASE;
-        END LOOP;
-        SET @nemcon_capture = NULL;
-      END;
-      SET done = FALSE;
-    END LOOP;
-    CLOSE changes;
-    DELETE FROM `nemcon_image_person` WHERE tx = of_tx;
+    CALL nemcon_restore(of_tx, me, leave_changed, left_alone);
+    DELETE FROM `nemcon_image_person` WHERE tx IN (of_tx, me);
     DELETE FROM `nemcon_gone_1_8d99534b` WHERE nemcon_tx IN (of_tx, me);
     DELETE FROM `nemcon_gone_1_12614ef5` WHERE nemcon_tx IN (of_tx, me);
     DELETE FROM `nemcon_left_1_8d99534b` WHERE nemcon_tx IN (of_tx, me);
-    DELETE FROM `nemcon_image_pet` WHERE tx = of_tx;
+    DELETE FROM `nemcon_image_pet` WHERE tx IN (of_tx, me);
     DELETE FROM `nemcon_gone_2_8d99534b` WHERE nemcon_tx IN (of_tx, me);
     UPDATE nemcon_branch SET state = 'R', worker = NULL, shipped = 2 WHERE tx = of_tx;
     SET of_state = 'R';
   END IF;
   COMMIT;
-  SET @nemcon_capture = capture_before, SESSION innodb_lock_wait_timeout = wait_before, SESSION time_zone = zone_before, SESSION foreign_key_checks = keys_before;
+  SET SESSION innodb_lock_wait_timeout = wait_before;
   SAVEPOINT nemcon;
   SELECT IFNULL(of_state, 'R') AS state, left_alone;
 END
@@ -1121,7 +1159,7 @@ BEGIN
   RETURN MD5(CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now));
 END
 ;;
-CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT 'e2bc3b1e' MODIFIES SQL DATA SQL SECURITY DEFINER
+CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '387b019a' MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
   SELECT (SELECT GROUP_CONCAT(g.name SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
     (SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR ', ') FROM (SELECT t.TABLE_NAME FROM information_schema.TABLES t WHERE t.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')

@@ -1,0 +1,19 @@
+package io.nemcon.xa.mariadb;
+
+import io.nemcon.xa.NemconDataSourceBuilder;
+import org.junit.jupiter.api.Tag;
+
+/** {@link MariaDbUndoCheckTest} with the SQL for MySQL. */
+@Tag("long")
+class MySqlUndoCheckTest extends MariaDbUndoCheckTest {
+
+    @Override
+    int port() {
+        return MySqlLike.port();
+    }
+
+    @Override
+    protected NemconDataSourceBuilder builder(String name) {
+        return super.builder(name).url(MySqlLike.url(url));
+    }
+}
