@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param table with its schema
  * @param key of the row, as {@code id=5}; empty if it is about the table
  * @param words the reason, as a sentence without its full stop
- * @param columns those whose values are not as the transaction had found them
+ * @param columns those whose values are not as the transaction had found them or, after the change, had left them
  */
 public record Difference(String table, String key, String words, List<Column> columns) {
 

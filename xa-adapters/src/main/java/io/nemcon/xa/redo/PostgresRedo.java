@@ -37,10 +37,19 @@ final class PostgresRedo implements RedoDialect {
             + " join pg_attribute a on a.attrelid = k.conrelid and a.attnum = any (k.conkey)"
             + " where k.conrelid = to_regclass(?) and k.condeferrable and k.contype in ('u', 'p') group by k.oid, k.conname";
 
-    /** Ascending sequences that number the rows of a table. */
-    private static final String SEQUENCES = "select a.attname, pg_get_serial_sequence(?, a.attname) as named"
-            + " from pg_attribute a join pg_sequence s on s.seqrelid = pg_get_serial_sequence(?, a.attname)::regclass"
-            + " where a.attrelid = to_regclass(?) and a.attnum > 0 and not a.attisdropped and s.seqincrement > 0";
+    /**
+     * Numeric columns of a table with the sequences that number them: one that the column owns, and one whose next value
+     * is the default of the column or of its domain.
+     */
+    private static final String SEQUENCES = """
+            select a.attname, s.seqrelid::regclass::text, s.seqincrement > 0, s.seqmin, s.seqmax
+            from pg_attribute a join pg_type t on t.oid = a.atttypid and t.typcategory = 'N'
+            left join pg_attrdef d on d.adrelid = a.attrelid and d.adnum = a.attnum
+            join pg_sequence s on s.seqrelid in (
+                to_regclass(pg_get_serial_sequence(a.attrelid::regclass::text, a.attname)),
+                to_regclass(replace(substring(coalesce(pg_get_expr(d.adbin, d.adrelid), pg_get_expr(t.typdefaultbin, 0))
+                    from '^[(]*nextval[(]''(.*)''::regclass[)]+(?:::[a-z]+)?$'), '''''', '''')))
+            where a.attrelid = to_regclass(?) and a.attnum > 0 and not a.attisdropped""";
 
     /** Numbers from here on are never those of transactions, nor those that an undo log from another server gets. */
     private static final long NO_TRANSACTION = 3L << 61;
@@ -228,13 +237,9 @@ final class PostgresRedo implements RedoDialect {
         for (TargetTable table : touched) {
             try (PreparedStatement statement = connection.prepareStatement(SEQUENCES)) {
                 statement.setString(1, table.name());
-                statement.setString(2, table.name());
-                statement.setString(3, table.name());
                 try (ResultSet rows = statement.executeQuery()) {
                     while (rows.next()) {
-                        String highest = "(select max(" + quoted(rows.getString(1)) + ") from " + table.name() + ")";
-                        statements.add("select setval('" + rows.getString(2).replace("'", "''") + "', " + highest
-                                + ") from " + rows.getString(2) + " where last_value < " + highest);
+                        statements.add(advance(table, rows));
                     }
                 }
             }
@@ -242,6 +247,17 @@ final class PostgresRedo implements RedoDialect {
         statements.add(
                 "select setval('nemcon.image_seq', " + place + ") from nemcon.image_seq where last_value < " + place);
         return statements;
+    }
+
+    /** Returns the statement that moves a sequence past the values of a column, given a row of {@link #SEQUENCES}. */
+    private String advance(TargetTable table, ResultSet found) throws SQLException {
+        String column = quoted(found.getString(1));
+        String sequence = found.getString(2);
+        boolean ascending = found.getBoolean(3);
+        return "select setval('" + sequence.replace("'", "''") + "', used.last) from " + sequence + " s, (select "
+                + (ascending ? "max(" : "min(") + column + ")::bigint as last from " + table.name() + " where " + column
+                + " between " + found.getLong(4) + " and " + found.getLong(5) + ") used where s.last_value "
+                + (ascending ? "<" : ">") + " used.last or s.last_value = used.last and not s.is_called";
     }
 
     @Override

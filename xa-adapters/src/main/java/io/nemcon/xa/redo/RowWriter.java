@@ -9,6 +9,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Puts changes of rows back. Each is made only if the row is, value by value, as the original change had found it.
- * Works in the local transaction that is open on its connection. Not thread-safe.
+ * Afterwards each row is compared with its new image. Works in the local transaction that is open on its connection. Not thread-safe.
  */
 final class RowWriter implements AutoCloseable {
 
@@ -26,6 +27,14 @@ final class RowWriter implements AutoCloseable {
     private static final int STATEMENTS_MAX = 500;
 
     private static final int CHECKS_MAX = 1_000_000;
+
+    /** Number of rows, and of characters in them, from which on they are compared before their branch is complete. */
+    private static final int UNCOMPARED_ROWS_MAX = 10_000;
+
+    private static final long UNCOMPARED_CHARS_MAX = 16_000_000;
+
+    /** Most rows that are remembered for differing from their new images. */
+    private static final int INEXACT_MAX = 100;
 
     private final Connection connection;
     private final RedoDialect dialect;
@@ -35,12 +44,22 @@ final class RowWriter implements AutoCloseable {
     /** Constraints to check after the branch's last change. */
     private final List<Check> checks = new ArrayList<>();
 
+    /** The last change of each row that is not compared yet, by the row that it left, or else the one it deleted. */
+    private final Map<Image, ChangedRow> uncompared = new LinkedHashMap<>();
+
+    private long uncomparedChars;
+
+    /** Rows of the current branch that differ from their new images. */
+    private final List<Difference> inexact = new ArrayList<>();
+
     private final Map<String, PreparedStatement> statements = new HashMap<>();
 
     RowWriter(Connection connection, RedoDialect dialect) {
         this.connection = connection;
         this.dialect = dialect;
     }
+
+    private record Image(TargetTable table, List<@Nullable String> values) {}
 
     private record Check(RowRule rule, List<@Nullable Object> parameters, String table, String key) {}
 
@@ -75,7 +94,56 @@ final class RowWriter implements AutoCloseable {
             return difference(table, row);
         }
         noteChecks(table, row);
+        noteImage(table, row);
         return null;
+    }
+
+    private void noteImage(TargetTable table, ChangedRow row) throws SQLException {
+        List<@Nullable String> values = row.isDelete() ? row.before() : row.after();
+        uncompared.remove(new Image(table, row.before()));
+        uncompared.put(new Image(table, values), row);
+        for (String value : values) {
+            uncomparedChars += value == null ? 0 : value.length();
+        }
+        if (uncompared.size() >= UNCOMPARED_ROWS_MAX || uncomparedChars >= UNCOMPARED_CHARS_MAX) {
+            compareImages();
+        }
+    }
+
+    /** Checks that each written row equals its new image, and that each deleted row is gone. */
+    private void compareImages() throws SQLException {
+        for (Map.Entry<Image, ChangedRow> one : uncompared.entrySet()) {
+            TargetTable table = one.getKey().table();
+            ChangedRow row = one.getValue();
+            if (inexact.size() < INEXACT_MAX && exists(table, one.getKey().values()) == row.isDelete()) {
+                inexact.add(inexact(table, row, one.getKey().values()));
+            }
+        }
+        uncompared.clear();
+        uncomparedChars = 0;
+    }
+
+    private boolean exists(TargetTable table, List<@Nullable String> row) throws SQLException {
+        List<@Nullable Object> values = new ArrayList<>();
+        PreparedStatement statement = prepared("select 1 from " + table.name() + " where " + as(table, row, values));
+        fill(statement, values);
+        try (ResultSet found = statement.executeQuery()) {
+            return found.next();
+        }
+    }
+
+    private Difference inexact(TargetTable table, ChangedRow row, List<@Nullable String> image) throws SQLException {
+        List<@Nullable String> now = read(table, image);
+        String words = row.isDelete()
+                ? "the row is still there after it was deleted"
+                : now == null
+                        ? "the row is missing after it was written"
+                        : "a trigger, a rule or a column's type has changed the row";
+        return new Difference(
+                row.table().toString(),
+                key(table, row.table(), image),
+                words,
+                now == null ? List.of() : differing(row, image, now));
     }
 
     private void noteChecks(TargetTable table, ChangedRow row) throws SQLException {
@@ -100,11 +168,12 @@ final class RowWriter implements AutoCloseable {
     }
 
     /**
-     * Checks constraints that the changes since the last call may violate. To be called when all changes of a branch
-     * are made. Returns at most {@code max} violations.
+     * Checks the rows that were changed since the last call, and the constraints that they may violate. To be called
+     * when all changes of a branch are made. Returns at most {@code max} differences.
      */
     List<Difference> broken(int max) throws SQLException {
-        List<Difference> broken = new ArrayList<>();
+        compareImages();
+        List<Difference> broken = new ArrayList<>(inexact.subList(0, Math.min(max, inexact.size())));
         for (Check check : checks) {
             PreparedStatement statement = prepared(check.rule().sql());
             fill(statement, check.parameters());
@@ -115,13 +184,16 @@ final class RowWriter implements AutoCloseable {
                 }
             }
         }
-        checks.clear();
+        forgetChecks();
         return broken;
     }
 
-    /** Drops the pending checks, because their changes were rolled back. */
+    /** Drops the pending checks, for example because their changes were rolled back. */
     void forgetChecks() {
         checks.clear();
+        uncompared.clear();
+        uncomparedChars = 0;
+        inexact.clear();
     }
 
     /** Returns the tables in which something was changed. */
@@ -164,23 +236,22 @@ final class RowWriter implements AutoCloseable {
         return execute("delete from " + table.name() + " where " + where, values);
     }
 
+    /** Assigns unchanged columns too: otherwise the server would give those with ON UPDATE a new value. */
     private int update(TargetTable table, ChangedRow row) throws SQLException {
+        if (row.before().equals(row.after())) {
+            return exists(table, row.before()) ? 1 : 0;
+        }
         List<String> changes = new ArrayList<>();
         List<@Nullable Object> values = new ArrayList<>();
         for (int i = 0; i < table.columns().size(); i++) {
             Column column = table.columns().get(i);
-            if (Objects.equals(row.before().get(i), row.after().get(i))) {
-                continue;
-            }
-            if (column.fixed()) {
+            if (!column.fixed()) {
+                changes.add(column.name() + " = " + column.value());
+                values.add(column.parameter(row.after().get(i)));
+            } else if (!Objects.equals(row.before().get(i), row.after().get(i))) {
                 int gone = delete(table, row.before());
                 return gone == 1 ? insert(table, row.after()) : gone;
             }
-            changes.add(column.name() + " = " + column.value());
-            values.add(column.parameter(row.after().get(i)));
-        }
-        if (changes.isEmpty()) { // an UPDATE that left the row as it was
-            return row.before().equals(read(table, row.before())) ? 1 : 0;
         }
         String where = as(table, row.before(), values);
         return execute("update " + table.name() + " set " + String.join(", ", changes) + " where " + where, values);
@@ -245,19 +316,24 @@ final class RowWriter implements AutoCloseable {
                     same ? "the row is there already, just as the transaction made it" : "another row has its key",
                     List.of());
         }
+        String words =
+                now.equals(row.after()) ? "the row is already as the transaction left it" : "the row has moved on";
+        return new Difference(row.table().toString(), key, words, differing(row, row.before(), now));
+    }
+
+    private static List<Difference.Column> differing(
+            ChangedRow row, List<@Nullable String> expected, List<@Nullable String> now) {
         List<Difference.Column> columns = new ArrayList<>();
         for (int i = 0; i < now.size(); i++) {
-            if (!Objects.equals(now.get(i), row.before().get(i))) {
+            if (!Objects.equals(now.get(i), expected.get(i))) {
                 columns.add(new Difference.Column(
                         row.table().columns().get(i),
-                        row.before().get(i),
+                        row.isInsert() ? null : row.before().get(i),
                         row.isDelete() ? null : row.after().get(i),
                         now.get(i)));
             }
         }
-        String words =
-                now.equals(row.after()) ? "the row is already as the transaction left it" : "the row has moved on";
-        return new Difference(row.table().toString(), key, words, columns);
+        return columns;
     }
 
     private static String key(TargetTable table, ChangedTable named, List<@Nullable String> row) {

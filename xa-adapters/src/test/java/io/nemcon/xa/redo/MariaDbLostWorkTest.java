@@ -1,5 +1,8 @@
 package io.nemcon.xa.redo;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.testkit.MariaDbCopy;
 import io.nemcon.xa.testkit.TestMariaDb;
 import java.util.LinkedHashMap;
@@ -69,6 +72,24 @@ class MariaDbLostWorkTest extends LostWorkConformance {
                         + " from orders order by region, no");
         tables.put("log", "select concat_ws(' ', id, what) from log order by id");
         return tables;
+    }
+
+    @Test
+    void aTimestampThatAnUpdateLeftUnchangedIsNotSetAgain() throws Exception {
+        backUp();
+        NemconDataSource orders = open("orders");
+        transact(orders, List.of("insert into orders (region, at) values (1, '2020-01-01')"));
+        transact(orders, List.of("update orders set note = 'same instant', at = at"));
+        transact(orders, List.of("update orders set note = 'later'"));
+        ship();
+        Map<String, List<String>> before = contents();
+        closeSources();
+        shipping.close();
+        restore();
+
+        assertThat(redo()).hasSize(3).flatExtracting(Redo.Result::differences).isEmpty();
+
+        assertThat(contents()).isEqualTo(before);
     }
 
     @Test

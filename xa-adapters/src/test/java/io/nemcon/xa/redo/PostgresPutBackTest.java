@@ -143,6 +143,49 @@ class PostgresPutBackTest {
         assertThat(TestPostgres.ask(url, "select nextval('nemcon.image_seq')")).isEqualTo("4");
     }
 
+    /** Such a trigger fires although the others are turned off. */
+    @Test
+    void aBranchStaysOutIfATriggerChangesARowThatWasPutBack() throws Exception {
+        TestPostgres.execute(
+                url,
+                "create or replace function fee() returns trigger language plpgsql as $$ begin"
+                        + " update public.account set balance = balance - 1 where id = new.account; return null; end $$",
+                "create trigger fee after insert on \"Transfer\" for each row execute function fee()",
+                "alter table \"Transfer\" enable always trigger fee");
+        ChangedRow moved = new ChangedRow(TRANSFER, ChangedRow.values(), ChangedRow.values("1", "1", null));
+
+        List<Redo.Result> results = redo(
+                false,
+                branch(1, balance("ann", 1, "100.00", "90.00"), moved),
+                branch(2, balance("bob", 2, "50.00", "60.00")));
+
+        assertThat(results).extracting(Redo.Result::isBack).containsExactly(false, true);
+        assertThat(results.get(0).differences().toString())
+                .contains("public.account id=1: a trigger, a rule or a column's type has changed the row")
+                .contains("balance is '89.00', the transaction found '100.00' and left '90.00'");
+        assertThat(balances()).isEqualTo("ann100.00 bob60.00");
+    }
+
+    @Test
+    void sequencesThatNoColumnOwnsContinueAfterTheRowsThatWerePutBack() throws Exception {
+        TestPostgres.execute(
+                url,
+                "drop sequence if exists \"it's next\", countdown cascade",
+                "create sequence \"it's next\"",
+                "create sequence countdown increment by -1",
+                "create table ticket (id int primary key default nextval('\"it''s next\"'),"
+                        + " turn bigint default nextval('countdown'), label text default 'no. ' || nextval('countdown'))");
+        ChangedTable ticket = new ChangedTable("public", "ticket", List.of("id", "turn", "label"));
+
+        assertThat(redo(
+                        false,
+                        branch(1, new ChangedRow(ticket, ChangedRow.values(), ChangedRow.values("1", "-7", "no. -6")))))
+                .allMatch(Redo.Result::isBack);
+
+        assertThat(TestPostgres.ask(url, "select nextval('\"it''s next\"') || ' ' || nextval('countdown')"))
+                .isEqualTo("2 -8");
+    }
+
     @Test
     void aRowThatHasMovedOnKeepsAllOfItsBranchOutAndNothingElse() throws Exception {
         List<Redo.Result> results = redo(
