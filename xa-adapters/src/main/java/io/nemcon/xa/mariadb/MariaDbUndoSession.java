@@ -152,7 +152,22 @@ final class MariaDbUndoSession implements UndoSession {
         answers.set();
         int how = decided ? DECIDED : triggersCount && work.isPlain() ? COUNTED : VOTED;
         String vote = vote(branch, how);
-        hasWaited = isMySql ? numbers.send(connection, vote) : numbers.run(connection, vote);
+        try {
+            hasWaited = isMySql ? numbers.send(connection, vote) : numbers.run(connection, vote);
+        } catch (SQLException e) {
+            throw RowProblems.isReport(e) ? failedRehearsal(e) : e;
+        }
+    }
+
+    private SQLException failedRehearsal(SQLException error) {
+        return new SQLException(
+                "its work could not be undone, as a rehearsal has shown: "
+                        + RowProblems.read(connection, error).getMessage()
+                        + "; put the body of the trigger that fails between IF @nemcon_undoing IS NULL THEN and END IF,"
+                        + " and run nemcon undo install",
+                error.getSQLState(),
+                error.getErrorCode(),
+                error);
     }
 
     private String vote(BranchId branch, int how) {

@@ -71,7 +71,7 @@ final class BranchProcedures {
                             SIGNAL SQLSTATE '25000' SET MYSQL_ERRNO = %2$d,
                               MESSAGE_TEXT = 'the session has lost its variables, so its work was not captured; let nothing reset it between the pool and the server';
                           END IF;
-                          RELEASE SAVEPOINT nemcon;
+                          RELEASE SAVEPOINT nemcon;%9$s
                           IF how = 2 AND @nemcon_images IS NOT NULL THEN
                             SET images_now = @nemcon_images;
                           ELSEIF how <> 1 THEN
@@ -97,7 +97,8 @@ final class BranchProcedures {
                                         SqlPieces.indented(4, count(tables)),
                                         words.mine(),
                                         words.draw(),
-                                        words.next())),
+                                        words.next(),
+                                        Rehearsal.inVote(tables))),
                 new Step(
                         "a branch that won't vote; what a statement has committed of it by the way is taken back",
                         """

@@ -20,6 +20,9 @@ final class Catalog {
     private final Connection connection;
     private final Dialect dialect;
 
+    /** The names of tables, views and routines; read when the first trigger of the application is. */
+    private @Nullable List<String> objects;
+
     Catalog(Connection connection) throws SQLException {
         this.connection = connection;
         this.dialect = ServerKind.isMySql(connection) ? new MySqlDialect(marked()) : new MariaDbDialect();
@@ -126,7 +129,7 @@ final class Catalog {
                 "SELECT COLUMN_NAME, ORDINAL_POSITION, COLUMN_TYPE, DATA_TYPE, CHARACTER_SET_NAME, COLLATION_NAME,"
                         + " IFNULL(CHARACTER_OCTET_LENGTH, 0), IS_NULLABLE = 'YES', " + dialect.generated()
                         + " = 'ALWAYS',"
-                        + " EXTRA LIKE '%on update%' FROM"
+                        + " EXTRA LIKE '%on update%', EXTRA LIKE '%auto_increment%' FROM"
                         + " information_schema.COLUMNS WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = ? AND COLUMN_NAME"
                         + " <> '" + Names.MARK + "' ORDER BY ORDINAL_POSITION",
                 row -> new Column(
@@ -139,7 +142,8 @@ final class Catalog {
                         row.getLong(7),
                         row.getBoolean(8),
                         row.getBoolean(9),
-                        row.getBoolean(10)),
+                        row.getBoolean(10),
+                        row.getBoolean(11)),
                 table);
     }
 
@@ -228,11 +232,24 @@ final class Catalog {
                 .toList();
     }
 
-    private List<WatchedTable.AppTrigger> triggers(String table) throws SQLException {
+    private List<AppTrigger> triggers(String table) throws SQLException {
         return query(
-                "SELECT TRIGGER_NAME, ACTION_TIMING, EVENT_MANIPULATION FROM information_schema.TRIGGERS WHERE"
-                        + " TRIGGER_SCHEMA = DATABASE() AND EVENT_OBJECT_TABLE = ? AND TRIGGER_NAME NOT LIKE 'nemcon\\\\_%'"
-                        + " ORDER BY ACTION_ORDER",
-                row -> new WatchedTable.AppTrigger(row.getString(1), row.getString(2), row.getString(3)), table);
+                "SELECT TRIGGER_NAME, ACTION_TIMING, EVENT_MANIPULATION, ACTION_STATEMENT FROM information_schema.TRIGGERS"
+                        + " WHERE TRIGGER_SCHEMA = DATABASE() AND EVENT_OBJECT_TABLE = ? AND TRIGGER_NAME NOT LIKE"
+                        + " 'nemcon\\\\_%' ORDER BY ACTION_ORDER",
+                row -> AppTrigger.of(row.getString(1), row.getString(2), row.getString(3), row.getString(4), objects()),
+                table);
+    }
+
+    private List<String> objects() throws SQLException {
+        if (objects == null) {
+            objects = new ArrayList<>(query(
+                    "SELECT TABLE_NAME FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE()",
+                    row -> row.getString(1)));
+            objects.addAll(query(
+                    "SELECT ROUTINE_NAME FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA = DATABASE()",
+                    row -> row.getString(1)));
+        }
+        return objects;
     }
 }

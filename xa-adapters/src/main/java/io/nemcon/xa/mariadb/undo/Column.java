@@ -25,7 +25,8 @@ record Column(
         long bytesMax,
         boolean nullable,
         boolean generated,
-        boolean stamped) {
+        boolean stamped,
+        boolean autoIncrement) {
 
     private static final Set<String> BINARY =
             Set.of("binary", "varbinary", "tinyblob", "blob", "mediumblob", "longblob");

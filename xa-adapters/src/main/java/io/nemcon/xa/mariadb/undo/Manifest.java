@@ -22,6 +22,10 @@ final class Manifest {
             "NOT EXISTS (SELECT 1 FROM information_schema.ROUTINES r WHERE r.ROUTINE_TYPE <> 'PROCEDURE'"
                     + " AND r.ROUTINE_SCHEMA NOT IN ('sys', 'mysql') AND r.ROUTINE_NAME NOT LIKE 'nemcon\\\\_%')";
 
+    /** The body of a trigger without comments and white space, which a dump does not preserve. */
+    private static final String WITHOUT_COMMENTS =
+            "REGEXP_REPLACE(ACTION_STATEMENT, '(--|#)[^\\n]*|/[*](?s:.*?)[*]/|[[:space:]]+', '')";
+
     private Manifest() {}
 
     static Step function(Dialect words) {
@@ -50,7 +54,8 @@ final class Manifest {
                         words.hash(
                                 "GROUP_CONCAT(CONSTRAINT_NAME, ' ', REFERENCED_TABLE_NAME, ' ', UPDATE_RULE, DELETE_RULE ORDER BY CONSTRAINT_NAME)"),
                         words.hash(
-                                "GROUP_CONCAT(TRIGGER_NAME, ' ', ACTION_TIMING, EVENT_MANIPULATION, ACTION_ORDER, IF(TRIGGER_NAME LIKE 'nemcon\\\\_%', ACTION_STATEMENT, '')\n"
+                                "GROUP_CONCAT(TRIGGER_NAME, ' ', ACTION_TIMING, EVENT_MANIPULATION, ACTION_ORDER, IF(TRIGGER_NAME LIKE 'nemcon\\\\_%', ACTION_STATEMENT, "
+                                        + WITHOUT_COMMENTS + ")\n"
                                         + "      ORDER BY ACTION_TIMING, EVENT_MANIPULATION, ACTION_ORDER)"),
                         words.hash("CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now)")));
     }

@@ -18,10 +18,15 @@ import java.util.Locale;
  * An update does all but what concerns parents and children before the change, so that most tables need one trigger for
  * it: each trigger opens every table that its body names. Foreign keys have to be looked at after the server has
  * checked them, which may take a wait.
+ *
+ * <p>Each of these triggers runs after those of the application. So the image of a change is newer than the images of
+ * all that the application's triggers did because of it. An undo, which begins with the newest image, thus fires those
+ * triggers while the tables that they maintain are still consistent with this one.
  */
 final class TableTriggers {
 
     private final WatchedTable table;
+    private final List<WatchedTable> all;
     private final KeyGuards keys;
     private final Dialect words;
     private final String isolation;
@@ -33,13 +38,14 @@ final class TableTriggers {
     TableTriggers(Dialect words, WatchedTable table, List<WatchedTable> all, String isolation) {
         this.words = words;
         this.table = table;
+        this.all = all;
         this.keys = new KeyGuards(words, table, all, isolation);
         this.isolation = isolation;
     }
 
     List<Step> steps() {
         String afterUpdate =
-                (isStampedLate() ? changed() : "") + (hasLateKey() ? keys.update() : "") + keys.afterUpdate();
+                (hasLateImage() ? changed() : "") + (hasLateKey() ? keys.update() : "") + keys.afterUpdate();
         return List.of(
                 trigger("BEFORE", "INSERT", beforeInsert()),
                 trigger("BEFORE", "UPDATE", beforeUpdate()),
@@ -57,23 +63,11 @@ final class TableTriggers {
     }
 
     private Step trigger(String timing, String event, String body) {
-        String place = place(timing, event);
         return new Step(
                 "",
                 "CREATE OR REPLACE TRIGGER " + name(timing, event) + " " + timing + " " + event + " ON "
-                        + table.quoted() + " FOR EACH ROW" + place + "\nBEGIN\n" + SqlPieces.indented(2, body)
+                        + table.quoted() + " FOR EACH ROW\nBEGIN\n" + SqlPieces.indented(2, body)
                         + "\nEND");
-    }
-
-    /** After what the application's own triggers do to the new row, and before what they do to others because of it. */
-    private String place(String timing, String event) {
-        return table.triggers().stream()
-                .filter(one -> timing.equals("AFTER")
-                        && one.timing().equals(timing)
-                        && one.event().equals(event))
-                .findFirst()
-                .map(first -> " PRECEDES " + SqlPieces.name(first.name()))
-                .orElse("");
     }
 
     // ---- before
@@ -99,7 +93,7 @@ final class TableTriggers {
         return beforeDelete()
                 + unlessSame(mark)
                 + asItWas("UPDATE")
-                + (isStampedLate() ? "" : changed())
+                + (hasLateImage() ? "" : changed())
                 + (hasLateKey() ? "" : keys.update());
     }
 
@@ -107,9 +101,11 @@ final class TableTriggers {
         return image("U", true, true);
     }
 
-    /** Then the image is written after the change. */
-    private boolean isStampedLate() {
-        return words.stampsLate() && isStamped();
+    /** Whether the image of an update has to be written after the change. */
+    private boolean hasLateImage() {
+        return (words.stampsLate() && isStamped())
+                || table.triggersOn("UPDATE").stream()
+                        .anyMatch(one -> one.timing().equals("AFTER"));
     }
 
     /**
@@ -128,17 +124,20 @@ final class TableTriggers {
      * word.
      */
     private String asItWas(String event) {
-        boolean changed = table.triggers().stream()
-                .anyMatch(one -> one.timing().equals("BEFORE") && one.event().equals(event));
+        boolean changed =
+                table.triggersOn(event).stream().anyMatch(one -> one.timing().equals("BEFORE"));
         return !changed
                 ? ""
                 : """
-                IF @nemcon_restores = %1$d AND EXISTS (SELECT 1 FROM nemcon_branch b WHERE b.state = 'U' AND b.worker = CONNECTION_ID()) THEN
-                  BEGIN
-                    %4$s
-                    %5$s FROM %2$s i WHERE i.tx = @nemcon_of AND i.seq = @nemcon_seq;
-                    SET %3$s;
-                  END;
+                IF @nemcon_restores = %1$d THEN
+                  SELECT COUNT(*) INTO @nemcon_may FROM nemcon_branch b WHERE b.tx = @nemcon_of AND b.state = 'U' AND b.worker = CONNECTION_ID();
+                  IF @nemcon_may > 0 OR @nemcon_of = @nemcon_me THEN
+                    BEGIN
+                      %4$s
+                      %5$s FROM %2$s i WHERE i.tx = @nemcon_of AND i.seq = @nemcon_seq;
+                      SET %3$s;
+                    END;
+                  END IF;
                 END IF;
                 """.formatted(
                                 table.number(),
@@ -210,7 +209,8 @@ final class TableTriggers {
         return "IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> " + table.number() + "))"
                 + (op.equals("U") ? marked() : "") + " THEN\n"
                 + insertImage(op, old, young, KeyGuards.ME) + "  SET " + Names.changed(table)
-                + " = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);\nEND IF;\n";
+                + " = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);\n"
+                + Rehearsal.request(table, !old ? "DELETE" : young ? "UPDATE" : "INSERT", all) + "END IF;\n";
     }
 
     private String insertImage(String op, boolean old, boolean young, String whose) {

@@ -140,7 +140,7 @@ final class TableUndo {
     }
 
     private String triggersOn(String event) {
-        String names = SqlPieces.join(table.triggersOn(event), ", ", WatchedTable.AppTrigger::name);
+        String names = SqlPieces.join(table.triggersOn(event), ", ", AppTrigger::name);
         return SqlPieces.text(names.isEmpty() ? "" : "; its " + event + " fires the application's triggers " + names);
     }
 

@@ -31,9 +31,6 @@ record WatchedTable(
         triggers = List.copyOf(triggers);
     }
 
-    /** @param timing BEFORE or AFTER */
-    record AppTrigger(String name, String timing, String event) {}
-
     String quoted() {
         return SqlPieces.name(name);
     }

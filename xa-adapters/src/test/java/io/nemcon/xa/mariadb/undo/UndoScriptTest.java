@@ -16,16 +16,16 @@ import org.junit.jupiter.api.Test;
 class UndoScriptTest {
 
     private static final Column ID = number("id", 1, false);
-    private static final Column MAIL =
-            new Column("mail", 2, "varchar(50)", "varchar", "utf8mb4", "utf8mb4_general_ci", 200, true, false, false);
+    private static final Column MAIL = new Column(
+            "mail", 2, "varchar(50)", "varchar", "utf8mb4", "utf8mb4_general_ci", 200, true, false, false, false);
     private static final Column OWNER = number("owner", 2, true);
     private static final Column CHANGED =
-            new Column("changed", 3, "timestamp(6)", "timestamp", null, null, 0, false, false, true);
+            new Column("changed", 3, "timestamp(6)", "timestamp", null, null, 0, false, false, true, false);
 
     private static final Reference OWNED = new Reference("owned", "pet", List.of("owner"), "person", List.of("id"), "");
 
     private static Column number(String name, int position, boolean nullable) {
-        return new Column(name, position, "int(11)", "int", null, null, 0, nullable, false, false);
+        return new Column(name, position, "int(11)", "int", null, null, 0, nullable, false, false, false);
     }
 
     private static UniqueKey key(String name, int number, Column column) {
@@ -39,7 +39,7 @@ class UndoScriptTest {
             List<UniqueKey> keys,
             List<Reference> toParents,
             List<Reference> toChildren,
-            List<WatchedTable.AppTrigger> triggers) {
+            List<AppTrigger> triggers) {
         return new WatchedTable(name, number, "InnoDB", false, false, columns, keys, toParents, toChildren, triggers);
     }
 
@@ -59,7 +59,7 @@ class UndoScriptTest {
                     List.of(key("PRIMARY", 1, ID)),
                     List.of(OWNED),
                     List.of(),
-                    List.of(new WatchedTable.AppTrigger("stamp", "BEFORE", "UPDATE"))));
+                    List.of(AppTrigger.of("stamp", "BEFORE", "UPDATE", "call stamp(new.changed)", List.of("stamp")))));
 
     @Test
     void whatMariaDbGetsIsWhatWasProved() throws Exception {

@@ -502,17 +502,21 @@ BEGIN
   IF NOT (NEW.`id` <=> OLD.`id` AND NEW.`owner` <=> OLD.`owner`) OR @nemcon_capture IS NOT NULL AND NOT (NEW.`id` <=> OLD.`id` AND NEW.`owner` <=> OLD.`owner` AND NEW.`changed` <=> OLD.`changed`) THEN
     SET NEW.nemcon_tx = IF(@nemcon_capture = 1, IF(OLD.nemcon_tx = -@nemcon_me, -@nemcon_me, @nemcon_me), NULL);
   END IF;
-  IF @nemcon_restores = 2 AND EXISTS (SELECT 1 FROM nemcon_branch b WHERE b.state = 'U' AND b.worker = CONNECTION_ID()) THEN
-    BEGIN
-      DECLARE nemcon_image ROW TYPE OF `nemcon_image_pet`;
-      SELECT * INTO nemcon_image FROM `nemcon_image_pet` i WHERE i.tx = @nemcon_of AND i.seq = @nemcon_seq;
-      SET NEW.`id` = nemcon_image.`old_id`, NEW.`owner` = nemcon_image.`old_owner`, NEW.`changed` = nemcon_image.`old_changed`;
-    END;
+  IF @nemcon_restores = 2 THEN
+    SELECT COUNT(*) INTO @nemcon_may FROM nemcon_branch b WHERE b.tx = @nemcon_of AND b.state = 'U' AND b.worker = CONNECTION_ID();
+    IF @nemcon_may > 0 OR @nemcon_of = @nemcon_me THEN
+      BEGIN
+        DECLARE nemcon_image ROW TYPE OF `nemcon_image_pet`;
+        SELECT * INTO nemcon_image FROM `nemcon_image_pet` i WHERE i.tx = @nemcon_of AND i.seq = @nemcon_seq;
+        SET NEW.`id` = nemcon_image.`old_id`, NEW.`owner` = nemcon_image.`old_owner`, NEW.`changed` = nemcon_image.`old_changed`;
+      END;
+    END IF;
   END IF;
   IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 2)) AND (@nemcon_capture = 2 OR ABS(NEW.nemcon_tx) = @nemcon_me) THEN
     INSERT INTO `nemcon_image_pet` (tx, seq, op, `old_id`, `old_owner`, `old_changed`, `new_id`, `new_owner`, `new_changed`)
       VALUES (@nemcon_me, UUID_SHORT(), 'U', OLD.`id`, OLD.`owner`, OLD.`changed`, NEW.`id`, NEW.`owner`, NEW.`changed`);
     SET @nemcon_changed_2 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
+    IF @nemcon_capture = 1 THEN SET @nemcon_rehearse = 1; END IF;
   END IF;
   IF NOT (OLD.`id` <=> NEW.`id`) THEN
     IF @nemcon_capture IS NOT NULL THEN
@@ -976,6 +980,18 @@ BEGIN
       MESSAGE_TEXT = 'the session has lost its variables, so its work was not captured; let nothing reset it between the pool and the server';
   END IF;
   RELEASE SAVEPOINT nemcon;
+  IF @nemcon_rehearse IS NOT NULL THEN
+    SET @nemcon_rehearse = NULL;
+    IF how <> 1 THEN
+      BEGIN
+        DECLARE unused LONGTEXT CHARACTER SET utf8mb4;
+        DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ROLLBACK; RESIGNAL; END;
+        SAVEPOINT nemcon_rehearsal;
+        CALL nemcon_restore(me, me, FALSE, unused);
+        ROLLBACK TO SAVEPOINT nemcon_rehearsal;
+      END;
+    END IF;
+  END IF;
   IF how = 2 AND @nemcon_images IS NOT NULL THEN
     SET images_now = @nemcon_images;
   ELSEIF how <> 1 THEN
@@ -1152,14 +1168,14 @@ BEGIN
     INTO keys_now FROM information_schema.STATISTICS WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = the_table AND NON_UNIQUE = 0;
   SELECT MD5(GROUP_CONCAT(CONSTRAINT_NAME, ' ', REFERENCED_TABLE_NAME, ' ', UPDATE_RULE, DELETE_RULE ORDER BY CONSTRAINT_NAME))
     INTO parents_now FROM information_schema.REFERENTIAL_CONSTRAINTS WHERE CONSTRAINT_SCHEMA = DATABASE() AND TABLE_NAME = the_table;
-  SELECT MD5(GROUP_CONCAT(TRIGGER_NAME, ' ', ACTION_TIMING, EVENT_MANIPULATION, ACTION_ORDER, IF(TRIGGER_NAME LIKE 'nemcon\\_%', ACTION_STATEMENT, '')
+  SELECT MD5(GROUP_CONCAT(TRIGGER_NAME, ' ', ACTION_TIMING, EVENT_MANIPULATION, ACTION_ORDER, IF(TRIGGER_NAME LIKE 'nemcon\\_%', ACTION_STATEMENT, REGEXP_REPLACE(ACTION_STATEMENT, '(--|#)[^\n]*|/[*](?s:.*?)[*]/|[[:space:]]+', ''))
       ORDER BY ACTION_TIMING, EVENT_MANIPULATION, ACTION_ORDER))
     INTO triggers_now FROM information_schema.TRIGGERS WHERE EVENT_OBJECT_SCHEMA = DATABASE() AND EVENT_OBJECT_TABLE = the_table;
   SET SESSION group_concat_max_len = length_before;
   RETURN MD5(CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now));
 END
 ;;
-CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '387b019a' MODIFIES SQL DATA SQL SECURITY DEFINER
+CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '93f9bd48' MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
   SELECT (SELECT GROUP_CONCAT(g.name SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
     (SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR ', ') FROM (SELECT t.TABLE_NAME FROM information_schema.TABLES t WHERE t.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')

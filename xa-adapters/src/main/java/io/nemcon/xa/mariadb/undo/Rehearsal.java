@@ -1,0 +1,45 @@
+package io.nemcon.xa.mariadb.undo;
+
+import java.util.List;
+
+/**
+ * SQL by which a branch tries its own undo before it votes, if that undo would fire a trigger of the application that
+ * may fail: one that keeps a table append-only, for example. The attempt is rolled back to a savepoint. If it fails,
+ * the branch votes no while its work can still be rolled back by the server.
+ */
+final class Rehearsal {
+
+    private Rehearsal() {}
+
+    /**
+     * Returns the statement by which a trigger asks for a rehearsal, or nothing if none is needed.
+     *
+     * @param undoneBy the event that undoes the trigger's own: INSERT, UPDATE or DELETE
+     */
+    static String request(WatchedTable table, String undoneBy, List<WatchedTable> all) {
+        return table.triggersOn(undoneBy).stream().anyMatch(trigger -> trigger.mayFailUndo(all))
+                ? "  IF @nemcon_capture = 1 THEN SET @nemcon_rehearse = 1; END IF;\n"
+                : "";
+    }
+
+    /** Returns the part of the vote. A branch that commits in one phase is never undone, and needs no rehearsal. */
+    static String inVote(List<WatchedTable> all) {
+        if (all.stream().flatMap(table -> table.triggers().stream()).noneMatch(trigger -> trigger.mayFailUndo(all))) {
+            return "";
+        }
+        return """
+
+                IF @nemcon_rehearse IS NOT NULL THEN
+                  SET @nemcon_rehearse = NULL;
+                  IF how <> 1 THEN
+                    BEGIN
+                      DECLARE unused LONGTEXT CHARACTER SET utf8mb4;
+                      DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ROLLBACK; RESIGNAL; END;
+                      SAVEPOINT nemcon_rehearsal;
+                      CALL nemcon_restore(me, me, FALSE, unused);
+                      ROLLBACK TO SAVEPOINT nemcon_rehearsal;
+                    END;
+                  END IF;
+                END IF;""".replace("\n", "\n  ");
+    }
+}
