@@ -1,6 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nemcon.core.id.ResourceName;
@@ -71,6 +72,26 @@ class MySqlUndoTest extends MariaDbUndoTest {
         assertThat(undo(voted(again, "update item set n = 3"))).isEqualTo(State.UNDONE);
         commit(voted(again, "update item set n = 4"));
         execute("update item set n = 5");
+    }
+
+    /** MySQL sets the timestamp of a row in which NULL is assigned to a null column that has a default value. */
+    @Test
+    void anUpdateOfSeveralTablesLeavesNoTimestampThatCannotBeUndone() throws Exception {
+        assumeTrue(MySqlLike.isReal(), "MariaDB sets no such timestamp");
+        NemconDataSource orders = watched(
+                "create table item (id int primary key, n int default 5, changed timestamp(6) not null"
+                        + " default current_timestamp(6) on update current_timestamp(6))",
+                "insert into item (id, n) values (1, null), (2, 2)");
+        String before = all("item", "account");
+        String update = "update account a join item i on i.id = a.id set a.balance = 0, i.n = null";
+
+        transactions.begin();
+        assertThatThrownBy(() -> execute(orders, update)).hasMessageContaining("update item in a statement of its own");
+        transactions.rollback();
+
+        assertThat(undo(voted(orders, update + " where i.id = 2", "update item set n = null")))
+                .isEqualTo(State.UNDONE);
+        assertThat(all("item", "account")).isEqualTo(before);
     }
 
     private List<String> findings(String login) {

@@ -25,7 +25,9 @@ final class BranchProcedures {
      * them too, which costs less, but can't notice when a statement is undone.
      */
     private static String count(List<WatchedTable> tables) {
-        return SqlPieces.join(tables, "\n", table -> """
+        return tables.isEmpty()
+                ? "BEGIN END;"
+                : SqlPieces.join(tables, "\n", table -> """
                 IF %1$s IS NOT NULL THEN
                   SELECT images_now + COUNT(*), NULL INTO images_now, %1$s FROM %2$s i WHERE i.tx = me;
                 END IF;""".formatted(Names.changed(table), Names.image(table)));

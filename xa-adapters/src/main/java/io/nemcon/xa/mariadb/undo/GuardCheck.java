@@ -23,6 +23,10 @@ final class GuardCheck {
     private GuardCheck() {}
 
     /**
+     * The first read of the branch's state may be as old as the transaction, and is skipped under SERIALIZABLE, where
+     * it would lock. A branch without news never voted, or ended long ago. The SQL has no comments: the client that
+     * loads a dump removes them, and the trigger would then differ from the manifest.
+     *
      * @param words the server's SQL
      * @param isolation the server's variable that tells the isolation level
      * @param what an expression that says in words what belongs to the other: {@code row id=5 of accounts}
@@ -30,13 +34,13 @@ final class GuardCheck {
     static String sql(Dialect words, String isolation, String what) {
         return """
             SET @nemcon_state = NULL;
-            IF %1$s <> 'SERIALIZABLE' THEN -- there even a plain read would lock
+            IF %1$s <> 'SERIALIZABLE' THEN
               SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
             END IF;
-            IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN -- or so it was when this transaction began
+            IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
               SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
               %8$s
-              look: WHILE @nemcon_behind IS NOT NULL DO -- else it never voted, or is over for long
+              look: WHILE @nemcon_behind IS NOT NULL DO
             %7$s
                 IF @nemcon_state = 'C' THEN LEAVE look; END IF;
                 IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > %2$d, %3$d, @@innodb_lock_wait_timeout) THEN

@@ -55,7 +55,15 @@ public final class MariaDbUndoSchema implements UndoSchema {
                 numbers.put(name, ++next);
             }
         }
-        List<WatchedTable> tables = catalog.tables(numbers);
+        List<WatchedTable> tables = new ArrayList<>(catalog.tables(numbers));
+        List<String> notes = new ArrayList<>();
+        for (WatchedTable table : List.copyOf(tables)) {
+            if (choice.tables().isEmpty() && !before.containsKey(table.name()) && mayBeLeftOut(table)) {
+                tables.remove(table);
+                numbers.remove(table.name());
+                notes.add(Notes.leftOut(table, kept));
+            }
+        }
         refusals.addAll(Refusals.of(tables, !kept));
         if (!refusals.isEmpty()) {
             return new Script(List.of(), refusals, List.of());
@@ -64,7 +72,7 @@ public final class MariaDbUndoSchema implements UndoSchema {
                 && !before.isEmpty()
                 && (kept || isOfThisRelease(catalog, tables))
                 && verify(connection).isEmpty()) {
-            return new Script(rights(tables, choice.roles(), kept), List.of(), List.of());
+            return new Script(rights(tables, choice.roles(), kept), List.of(), notes);
         }
         List<Step> outdated = new ArrayList<>();
         if ("0".equals(undecided(catalog))) {
@@ -81,7 +89,15 @@ public final class MariaDbUndoSchema implements UndoSchema {
         }
         List<Step> steps = new ArrayList<>(steps(catalog, tables, choice));
         steps.addAll(0, outdated);
-        return new Script(steps, List.of(), Notes.of(catalog, tables));
+        notes.addAll(Notes.of(catalog, tables));
+        return new Script(steps, List.of(), notes);
+    }
+
+    /** A table that a foreign key ties to another one can't be left out: its rows could keep an undo from finishing. */
+    private static boolean mayBeLeftOut(WatchedTable table) {
+        return !table.hasRowKey()
+                && table.toParents().isEmpty()
+                && table.toChildren().isEmpty();
     }
 
     private static boolean isOfThisRelease(Catalog catalog, List<WatchedTable> tables) throws SQLException {
@@ -150,8 +166,8 @@ public final class MariaDbUndoSchema implements UndoSchema {
         List<Step> steps = new ArrayList<>();
         steps.add(new Step(
                 "",
-                "DELETE FROM nemcon_guarded_table WHERE name NOT IN ("
-                        + SqlPieces.join(tables, ", ", table -> SqlPieces.text(table.name())) + ")"));
+                "DELETE FROM nemcon_guarded_table WHERE name NOT IN (''"
+                        + SqlPieces.join(tables, "", table -> ", " + SqlPieces.text(table.name())) + ")"));
         for (WatchedTable table : tables) {
             String name = SqlPieces.text(table.name());
             steps.add(new Step(
@@ -222,7 +238,7 @@ public final class MariaDbUndoSchema implements UndoSchema {
     @Override
     public List<Difference> verify(Connection connection) throws SQLException {
         Catalog catalog = new Catalog(connection);
-        if (catalog.watched().isEmpty()) {
+        if (catalog.watched().isEmpty() && Manifest.installedRelease(catalog) == null) {
             return List.of(new Difference("", "there is no undo log in this database", Differences.MEND));
         }
         List<String> changed = catalog.query(

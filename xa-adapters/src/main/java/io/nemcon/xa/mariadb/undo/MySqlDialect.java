@@ -25,9 +25,6 @@ final class MySqlDialect implements Dialect {
     private static final Pattern REPLACING =
             Pattern.compile("(?s)CREATE OR REPLACE ((?:TRIGGER|PROCEDURE|FUNCTION) (`(?:[^`]|``)+`|\\w+).*)");
 
-    /** Longest MESSAGE_TEXT that SIGNAL accepts in strict mode. */
-    private static final int MESSAGE_MAX = 128;
-
     private static final Pattern MESSAGE = Pattern.compile("MESSAGE_TEXT = '((?:[^']|'')*)'");
 
     /** Matches local variables only: {@link #refusal} has cut the one of the session. */
@@ -118,7 +115,7 @@ final class MySqlDialect implements Dialect {
     public String refusal(String what) {
         return "LEFT(CONCAT(IF(@nemcon_state = 'U', 'being undone: ', 'not decided yet: '),"
                 + " IFNULL(REPLACE(REPLACE(@nemcon_whose, ' of application ', ' of '), ', begun ', ', '), 'a younger transaction'), ': ', "
-                + what + "), " + MESSAGE_MAX + ")";
+                + what + "), " + SqlPieces.MESSAGE_MAX + ")";
     }
 
     // ---- images: a variable for each column, called like that
@@ -218,7 +215,7 @@ final class MySqlDialect implements Dialect {
 
     /**
      * In an UPDATE of several tables. That also stamps a row in which a NULL became NULL again and the column's default
-     * is a value. Nothing before the change can tell, so this stamp alone is not undone.
+     * is a value. Nothing before the change can tell, so a branch's statement is refused afterwards.
      */
     @Override
     public boolean stampsLate() {
@@ -279,9 +276,12 @@ final class MySqlDialect implements Dialect {
         String cut = MESSAGE.matcher(sql).replaceAll(text -> {
             String words = text.group(1).replace("''", "'");
             return Matcher.quoteReplacement("MESSAGE_TEXT = "
-                    + SqlPieces.text(words.length() <= MESSAGE_MAX ? words : words.substring(0, MESSAGE_MAX)));
+                    + SqlPieces.text(
+                            words.length() <= SqlPieces.MESSAGE_MAX
+                                    ? words
+                                    : words.substring(0, SqlPieces.MESSAGE_MAX)));
         });
-        return MESSAGE_IN_VARIABLE.matcher(cut).replaceAll("SET $2 = LEFT($2, " + MESSAGE_MAX + "); $1$2");
+        return MESSAGE_IN_VARIABLE.matcher(cut).replaceAll("SET $2 = LEFT($2, " + SqlPieces.MESSAGE_MAX + "); $1$2");
     }
 
     /** DROP PROCEDURE removes the rights on it. Those on the view remain, and were given to the same users. */

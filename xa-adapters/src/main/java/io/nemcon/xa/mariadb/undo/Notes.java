@@ -14,6 +14,13 @@ final class Notes {
 
     private Notes() {}
 
+    /** @param redoOnly whether the installation captures for the redo log and guards nothing */
+    static String leftOut(WatchedTable table, boolean redoOnly) {
+        return "table " + table.name() + " is left out: it has no primary key, so "
+                + (redoOnly ? "the redo log lacks its changes" : "transactions in undo mode can't write to it")
+                + "; ALTER TABLE " + table.quoted() + " ADD PRIMARY KEY (...), and install again";
+    }
+
     static List<String> of(Catalog catalog, List<WatchedTable> tables) throws SQLException {
         List<String> notes = new ArrayList<>();
         String version = String.valueOf(catalog.text("SELECT VERSION()"));

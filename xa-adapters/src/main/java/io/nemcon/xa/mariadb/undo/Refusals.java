@@ -29,9 +29,7 @@ final class Refusals {
                         "is system-versioned, and its history would keep what was undone",
                         "leave it out, or ALTER TABLE " + table.quoted() + " DROP SYSTEM VERSIONING"));
             }
-            if (table.keys().isEmpty()
-                    || table.rowKey().parts().stream()
-                            .anyMatch(part -> part.column().nullable() || part.prefix() > 0)) {
+            if (!table.hasRowKey()) {
                 refusals.add(new Difference(
                         table.name(),
                         "has no primary key, and a row has to be found again",

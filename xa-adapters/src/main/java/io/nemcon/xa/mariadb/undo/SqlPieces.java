@@ -7,6 +7,9 @@ import java.util.stream.Collectors;
 /** Small pieces of MariaDB's SQL. */
 final class SqlPieces {
 
+    /** Longest MESSAGE_TEXT that MySQL's SIGNAL accepts in strict mode. */
+    static final int MESSAGE_MAX = 128;
+
     private SqlPieces() {}
 
     /** An identifier, whatever it holds. */
@@ -22,6 +25,12 @@ final class SqlPieces {
         }
         byte[] bytes = value.getBytes(java.nio.charset.StandardCharsets.UTF_8);
         return "_utf8mb4 X'" + java.util.HexFormat.of().formatHex(bytes) + "'";
+    }
+
+    /** A literal for MESSAGE_TEXT: in ASCII, and no longer than MySQL allows. */
+    static String message(String text) {
+        String plain = text.replaceAll("[^\\x20-\\x5b\\x5d-\\x7e]", "?");
+        return text(plain.substring(0, Math.min(plain.length(), MESSAGE_MAX)));
     }
 
     static <T> String join(List<T> items, String between, Function<T, String> each) {

@@ -25,6 +25,8 @@ import java.util.Locale;
  */
 final class TableTriggers {
 
+    private static final int UNKNOWN_COLUMN = 1054;
+
     private final WatchedTable table;
     private final List<WatchedTable> all;
     private final KeyGuards keys;
@@ -44,22 +46,49 @@ final class TableTriggers {
     }
 
     List<Step> steps() {
-        String afterUpdate =
-                (hasLateImage() ? changed() : "") + (hasLateKey() ? keys.update() : "") + keys.afterUpdate();
+        String afterUpdate = refuseLateStamp()
+                + (hasLateImage() ? changed() : "")
+                + (hasLateKey() ? keys.update() : "")
+                + keys.afterUpdate();
         return List.of(
                 trigger("BEFORE", "INSERT", beforeInsert()),
-                trigger("BEFORE", "UPDATE", beforeUpdate()),
-                trigger("BEFORE", "DELETE", beforeDelete()),
-                trigger("AFTER", "INSERT", afterInsert()),
+                guard("BEFORE", "UPDATE", beforeUpdate()),
+                guard("BEFORE", "DELETE", beforeDelete()),
+                guard("AFTER", "INSERT", afterInsert()),
                 afterUpdate.isEmpty()
                         ? new Step("", "DROP TRIGGER IF EXISTS " + name("AFTER", "UPDATE"))
-                        : trigger("AFTER", "UPDATE", afterUpdate),
-                trigger("AFTER", "DELETE", afterDelete()));
+                        : guard("AFTER", "UPDATE", afterUpdate),
+                guard("AFTER", "DELETE", afterDelete()));
     }
 
     private String name(String timing, String event) {
         return Names.of(
                 (timing.equals("BEFORE") ? "b" : "a") + event.substring(0, 1).toLowerCase(Locale.ROOT), table);
+    }
+
+    /**
+     * A migration may drop or rename a column that the trigger names, and then write to the table. That is allowed as
+     * long as no branch is undecided, because then there is nothing to guard. A branch's own write is refused.
+     */
+    private Step guard(String timing, String event, String body) {
+        return trigger(
+                timing,
+                event,
+                """
+                DECLARE EXIT HANDLER FOR %1$d
+                BEGIN
+                  IF @nemcon_capture IS NULL THEN
+                    SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
+                  END IF;
+                  IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+                    SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = %1$d, MESSAGE_TEXT = %2$s;
+                  END IF;
+                END;
+                """.formatted(
+                                UNKNOWN_COLUMN,
+                                SqlPieces.message("run nemcon undo install: a column was dropped or renamed in table "
+                                        + table.name() + " or a related one"))
+                        + body);
     }
 
     private Step trigger(String timing, String event, String body) {
@@ -157,14 +186,47 @@ final class TableTriggers {
     /**
      * The mark alone would make a change of an UPDATE that changes nothing, and the server would count and stamp it. A
      * trigger can't tell the server's stamp from one that the statement has set, so a branch takes it for a change.
+     * Other writers only clear the mark of a decided branch, so they may skip that if a column has been dropped.
      */
     private String unlessSame(String mark) {
         List<Column> others =
                 table.written().stream().filter(column -> !column.stamped()).toList();
         String changed = "NOT (" + same(others) + ")";
-        return "IF " + changed
-                + (isStamped() ? " OR @nemcon_capture IS NOT NULL AND NOT (" + same(table.written()) + ")" : "")
-                + " THEN\n  " + mark + "END IF;\n";
+        return """
+                IF @nemcon_capture IS NOT NULL OR OLD.%1$s IS NOT NULL THEN
+                  BEGIN
+                    DECLARE EXIT HANDLER FOR %2$d IF @nemcon_capture IS NOT NULL THEN RESIGNAL; END IF;
+                    IF %3$s THEN
+                      %4$s
+                    END IF;
+                  END;
+                END IF;
+                """.formatted(
+                        Names.MARK,
+                        UNKNOWN_COLUMN,
+                        changed
+                                + (isStamped()
+                                        ? " OR @nemcon_capture IS NOT NULL AND NOT (" + same(table.written()) + ")"
+                                        : ""),
+                        mark.strip());
+    }
+
+    /** Refuses an update whose only change is a timestamp that the server set after the row could have been marked. */
+    private String refuseLateStamp() {
+        List<Column> stamps = table.written().stream().filter(Column::stamped).toList();
+        if (!words.stampsLate() || stamps.isEmpty()) {
+            return "";
+        }
+        return """
+                IF @nemcon_capture = 1 AND NOT (ABS(NEW.%s) <=> %s) AND NOT (%s) THEN
+                  SIGNAL SQLSTATE '27000' SET MESSAGE_TEXT = %s;
+                END IF;
+                """.formatted(
+                        Names.MARK,
+                        KeyGuards.ME,
+                        same(stamps),
+                        SqlPieces.message("MySQL has set a timestamp that can't be undone; update " + table.name()
+                                + " in a statement of its own"));
     }
 
     private static String same(List<Column> columns) {

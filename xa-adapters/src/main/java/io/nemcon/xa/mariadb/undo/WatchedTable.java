@@ -61,6 +61,12 @@ record WatchedTable(
                 .toList();
     }
 
+    /** Whether {@link #rowKey} identifies every row. */
+    boolean hasRowKey() {
+        return !keys.isEmpty()
+                && rowKey().parts().stream().noneMatch(part -> part.column().nullable() || part.prefix() > 0);
+    }
+
     /** Key by which a row is found; tables without one are refused. */
     UniqueKey rowKey() {
         return keys.get(0);

@@ -69,7 +69,9 @@ class MariaDbEscapesTest {
         ENGINE.execute(
                 "odd", "create table keyless (id int)", "create table myisam (id int primary key) engine=MyISAM");
 
-        assertThatThrownBy(() -> ENGINE.install("odd")).hasMessageContainingAll("keyless", "myisam", "MyISAM");
+        assertThatThrownBy(() -> ENGINE.install("odd", "keyless", "myisam"))
+                .hasMessageContainingAll("keyless", "myisam", "MyISAM");
+        assertThatThrownBy(() -> ENGINE.install("odd")).hasMessageContainingAll("myisam", "MyISAM");
     }
 
     @Test

@@ -105,17 +105,26 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_bu_person` BEFORE UPDATE ON `person` FOR EACH ROW
 BEGIN
+  DECLARE EXIT HANDLER FOR 1054
+  BEGIN
+    IF @nemcon_capture IS NULL THEN
+      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
+    END IF;
+    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one';
+    END IF;
+  END;
   SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
   IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
     SET @nemcon_guard = ABS(OLD.nemcon_tx);
     SET @nemcon_state = NULL;
-    IF @@transaction_isolation <> 'SERIALIZABLE' THEN -- there even a plain read would lock
+    IF @@transaction_isolation <> 'SERIALIZABLE' THEN
       SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
     END IF;
-    IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN -- or so it was when this transaction began
+    IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
       SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
       SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-      look: WHILE @nemcon_behind IS NOT NULL DO -- else it never voted, or is over for long
+      look: WHILE @nemcon_behind IS NOT NULL DO
         SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
         SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
         WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
@@ -138,8 +147,13 @@ BEGIN
       END WHILE;
     END IF;
   END IF;
-  IF NOT (NEW.`id` <=> OLD.`id` AND BINARY NEW.`mail` <=> BINARY OLD.`mail`) THEN
-    SET NEW.nemcon_tx = IF(@nemcon_capture = 1, IF(OLD.nemcon_tx = -@nemcon_me OR NOT (NEW.`id` <=> OLD.`id`), -@nemcon_me, @nemcon_me), NULL);
+  IF @nemcon_capture IS NOT NULL OR OLD.nemcon_tx IS NOT NULL THEN
+    BEGIN
+      DECLARE EXIT HANDLER FOR 1054 IF @nemcon_capture IS NOT NULL THEN RESIGNAL; END IF;
+      IF NOT (NEW.`id` <=> OLD.`id` AND BINARY NEW.`mail` <=> BINARY OLD.`mail`) THEN
+        SET NEW.nemcon_tx = IF(@nemcon_capture = 1, IF(OLD.nemcon_tx = -@nemcon_me OR NOT (NEW.`id` <=> OLD.`id`), -@nemcon_me, @nemcon_me), NULL);
+      END IF;
+    END;
   END IF;
   IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) AND (@nemcon_capture = 2 OR ABS(NEW.nemcon_tx) = @nemcon_me) THEN
     INSERT INTO `nemcon_image_person` (tx, seq, op, `old_id`, `old_mail`, `new_id`, `new_mail`)
@@ -176,13 +190,13 @@ BEGIN
       END CASE;
       IF @nemcon_guard <> IFNULL(@nemcon_me, 0) THEN
         SET @nemcon_state = NULL;
-        IF @@transaction_isolation <> 'SERIALIZABLE' THEN -- there even a plain read would lock
+        IF @@transaction_isolation <> 'SERIALIZABLE' THEN
           SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
         END IF;
-        IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN -- or so it was when this transaction began
+        IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
           SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
           SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-          look: WHILE @nemcon_behind IS NOT NULL DO -- else it never voted, or is over for long
+          look: WHILE @nemcon_behind IS NOT NULL DO
             SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
             SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
             WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
@@ -211,17 +225,26 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_bd_person` BEFORE DELETE ON `person` FOR EACH ROW
 BEGIN
+  DECLARE EXIT HANDLER FOR 1054
+  BEGIN
+    IF @nemcon_capture IS NULL THEN
+      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
+    END IF;
+    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one';
+    END IF;
+  END;
   SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
   IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
     SET @nemcon_guard = ABS(OLD.nemcon_tx);
     SET @nemcon_state = NULL;
-    IF @@transaction_isolation <> 'SERIALIZABLE' THEN -- there even a plain read would lock
+    IF @@transaction_isolation <> 'SERIALIZABLE' THEN
       SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
     END IF;
-    IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN -- or so it was when this transaction began
+    IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
       SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
       SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-      look: WHILE @nemcon_behind IS NOT NULL DO -- else it never voted, or is over for long
+      look: WHILE @nemcon_behind IS NOT NULL DO
         SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
         SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
         WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
@@ -248,6 +271,15 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_ai_person` AFTER INSERT ON `person` FOR EACH ROW
 BEGIN
+  DECLARE EXIT HANDLER FOR 1054
+  BEGIN
+    IF @nemcon_capture IS NULL THEN
+      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
+    END IF;
+    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one';
+    END IF;
+  END;
   IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) THEN
     INSERT INTO `nemcon_image_person` (tx, seq, op, `new_id`, `new_mail`)
       VALUES (@nemcon_me, UUID_SHORT(), 'I', NEW.`id`, NEW.`mail`);
@@ -274,13 +306,13 @@ BEGIN
     END CASE;
     IF @nemcon_guard <> IFNULL(@nemcon_me, 0) THEN
       SET @nemcon_state = NULL;
-      IF @@transaction_isolation <> 'SERIALIZABLE' THEN -- there even a plain read would lock
+      IF @@transaction_isolation <> 'SERIALIZABLE' THEN
         SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
       END IF;
-      IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN -- or so it was when this transaction began
+      IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
         SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
         SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-        look: WHILE @nemcon_behind IS NOT NULL DO -- else it never voted, or is over for long
+        look: WHILE @nemcon_behind IS NOT NULL DO
           SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
           SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
           WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
@@ -308,6 +340,15 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_au_person` AFTER UPDATE ON `person` FOR EACH ROW
 BEGIN
+  DECLARE EXIT HANDLER FOR 1054
+  BEGIN
+    IF @nemcon_capture IS NULL THEN
+      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
+    END IF;
+    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one';
+    END IF;
+  END;
   IF NOT (NEW.`id` <=> OLD.`id`) THEN
     SET @nemcon_look = 0, @nemcon_below = NULL;
     WHILE @nemcon_look < 1 DO
@@ -321,13 +362,13 @@ BEGIN
       END CASE;
       IF @nemcon_guard <> IFNULL(@nemcon_me, 0) THEN
         SET @nemcon_state = NULL;
-        IF @@transaction_isolation <> 'SERIALIZABLE' THEN -- there even a plain read would lock
+        IF @@transaction_isolation <> 'SERIALIZABLE' THEN
           SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
         END IF;
-        IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN -- or so it was when this transaction began
+        IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
           SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
           SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-          look: WHILE @nemcon_behind IS NOT NULL DO -- else it never voted, or is over for long
+          look: WHILE @nemcon_behind IS NOT NULL DO
             SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
             SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
             WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
@@ -356,6 +397,15 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_ad_person` AFTER DELETE ON `person` FOR EACH ROW
 BEGIN
+  DECLARE EXIT HANDLER FOR 1054
+  BEGIN
+    IF @nemcon_capture IS NULL THEN
+      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
+    END IF;
+    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one';
+    END IF;
+  END;
   IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) THEN
     INSERT INTO `nemcon_image_person` (tx, seq, op, `old_id`, `old_mail`)
       VALUES (@nemcon_me, UUID_SHORT(), 'D', OLD.`id`, OLD.`mail`);
@@ -377,13 +427,13 @@ BEGIN
     END CASE;
     IF @nemcon_guard <> IFNULL(@nemcon_me, 0) THEN
       SET @nemcon_state = NULL;
-      IF @@transaction_isolation <> 'SERIALIZABLE' THEN -- there even a plain read would lock
+      IF @@transaction_isolation <> 'SERIALIZABLE' THEN
         SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
       END IF;
-      IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN -- or so it was when this transaction began
+      IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
         SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
         SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-        look: WHILE @nemcon_behind IS NOT NULL DO -- else it never voted, or is over for long
+        look: WHILE @nemcon_behind IS NOT NULL DO
           SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
           SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
           WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
@@ -466,17 +516,26 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_bu_pet` BEFORE UPDATE ON `pet` FOR EACH ROW
 BEGIN
+  DECLARE EXIT HANDLER FOR 1054
+  BEGIN
+    IF @nemcon_capture IS NULL THEN
+      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
+    END IF;
+    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one';
+    END IF;
+  END;
   SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
   IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
     SET @nemcon_guard = ABS(OLD.nemcon_tx);
     SET @nemcon_state = NULL;
-    IF @@transaction_isolation <> 'SERIALIZABLE' THEN -- there even a plain read would lock
+    IF @@transaction_isolation <> 'SERIALIZABLE' THEN
       SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
     END IF;
-    IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN -- or so it was when this transaction began
+    IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
       SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
       SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-      look: WHILE @nemcon_behind IS NOT NULL DO -- else it never voted, or is over for long
+      look: WHILE @nemcon_behind IS NOT NULL DO
         SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
         SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
         WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
@@ -499,8 +558,13 @@ BEGIN
       END WHILE;
     END IF;
   END IF;
-  IF NOT (NEW.`id` <=> OLD.`id` AND NEW.`owner` <=> OLD.`owner`) OR @nemcon_capture IS NOT NULL AND NOT (NEW.`id` <=> OLD.`id` AND NEW.`owner` <=> OLD.`owner` AND NEW.`changed` <=> OLD.`changed`) THEN
-    SET NEW.nemcon_tx = IF(@nemcon_capture = 1, IF(OLD.nemcon_tx = -@nemcon_me, -@nemcon_me, @nemcon_me), NULL);
+  IF @nemcon_capture IS NOT NULL OR OLD.nemcon_tx IS NOT NULL THEN
+    BEGIN
+      DECLARE EXIT HANDLER FOR 1054 IF @nemcon_capture IS NOT NULL THEN RESIGNAL; END IF;
+      IF NOT (NEW.`id` <=> OLD.`id` AND NEW.`owner` <=> OLD.`owner`) OR @nemcon_capture IS NOT NULL AND NOT (NEW.`id` <=> OLD.`id` AND NEW.`owner` <=> OLD.`owner` AND NEW.`changed` <=> OLD.`changed`) THEN
+        SET NEW.nemcon_tx = IF(@nemcon_capture = 1, IF(OLD.nemcon_tx = -@nemcon_me, -@nemcon_me, @nemcon_me), NULL);
+      END IF;
+    END;
   END IF;
   IF @nemcon_restores = 2 THEN
     SELECT COUNT(*) INTO @nemcon_may FROM nemcon_branch b WHERE b.tx = @nemcon_of AND b.state = 'U' AND b.worker = CONNECTION_ID();
@@ -538,13 +602,13 @@ BEGIN
       END CASE;
       IF @nemcon_guard <> IFNULL(@nemcon_me, 0) THEN
         SET @nemcon_state = NULL;
-        IF @@transaction_isolation <> 'SERIALIZABLE' THEN -- there even a plain read would lock
+        IF @@transaction_isolation <> 'SERIALIZABLE' THEN
           SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
         END IF;
-        IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN -- or so it was when this transaction began
+        IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
           SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
           SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-          look: WHILE @nemcon_behind IS NOT NULL DO -- else it never voted, or is over for long
+          look: WHILE @nemcon_behind IS NOT NULL DO
             SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
             SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
             WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
@@ -573,17 +637,26 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_bd_pet` BEFORE DELETE ON `pet` FOR EACH ROW
 BEGIN
+  DECLARE EXIT HANDLER FOR 1054
+  BEGIN
+    IF @nemcon_capture IS NULL THEN
+      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
+    END IF;
+    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one';
+    END IF;
+  END;
   SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
   IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
     SET @nemcon_guard = ABS(OLD.nemcon_tx);
     SET @nemcon_state = NULL;
-    IF @@transaction_isolation <> 'SERIALIZABLE' THEN -- there even a plain read would lock
+    IF @@transaction_isolation <> 'SERIALIZABLE' THEN
       SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
     END IF;
-    IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN -- or so it was when this transaction began
+    IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
       SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
       SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-      look: WHILE @nemcon_behind IS NOT NULL DO -- else it never voted, or is over for long
+      look: WHILE @nemcon_behind IS NOT NULL DO
         SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
         SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
         WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
@@ -610,6 +683,15 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_ai_pet` AFTER INSERT ON `pet` FOR EACH ROW
 BEGIN
+  DECLARE EXIT HANDLER FOR 1054
+  BEGIN
+    IF @nemcon_capture IS NULL THEN
+      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
+    END IF;
+    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one';
+    END IF;
+  END;
   IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 2)) THEN
     INSERT INTO `nemcon_image_pet` (tx, seq, op, `new_id`, `new_owner`, `new_changed`)
       VALUES (@nemcon_me, UUID_SHORT(), 'I', NEW.`id`, NEW.`owner`, NEW.`changed`);
@@ -631,13 +713,13 @@ BEGIN
     END CASE;
     IF @nemcon_guard <> IFNULL(@nemcon_me, 0) THEN
       SET @nemcon_state = NULL;
-      IF @@transaction_isolation <> 'SERIALIZABLE' THEN -- there even a plain read would lock
+      IF @@transaction_isolation <> 'SERIALIZABLE' THEN
         SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
       END IF;
-      IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN -- or so it was when this transaction began
+      IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
         SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
         SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-        look: WHILE @nemcon_behind IS NOT NULL DO -- else it never voted, or is over for long
+        look: WHILE @nemcon_behind IS NOT NULL DO
           SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
           SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
           WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
@@ -665,6 +747,15 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_au_pet` AFTER UPDATE ON `pet` FOR EACH ROW
 BEGIN
+  DECLARE EXIT HANDLER FOR 1054
+  BEGIN
+    IF @nemcon_capture IS NULL THEN
+      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
+    END IF;
+    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one';
+    END IF;
+  END;
   IF NOT (NEW.`owner` <=> OLD.`owner`) THEN
     IF @nemcon_capture IS NOT NULL THEN
       IF NOT (NEW.`owner` <=> OLD.`owner`) AND OLD.`owner` IS NOT NULL THEN
@@ -682,13 +773,13 @@ BEGIN
       END CASE;
       IF @nemcon_guard <> IFNULL(@nemcon_me, 0) THEN
         SET @nemcon_state = NULL;
-        IF @@transaction_isolation <> 'SERIALIZABLE' THEN -- there even a plain read would lock
+        IF @@transaction_isolation <> 'SERIALIZABLE' THEN
           SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
         END IF;
-        IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN -- or so it was when this transaction began
+        IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
           SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
           SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-          look: WHILE @nemcon_behind IS NOT NULL DO -- else it never voted, or is over for long
+          look: WHILE @nemcon_behind IS NOT NULL DO
             SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
             SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
             WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
@@ -717,6 +808,15 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_ad_pet` AFTER DELETE ON `pet` FOR EACH ROW
 BEGIN
+  DECLARE EXIT HANDLER FOR 1054
+  BEGIN
+    IF @nemcon_capture IS NULL THEN
+      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
+    END IF;
+    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one';
+    END IF;
+  END;
   IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 2)) THEN
     INSERT INTO `nemcon_image_pet` (tx, seq, op, `old_id`, `old_owner`, `old_changed`)
       VALUES (@nemcon_me, UUID_SHORT(), 'D', OLD.`id`, OLD.`owner`, OLD.`changed`);
@@ -1175,7 +1275,7 @@ BEGIN
   RETURN MD5(CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now));
 END
 ;;
-CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '93f9bd48' MODIFIES SQL DATA SQL SECURITY DEFINER
+CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '306b1c70' MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
   SELECT (SELECT GROUP_CONCAT(g.name SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
     (SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR ', ') FROM (SELECT t.TABLE_NAME FROM information_schema.TABLES t WHERE t.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')
