@@ -42,13 +42,20 @@ class MariaDbUndoSchemaTest extends MariaDbUndoBank {
                 "create table kept (id int primary key) with system versioning",
                 "create table parent (id int primary key)",
                 "create table child (id int primary key, p int, foreign key gone_too (p) references parent (id) on delete cascade)",
+                "create table stamped (id int primary key, at datetime on update current_timestamp, unique (at))",
+                "create table follower (id int primary key, at datetime, foreign key (at) references stamped (at) on update cascade)",
                 "create table hashed (id int primary key, t text, unique (t))");
 
         assertThat(refusals("plain")).singleElement().asString().contains("no primary key");
         assertThat(refusals("old")).singleElement().asString().contains("ENGINE=InnoDB");
         assertThat(refusals("kept")).singleElement().asString().contains("system-versioned");
         assertThat(refusals("hashed")).singleElement().asString().contains("longer than an index takes");
-        assertThat(refusals("parent", "child")).anyMatch(words -> words.contains("ON DELETE CASCADE"));
+        assertThat(refusals("stamped", "follower")).singleElement().asString().contains("without ON UPDATE");
+        try (Connection connection = connect()) {
+            assertThat(schema.install(connection, new Choice(List.of("parent", "child"), Capture.REDO, List.of()))
+                            .refusals())
+                    .anyMatch(refusal -> refusal.words().contains("ON DELETE CASCADE"));
+        }
         execute(
                 "drop table child",
                 "create table child (id int primary key, p int, foreign key (p) references parent (id))");

@@ -38,9 +38,7 @@ class MySqlUndoSchemaTest extends MariaDbUndoSchemaTest {
 
         assertThat(refusals("plain")).singleElement().asString().contains("no primary key");
         assertThat(refusals("old")).singleElement().asString().contains("ENGINE=InnoDB");
-        assertThat(refusals("parent", "child"))
-                .anyMatch(words -> words.contains("over an expression"))
-                .anyMatch(words -> words.contains("ON DELETE CASCADE"));
+        assertThat(refusals("parent", "child")).singleElement().asString().contains("over an expression");
     }
 
     @Test

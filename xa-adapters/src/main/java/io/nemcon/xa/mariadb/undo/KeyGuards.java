@@ -225,10 +225,7 @@ final class KeyGuards {
     // ---- foreign keys
 
     private WatchedTable parent(Reference reference) {
-        return all.stream()
-                .filter(one -> one.name().equals(reference.parent()))
-                .findFirst()
-                .orElseThrow();
+        return WatchedTable.named(reference.parent(), all);
     }
 
     private List<Column> parentColumns(Reference reference) {

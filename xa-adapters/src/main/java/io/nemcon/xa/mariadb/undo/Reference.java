@@ -14,4 +14,18 @@ record Reference(
         childColumns = List.copyOf(childColumns);
         parentColumns = List.copyOf(parentColumns);
     }
+
+    /** Whether the server deletes or changes the children of a deleted parent. */
+    boolean actsOnDelete() {
+        return rules.contains("ON DELETE");
+    }
+
+    /** Whether the server changes the children of a parent whose key changes. */
+    boolean actsOnUpdate() {
+        return rules.contains("ON UPDATE");
+    }
+
+    boolean deletesChildren() {
+        return rules.contains("ON DELETE CASCADE");
+    }
 }

@@ -44,6 +44,15 @@ final class Refusals {
                             "make it shorter, or drop it"));
                 }
             }
+            for (Reference reference : table.toChildren()) {
+                if (guarded && reference.actsOnUpdate() && isSetByServer(table, reference)) {
+                    refusals.add(new Difference(
+                            reference.child(),
+                            "its foreign key " + reference.name() + " has " + reference.rules()
+                                    + " and refers to a column that the server sets, so no trigger can foresee a cascade",
+                            "create it again without ON UPDATE"));
+                }
+            }
             table.toParents().forEach(reference -> refuse(reference, names, refusals));
             table.toChildren().stream()
                     .filter(reference -> names != null && !names.contains(reference.child()))
@@ -52,8 +61,15 @@ final class Refusals {
         return refusals;
     }
 
+    private static boolean isSetByServer(WatchedTable parent, Reference reference) {
+        return reference.parentColumns().stream()
+                .map(parent::column)
+                .anyMatch(column -> column.generated() || column.stamped());
+    }
+
+    /** @param names of the guarded tables; null if changes are captured for the redo log alone */
     private static void refuse(Reference reference, @Nullable List<String> names, List<Difference> refusals) {
-        if (!reference.rules().isEmpty()) {
+        if (names == null && !reference.rules().isEmpty()) {
             refusals.add(new Difference(
                     reference.child(),
                     "its foreign key " + reference.name() + " has " + reference.rules()

@@ -30,6 +30,7 @@ final class TableTriggers {
     private final WatchedTable table;
     private final List<WatchedTable> all;
     private final KeyGuards keys;
+    private final Cascades cascades;
     private final Dialect words;
     private final String isolation;
 
@@ -42,6 +43,7 @@ final class TableTriggers {
         this.table = table;
         this.all = all;
         this.keys = new KeyGuards(words, table, all, isolation);
+        this.cascades = new Cascades(words, table, all, isolation);
         this.isolation = isolation;
     }
 
@@ -53,7 +55,7 @@ final class TableTriggers {
         return List.of(
                 trigger("BEFORE", "INSERT", beforeInsert()),
                 guard("BEFORE", "UPDATE", beforeUpdate()),
-                guard("BEFORE", "DELETE", beforeDelete()),
+                guard("BEFORE", "DELETE", guardRow() + cascades.beforeDelete()),
                 guard("AFTER", "INSERT", afterInsert()),
                 afterUpdate.isEmpty()
                         ? new Step("", "DROP TRIGGER IF EXISTS " + name("AFTER", "UPDATE"))
@@ -119,9 +121,10 @@ final class TableTriggers {
                         + ")");
         String mark = "SET NEW." + Names.MARK + " = IF(@nemcon_capture = 1, IF(OLD." + Names.MARK + " = -"
                 + KeyGuards.ME + moved + ", -" + KeyGuards.ME + ", " + KeyGuards.ME + "), NULL);\n";
-        return beforeDelete()
+        return guardRow()
                 + unlessSame(mark)
                 + asItWas("UPDATE")
+                + cascades.beforeUpdate()
                 + (hasLateImage() ? "" : changed())
                 + (hasLateKey() ? "" : keys.update());
     }
@@ -243,7 +246,7 @@ final class TableTriggers {
     }
 
     /** Few rows bear a mark, and it is looked into only where it is not this branch's own. */
-    private String beforeDelete() {
+    private String guardRow() {
         return KeyGuards.setMe(words) + "IF OLD." + Names.MARK + " IS NOT NULL AND NOT ABS(OLD." + Names.MARK + ") <=> "
                 + KeyGuards.ME + " THEN\n  SET @nemcon_guard = ABS(OLD." + Names.MARK + ");\n"
                 + SqlPieces.indented(

@@ -31,6 +31,10 @@ record WatchedTable(
         triggers = List.copyOf(triggers);
     }
 
+    static WatchedTable named(String name, List<WatchedTable> all) {
+        return all.stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
+    }
+
     String quoted() {
         return SqlPieces.name(name);
     }

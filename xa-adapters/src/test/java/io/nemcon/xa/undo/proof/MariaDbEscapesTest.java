@@ -51,16 +51,21 @@ class MariaDbEscapesTest {
     }
 
     @Test
-    void tablesWithCascadesAreNotTaken() throws Exception {
+    void aStatementThatWouldCascadeIsRefused() throws Exception {
         ENGINE.make("cascades");
         ENGINE.execute(
                 "cascades",
                 "create table parent (id int primary key)",
-                "create table child (id int primary key, p int, foreign key (p) references parent (id) on delete cascade)");
+                "create table child (id int primary key, p int, foreign key (p) references parent (id) on delete cascade)",
+                "insert into parent values (1)",
+                "insert into child values (1, 1)");
+        ENGINE.install("cascades");
 
-        assertThatThrownBy(() -> ENGINE.install("cascades"))
-                .hasMessageContaining("child")
-                .hasMessageContainingAll("cascade");
+        try (Application application = new Application(ENGINE, "cascades")) {
+            assertThatThrownBy(() -> application.run("delete from parent")).hasMessageContainingAll("child", "cascade");
+            application.undo();
+        }
+        assertThat(ENGINE.ask("cascades", "select id from child")).containsExactly("1");
     }
 
     @Test

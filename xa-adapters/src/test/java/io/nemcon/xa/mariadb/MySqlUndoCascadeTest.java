@@ -1,0 +1,19 @@
+package io.nemcon.xa.mariadb;
+
+import io.nemcon.xa.NemconDataSourceBuilder;
+import org.junit.jupiter.api.Tag;
+
+/** {@link MariaDbUndoCascadeTest} with the SQL for MySQL. */
+@Tag("long")
+class MySqlUndoCascadeTest extends MariaDbUndoCascadeTest {
+
+    @Override
+    int port() {
+        return MySqlLike.port();
+    }
+
+    @Override
+    protected NemconDataSourceBuilder builder(String name) {
+        return super.builder(name).url(MySqlLike.url(url));
+    }
+}
