@@ -21,6 +21,7 @@ final class GuardedWorld implements AutoCloseable {
     private static final String PLAIN = "plain";
 
     private final Schema schema;
+    private final ProofDialect dialect;
     private final Random random;
     private final DeedMaker maker;
     private final Stage stage;
@@ -29,8 +30,9 @@ final class GuardedWorld implements AutoCloseable {
 
     GuardedWorld(TestServer engine, long seed) throws SQLException {
         random = new Random(seed * 0x9E3779B97F4A7C15L);
-        schema = SchemaMaker.make(random, engine.dialect());
-        maker = new DeedMaker(random, engine.dialect(), schema);
+        dialect = engine.dialect();
+        schema = SchemaMaker.make(random, dialect);
+        maker = new DeedMaker(random, dialect, schema);
         stage = new Stage(engine, GUARDED, schema, random.nextBoolean());
         engine.make(PLAIN);
         copy = engine.connect(PLAIN);
@@ -51,8 +53,8 @@ final class GuardedWorld implements AutoCloseable {
             List<Deed> deeds = maker.transaction();
             Contents before = stage.contents();
             try {
-                takeBack(deeds, before);
-                if (random.nextInt(3) > 0) {
+                boolean comparable = takeBack(deeds, before);
+                if (comparable && random.nextInt(3) > 0) {
                     keep(deeds);
                 }
             } catch (Exception | AssertionError e) {
@@ -63,9 +65,14 @@ final class GuardedWorld implements AutoCloseable {
 
     // ---- one transaction
 
-    private void takeBack(List<Deed> deeds, Contents before) throws Exception {
-        Stage.same("what the application sees", application.work(deeds), tried(deeds));
-        copy.rollback();
+    /** Returns false if undo mode refused a statement on purpose, so that the plain copy would behave differently. */
+    private boolean takeBack(List<Deed> deeds, Contents before) throws Exception {
+        List<String> seen = application.work(deeds);
+        boolean comparable = seen.stream().noneMatch(dialect::isRefusedAsIrreversible);
+        if (comparable) {
+            Stage.same("what the application sees", seen, tried(deeds));
+            copy.rollback();
+        }
         int way = random.nextInt(5);
         if (way == 0 || application.vote().vote() != Vote.YES || way < 3) {
             application.undo();
@@ -74,6 +81,7 @@ final class GuardedWorld implements AutoCloseable {
         }
         Stage.same("the database after the undo", stage.contents(), before);
         nothingIsLeft();
+        return comparable;
     }
 
     private void keep(List<Deed> deeds) throws Exception {

@@ -56,6 +56,11 @@ interface ProofDialect {
                 + phrases.select(source, columns);
     }
 
+    /** Whether a deed's outcome is undo mode's refusal of a statement that a plain database would carry out. */
+    default boolean isRefusedAsIrreversible(String outcome) {
+        return false;
+    }
+
     /** A statement that only this database has, or writes in its own way. */
     String own(Phrases phrases, MadeTable table);
 }
