@@ -3,7 +3,11 @@ package io.nemcon.xa.undo.proof;
 import static io.nemcon.xa.undo.proof.Kind.key;
 import static io.nemcon.xa.undo.proof.Kind.plain;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** MariaDB. */
 final class MariaDbProofs implements ProofDialect {
@@ -105,18 +109,82 @@ final class MariaDbProofs implements ProofDialect {
         return List.of("as (" + expression + ") stored", "as (" + expression + ") virtual");
     }
 
+    /** Some count whole seconds, so that an update often leaves them as they are. */
     @Override
     public MadeColumn clock(String name) {
-        return MadeColumn.of(name, key("timestamp(6)", SHOWN, "'2024-07-31 02:30:00'"))
-                .with("default current_timestamp(6) on update current_timestamp(6)")
+        String digits = name.length() % 2 == 0 ? "(6)" : "(0)";
+        return MadeColumn.of(name, key("timestamp" + digits, SHOWN, "'2024-07-31 02:30:00'"))
+                .with("default current_timestamp" + digits + " on update current_timestamp" + digits)
                 .required()
                 .unsteady();
     }
 
-    /** Its cascades fire no triggers: undo mode takes no table that has them. */
     @Override
     public List<String> actions() {
-        return List.of("");
+        return List.of(
+                "",
+                "",
+                "on delete cascade",
+                "on delete set null",
+                "on delete cascade on update cascade",
+                "on update set null");
+    }
+
+    /** A statement that would cascade. */
+    @Override
+    public boolean isRefusedAsIrreversible(String outcome) {
+        return outcome.contains("refused with 27000");
+    }
+
+    @Override
+    public List<String> create(Random random, MadeTable table) {
+        List<String> statements = new ArrayList<>(List.of(table.definition(tableTail())));
+        String n = table.n().name();
+        if (random.nextInt(3) == 0) {
+            statements.add(trigger(table, "before insert", "set new." + n + " = new." + n + " + 1"));
+        }
+        if (random.nextInt(3) == 0) {
+            statements.add(
+                    trigger(table, "before update", "if new." + n + " < 0 then signal sqlstate '22003'; end if"));
+        }
+        boolean isCascadedTo =
+                table.references().stream().anyMatch(key -> !key.actions().isEmpty());
+        if (!isCascadedTo && random.nextBoolean()) {
+            statements.addAll(mirror(table));
+        }
+        return statements;
+    }
+
+    /** A table with a copy of each key. Its triggers fail as soon as it has a row too many or too few. */
+    private static List<String> mirror(MadeTable table) {
+        String mirror = nameBeside(table, "mirror");
+        String add = "insert into " + mirror + " values (" + eachOfKey(table, ", ", key -> "new." + key.name()) + ");";
+        String remove = "delete from " + mirror + " where "
+                + eachOfKey(table, " and ", key -> key.name() + " = old." + key.name())
+                + "; if row_count() <> 1 then signal sqlstate '45000' set message_text = 'not mirrored'; end if;";
+        return List.of(
+                "create table " + mirror + " ("
+                        + eachOfKey(
+                                table,
+                                ", ",
+                                key -> key.name() + " " + key.kind().sql()) + ", primary key ("
+                        + MadeTable.names(table.key()) + "))",
+                trigger(table, "after insert", "begin " + add + " end"),
+                trigger(table, "after update", "begin " + remove + " " + add + " end"),
+                trigger(table, "after delete", "begin " + remove + " end"));
+    }
+
+    private static String eachOfKey(MadeTable table, String separator, Function<MadeColumn, String> text) {
+        return table.key().stream().map(text).collect(Collectors.joining(separator));
+    }
+
+    private static String trigger(MadeTable table, String when, String body) {
+        return "create trigger " + nameBeside(table, when.replace(' ', '_')) + " " + when + " on " + table.name()
+                + " for each row " + body;
+    }
+
+    private static String nameBeside(MadeTable table, String prefix) {
+        return prefix + "_" + Integer.toHexString(table.name().hashCode());
     }
 
     @Override
