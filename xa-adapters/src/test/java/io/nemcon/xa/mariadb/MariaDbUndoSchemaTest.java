@@ -256,4 +256,42 @@ class MariaDbUndoSchemaTest extends MariaDbUndoBank {
         undo(voted(orders, "update account set balance = balance + 1"));
         assertThat(ask("select group_concat(balance order by id) from account")).isEqualTo("90,100");
     }
+
+    /** As the last release installed it, for two tables with a foreign key and a trigger of the application. */
+    @Test
+    void branchesThatTheLastReleaseLeftUndecidedAreFinishedAfterTheUpgrade() throws Exception {
+        execute(
+                "drop table account",
+                "create table person (id int primary key, mail varchar(50) collate utf8mb4_general_ci unique)",
+                "create table pet (id int primary key, owner int, changed timestamp(6) not null default current_timestamp(6)"
+                        + " on update current_timestamp(6), constraint owned foreign key (owner) references person (id))",
+                "create trigger stamp before update on pet for each row set new.changed = sysdate(6)",
+                "insert into person values (1, 'ann'), (2, 'ben'), (3, 'cas')",
+                "insert into pet (id, owner) values (1, 1), (2, 2)");
+        try (InputStream released = getClass().getResourceAsStream("undo/released.sql")) {
+            execute(new String(released.readAllBytes(), StandardCharsets.UTF_8).split("\n;;\n"));
+        }
+        assertThat(damage()).isEmpty();
+        var orders = open("orders");
+        String before = all("person", "pet");
+        String[] work = {
+            "update pet set owner = 2 where id = 1",
+            "delete from person where id = 1",
+            "insert into person values (4, 'ann')"
+        };
+        undo(voted(orders, work));
+        assertThat(all("person", "pet")).isEqualTo(before);
+        var toUndo = voted(orders, work);
+        var toCommit = voted(orders, "update person set mail = 'new' where id = 3");
+
+        assertThat(install().steps()).isNotEmpty();
+
+        assertThat(install().steps()).isEmpty();
+        assertThat(damage()).isEmpty();
+        assertThatThrownBy(() -> execute("set innodb_lock_wait_timeout = 0", "insert into person values (1, 'other')"))
+                .hasMessageContaining("not decided yet");
+        undo(toUndo);
+        commit(toCommit);
+        assertThat(all("person", "pet")).isEqualTo(before.replace("cas", "new"));
+    }
 }

@@ -63,4 +63,8 @@ class MySqlUndoSchemaTest extends MariaDbUndoSchemaTest {
     /** Releases that had no such installation yet. */
     @Override
     void anInstallationOfAnEarlierReleaseGoesOnWorkingUntilTheNextOneReplacesIt() {}
+
+    /** The stored script is MariaDB's. */
+    @Override
+    void branchesThatTheLastReleaseLeftUndecidedAreFinishedAfterTheUpgrade() {}
 }
