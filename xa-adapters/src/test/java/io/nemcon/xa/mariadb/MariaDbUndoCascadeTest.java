@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.undo.UndoLog.State;
+import io.nemcon.xa.undo.install.UndoSchema.Capture;
+import io.nemcon.xa.undo.install.UndoSchema.Choice;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Cascades fire no triggers. So a branch may not start one, and nobody's cascade may reach an undecided row. */
@@ -107,5 +110,33 @@ class MariaDbUndoCascadeTest extends MariaDbUndoBank {
 
         execute("delete from node where id = 1");
         assertThat(ask("select group_concat(id) from node")).isEqualTo("50");
+    }
+
+    @Test
+    void aCascadeIntoAnotherDatabaseIsRefusedAtTheInstallation() throws Exception {
+        execute(
+                "create database undo_beside",
+                "create table undo_beside.card (id int primary key, account int, constraint billed foreign key (account)"
+                        + " references " + DATABASE + ".account (id) on delete cascade)");
+        try (Connection connection = connect()) {
+            assertThat(schema.install(connection, new Choice(List.of(), Capture.UNDO, List.of()))
+                            .refusals())
+                    .singleElement()
+                    .satisfies(refusal -> assertThat(refusal.sentence()).contains("billed", "undo_beside.card"));
+        } finally {
+            execute("drop database undo_beside");
+        }
+    }
+
+    @Test
+    void aForeignKeyThatIsAddedToATableWithoutGuardsIsNoticed() throws Exception {
+        execute("create table card (id int primary key, account int)");
+        install("account");
+
+        execute("alter table card add foreign key (account) references account (id) on delete cascade");
+
+        try (Connection connection = connect()) {
+            assertThat(log.damage(connection)).contains("card");
+        }
     }
 }

@@ -108,4 +108,18 @@ class MariaDbUndoMigrationTest extends MariaDbUndoBank {
 
         assertIntact();
     }
+
+    @Test
+    void routinesThatADumpLeftOutAreReportedAndInstalledAgain() throws Exception {
+        install();
+        execute("drop function nemcon_manifest");
+
+        try (Connection connection = connect()) {
+            assertThat(schema.verify(connection)).singleElement().satisfies(difference -> assertThat(
+                            difference.sentence())
+                    .contains("without --routines", "nemcon undo install"));
+        }
+        install();
+        assertIntact();
+    }
 }

@@ -75,6 +75,13 @@ final class LeftOut {
     static final Step TABLE = new Step("tables that are not watched", """
             CREATE TABLE IF NOT EXISTS nemcon_left_out (name VARCHAR(64) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL PRIMARY KEY) ENGINE=InnoDB""");
 
+    /** Names, in one text, of tables that were left out and have got a foreign key to a guarded table since. */
+    static final String TIED = """
+            SELECT GROUP_CONCAT(DISTINCT l.name SEPARATOR ', ') FROM information_schema.REFERENTIAL_CONSTRAINTS r
+              JOIN nemcon_left_out l ON BINARY l.name = BINARY r.TABLE_NAME
+              JOIN nemcon_guarded_table g ON BINARY g.name = BINARY r.REFERENCED_TABLE_NAME
+              WHERE r.CONSTRAINT_SCHEMA = DATABASE() AND r.UNIQUE_CONSTRAINT_SCHEMA = DATABASE()""";
+
     /** Names of tables that are neither. */
     static final String UNKNOWN = """
             SELECT t.TABLE_NAME FROM information_schema.TABLES t WHERE t.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')

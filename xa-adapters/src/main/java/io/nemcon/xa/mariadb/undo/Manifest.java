@@ -72,13 +72,15 @@ final class Manifest {
                 """
             CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '%s' MODIFIES SQL DATA SQL SECURITY DEFINER
             BEGIN
-              SELECT (SELECT GROUP_CONCAT(g.name SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
+              SELECT IFNULL((SELECT GROUP_CONCAT(g.name COLLATE utf8mb4_bin SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
+                  (%s)),
                 (SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR ', ') FROM (%s) d),
                 %s;
               COMMIT;
               SAVEPOINT nemcon;
             END""".formatted(
                         release,
+                        LeftOut.TIED,
                         LeftOut.UNKNOWN,
                         tables.stream().allMatch(table -> table.triggers().isEmpty()) ? PLAIN : "FALSE"));
     }
@@ -92,6 +94,12 @@ final class Manifest {
             }
         }
         return HexFormat.of().toHexDigits((int) sum.getValue());
+    }
+
+    static boolean isInstalled(Catalog catalog) throws SQLException {
+        return catalog.text("SELECT 1 FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA = DATABASE() AND"
+                        + " ROUTINE_NAME = 'nemcon_manifest'")
+                != null;
     }
 
     /** The same of what is installed; null if that is older than this. */

@@ -65,6 +65,9 @@ public final class MariaDbUndoSchema implements UndoSchema {
             }
         }
         refusals.addAll(Refusals.of(tables, !kept));
+        if (!kept) {
+            refusals.addAll(Refusals.ofOtherDatabases(catalog, numbers.keySet()));
+        }
         if (!refusals.isEmpty()) {
             return new Script(List.of(), refusals, List.of());
         }
@@ -240,6 +243,12 @@ public final class MariaDbUndoSchema implements UndoSchema {
         Catalog catalog = new Catalog(connection);
         if (catalog.watched().isEmpty() && Manifest.installedRelease(catalog) == null) {
             return List.of(new Difference("", "there is no undo log in this database", Differences.MEND));
+        }
+        if (!Manifest.isInstalled(catalog)) {
+            return List.of(new Difference(
+                    "",
+                    "the routines of the undo log are missing, as after a dump without --routines",
+                    Differences.MEND));
         }
         List<String> changed = catalog.query(
                 "SELECT name FROM nemcon_guarded_table WHERE manifest <> nemcon_manifest(name) ORDER BY name",

@@ -1,8 +1,10 @@
 package io.nemcon.xa.mariadb.undo;
 
 import io.nemcon.xa.undo.install.UndoSchema.Difference;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Tables that can't be guarded, and what to do about each. */
@@ -59,6 +61,25 @@ final class Refusals {
                     .forEach(reference -> refuse(reference, names, refusals));
         }
         return refusals;
+    }
+
+    /** Cascades from these tables into other databases, as far as the catalog shows them to this user. */
+    static List<Difference> ofOtherDatabases(Catalog catalog, Set<String> guarded) throws SQLException {
+        return catalog
+                .query(
+                        "SELECT REFERENCED_TABLE_NAME, CONSTRAINT_NAME, CONSTRAINT_SCHEMA, TABLE_NAME FROM"
+                                + " information_schema.REFERENTIAL_CONSTRAINTS WHERE UNIQUE_CONSTRAINT_SCHEMA = DATABASE()"
+                                + " AND CONSTRAINT_SCHEMA <> DATABASE() AND (DELETE_RULE IN ('CASCADE', 'SET NULL')"
+                                + " OR UPDATE_RULE IN ('CASCADE', 'SET NULL'))",
+                        row -> new Difference(
+                                row.getString(1),
+                                "the foreign key " + row.getString(2) + " of " + row.getString(3) + "."
+                                        + row.getString(4)
+                                        + " cascades from it into another database, where nothing can be undone",
+                                "create that key again without CASCADE or SET NULL"))
+                .stream()
+                .filter(refusal -> guarded.contains(refusal.table()))
+                .toList();
     }
 
     private static boolean isSetByServer(WatchedTable parent, Reference reference) {

@@ -1277,7 +1277,11 @@ END
 ;;
 CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '306b1c70' MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
-  SELECT (SELECT GROUP_CONCAT(g.name SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
+  SELECT IFNULL((SELECT GROUP_CONCAT(g.name COLLATE utf8mb4_bin SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
+      (SELECT GROUP_CONCAT(DISTINCT l.name SEPARATOR ', ') FROM information_schema.REFERENTIAL_CONSTRAINTS r
+  JOIN nemcon_left_out l ON BINARY l.name = BINARY r.TABLE_NAME
+  JOIN nemcon_guarded_table g ON BINARY g.name = BINARY r.REFERENCED_TABLE_NAME
+  WHERE r.CONSTRAINT_SCHEMA = DATABASE() AND r.UNIQUE_CONSTRAINT_SCHEMA = DATABASE())),
     (SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR ', ') FROM (SELECT t.TABLE_NAME FROM information_schema.TABLES t WHERE t.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')
   AND (t.TABLE_NAME NOT LIKE 'nemcon\\_%' OR t.TABLE_NAME = 'nemcon_outbox')
   AND NOT EXISTS (SELECT 1 FROM nemcon_guarded_table g WHERE g.name = t.TABLE_NAME)
