@@ -112,7 +112,10 @@ public final class UndoRecovery implements RecoverableResource {
         UndoLog.State state = ask(open -> log.stateOf(open, branch));
         if (state != UndoLog.State.UNDOING) {
             throw new IllegalStateException("branch " + branch + " is " + state + " in resource " + settings.name()
-                    + ": only one that is UNDOING can be settled by a person");
+                    + ": only one that is UNDOING can be settled by a person"
+                    + (state == UndoLog.State.VOTED
+                            ? ". Nobody has tried to undo it yet. If undo verify reports damage, run undo install first"
+                            : ""));
         }
         return ask(open -> log.undoAllBut(open, branch));
     }

@@ -87,7 +87,7 @@ final class UndoOptions {
             statements++;
             if (System.nanoTime() - saidNanos >= SAY_EVERY_NANOS) {
                 saidNanos = System.nanoTime();
-                say(statements + " statements so far" + (step.why().isEmpty() ? "" : ": " + step.why()));
+                say("Statements run so far: " + statements);
             }
         });
     }

@@ -83,11 +83,11 @@ final class TableChange {
         return new Changed(table.name(), primary.words(key), difference);
     }
 
-    /** Describes the difference, so that a person can put it right. */
+    /** Describes each column that the branch or somebody else has changed, so that a person can put it right. */
     private String difference(Value[] is, Value[] expected, Value @Nullable [] before) {
         List<String> words = new ArrayList<>();
         for (int i = 0; i < is.length; i++) {
-            if (!RowVersions.isSame(is[i], expected[i])) {
+            if (!RowVersions.isSame(is[i], expected[i]) || before != null && !RowVersions.isSame(is[i], before[i])) {
                 words.add(table.table.getColumn(i).getName() + " is " + words(is[i]) + ", the branch had left "
                         + words(expected[i]) + (before == null ? "" : " and found " + words(before[i])));
             }

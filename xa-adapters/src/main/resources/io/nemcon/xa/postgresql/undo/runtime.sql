@@ -35,7 +35,8 @@ declare
   permanent oid[];
 begin
   select coalesce(array_agg(l.relation) filter (where l.locktype = 'relation'), '{}'), coalesce(array_agg(l.classid) filter (where l.locktype = 'object' and l.mode = 'AccessExclusiveLock'), '{}')
-  into locked, dropped_from from pg_locks l where l.pid = pg_backend_pid() and l.mode in ('ShareLock', 'ShareRowExclusiveLock', 'AccessExclusiveLock');
+  into locked, dropped_from from pg_locks l where l.pid = pg_backend_pid() and l.mode in ('ShareLock', 'ShareRowExclusiveLock', 'AccessExclusiveLock')
+    and (l.classid, l.objid) is distinct from ('pg_namespace'::regclass::oid, pg_my_temp_schema()); -- a session empties the temporary schema that it takes over from an earlier one
   permanent := array(select c.oid from pg_class c where c.oid = any (locked) and c.relpersistence <> 't');
   if exists (select from unnest(locked) r, nemcon.choice c where not exists (select from pg_class t where t.oid = r) and (not has_temporary or r = any (c.relations)))
       or dropped_from <> '{}' and (not has_temporary or permanent <> '{}' or dropped_from && array['pg_proc'::regclass, 'pg_namespace'::regclass]::oid[]) then

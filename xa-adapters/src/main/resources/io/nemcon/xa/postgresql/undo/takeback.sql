@@ -29,7 +29,7 @@ declare
   key_words text := (select string_agg(format('%L || coalesce(i.%I, i.%I)::text', case when k > 0 then ', ' else '' end || c.name || '=', 'new_' || c.kept, 'old_' || c.kept), ' || ' order by k)
     from pg_index x, generate_series(0, x.indnkeyatts - 1) k, nemcon.columns_of(p_table) c where x.indrelid = p_table and x.indisprimary and c.num = x.indkey[k]);
   differences text := (select string_agg(format(
-      E'      case when row(t.%1$s::%2$s)::record *<> row(i.%3$I)::record then pg_catalog.format(''%%s is %%s, the branch had left %%s and found %%s'', %4$L, coalesce(t.%1$s::text, ''null''), coalesce(i.%3$I::text, ''null''), coalesce(i.%5$I::text, ''null'')) end',
+      E'      case when row(t.%1$s::%2$s)::record *<> row(i.%3$I)::record or i.op = ''U'' and row(i.%3$I)::record *<> row(i.%5$I)::record then pg_catalog.format(''%%s is %%s, the branch had left %%s and found %%s'', %4$L, coalesce(t.%1$s::text, ''null''), coalesce(i.%3$I::text, ''null''), coalesce(i.%5$I::text, ''null'')) end',
       c.name, c.type_is, 'new_' || c.kept, c.name, 'old_' || c.kept), E',\n' order by c.num) from nemcon.columns_of(p_table) c);
 begin
   return format($x$create or replace function nemcon.undo_%1$s(p_tx xid8, p_seq bigint) returns void

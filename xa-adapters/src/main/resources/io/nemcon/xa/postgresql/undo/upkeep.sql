@@ -144,6 +144,10 @@ begin
         ('nemcon_table_changed', 'ddl_command_end', '', 'follow_change', 'Takes changes of guarded tables up in their own transaction')) e (name, event, filter, runs, why)
       where not exists (select from pg_event_trigger v where v.evtname = e.name);
   end if;
+  if exists (select from pg_proc p where p.pronamespace = 'nemcon'::regnamespace and not has_function_privilege('public', p.oid, 'EXECUTE'))
+      or rewritten and exists (select from pg_default_acl d where d.defaclobjtype = 'f' and d.defaclnamespace = 0) then
+    return query select 'Default privileges withhold this. Only roles with USAGE on the schema can call the functions', 'grant execute on all functions in schema nemcon to public';
+  end if;
   if rewritten or exists (select from nemcon.guarded_table g where (p_only is null or g.no = any (p_only)) and g.manifest <> nemcon.manifest_of(g.relation, g.no)) then
     return query select 'What the tables look like now', format('select nemcon.note_manifests(%L)', p_only);
   end if;
@@ -180,7 +184,7 @@ language sql stable set search_path = pg_catalog, pg_temp as $$
   select case when t.is_there then nemcon.shown(t.relation) else t.relation::text end, d.words
   from there t, lateral (values
     (not t.is_there, 'it was dropped'),
-    (t.is_there and t.manifest[1] is distinct from t.now[1], 'its columns were changed, and new ones are not captured'),
+    (t.is_there and t.manifest[1] is distinct from t.now[1], 'its columns were changed, or recreated by a restore, since the last install'),
     (t.is_there and t.manifest[2] is distinct from t.now[2], 'its keys were changed'),
     (t.is_there and t.manifest[3] is distinct from t.now[3], case when t.now[3] is null or length(t.now[3]) < length(t.manifest[3]) then 'its trigger was dropped' else 'its trigger was disabled' end),
     (t.is_there and t.manifest[4] is distinct from t.now[4], 'a function of its trigger was changed')) d (so, words)

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.xa.undo.UndoRecovery;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -184,6 +188,41 @@ class PostgresOwnersSchemasTest {
     }
 
     @Test
+    void aTemporarySchemaThatAnEarlierSessionHasLeftIsNoChangeOfTheSchema() throws Exception {
+        open(BASKETS);
+        Set<String> used = new HashSet<>();
+        boolean isReused = false;
+        while (!isReused) { // The server has one such schema for each of its connection slots.
+            try (Connection session = new PostgresEngine().connect("owned");
+                    Statement statement = session.createStatement()) {
+                session.setAutoCommit(false);
+                statement.execute("create temp table scratch (id int) on commit drop");
+                try (ResultSet row = statement.executeQuery("select pg_my_temp_schema(), nemcon.schema_change()")) {
+                    row.next();
+                    isReused = !used.add(row.getString(1));
+                    assertThat(row.getString(2)).isNull();
+                }
+                session.commit();
+            }
+        }
+    }
+
+    @Test
+    void functionsCanBeCalledAlthoughDefaultPrivilegesWithholdThat() throws Exception {
+        open("alter default privileges revoke execute on functions from public", BASKETS[0]);
+        String withheld = "select proname from pg_proc where pronamespace = 'nemcon'::regnamespace"
+                + " and not has_function_privilege('public', oid, 'execute')";
+        assertThat(shop.ask(withheld)).isEmpty();
+
+        shop.execute(BASKETS[1]);
+        new PostgresEngine().install("owned");
+
+        assertThat(shop.ask(withheld)).as("after another table was added").isEmpty();
+        assertThat(shop.ask("select has_schema_privilege('public', 'nemcon', 'usage')::text"))
+                .containsExactly("false");
+    }
+
+    @Test
     void aNewTableKeepsOnlyTheTransactionsThatChangeItFromVoting() throws Exception {
         open(BASKETS);
         shop.execute("create table late (id int primary key, basket int references basket)");
@@ -222,6 +261,23 @@ class PostgresOwnersSchemasTest {
 
         assertThat(settle()).singleElement().asString().contains("id=1", "the branch had found (1,a)");
         assertThat(shop.ask("select code from basket order by id")).containsExactly("a2", "b");
+    }
+
+    @Test
+    void aRowThatIsLeftAloneIsShownWithTheOldValuesOfAllColumnsThatTheBranchChanged() throws Exception {
+        open("create table stock (id int primary key, pieces int, shelf int)", "insert into stock values (1, 1, 1)");
+        shop.application().run("update stock set pieces = 501");
+        shop.application().voteYes();
+        shop.execute(
+                "alter table stock disable trigger \"Z_nemcon\"",
+                "update stock set shelf = 99",
+                "alter table stock enable always trigger \"Z_nemcon\"");
+
+        assertThat(causeOfStop()).contains("shelf is 99");
+
+        assertThat(settle())
+                .containsExactly("row id=1 of stock: pieces is 501, the branch had left 501 and found 1;"
+                        + " shelf is 99, the branch had left 1 and found 1");
     }
 
     @Test
