@@ -78,6 +78,23 @@ class MariaDbUndoCheckTest extends MariaDbUndoBank {
         assertThat(ask(ITEMS)).isEqualTo("2=20");
     }
 
+    /** The server fires triggers for such a row, but the row stays unchanged, and so has no guard. */
+    @Test
+    void othersKeepTheirChangesOfARowThatIgnoreHasSkipped() throws Exception {
+        execute("alter table item add unique (price)", "insert into item values (3, 30), (4, 40)");
+        install();
+        Transaction transaction = voted(
+                orders, "update ignore item set price = 40 where id < 3", "update item set price = 31 where id = 3");
+        execute(
+                "delete from item where id = 4",
+                "update item set price = 21 where id = 2",
+                "update item set price = 40 where id = 1");
+
+        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+
+        assertThat(ask(ITEMS)).isEqualTo("1=40,2=21,3=30");
+    }
+
     @Test
     void settlingDoesNotSkipARowThatIsOnlyLocked() throws Exception {
         Transaction transaction = voted(orders, "update item set price = 11 where id = 1");

@@ -22,15 +22,17 @@ final class BranchProcedures {
 
     /**
      * Images of the tables that the branch has changed: an undo sees whether somebody has removed some. Triggers count
-     * them too, which costs less, but can't notice when a statement is undone.
+     * them too, which costs less, but can't notice when a statement is undone or a row is skipped.
      */
     private static String count(List<WatchedTable> tables) {
         return tables.isEmpty()
                 ? "BEGIN END;"
-                : SqlPieces.join(tables, "\n", table -> """
+                : SqlPieces.join(tables, "\n", table ->
+                        """
                 IF %1$s IS NOT NULL THEN
+                  CALL %3$s(me);
                   SELECT images_now + COUNT(*), NULL INTO images_now, %1$s FROM %2$s i WHERE i.tx = me;
-                END IF;""".formatted(Names.changed(table), Names.image(table)));
+                END IF;""".formatted(Names.changed(table), Names.image(table), SkippedChanges.procedure(table)));
     }
 
     static List<Step> steps(Dialect words, List<WatchedTable> tables) {

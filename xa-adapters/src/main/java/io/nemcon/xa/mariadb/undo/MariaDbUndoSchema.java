@@ -148,6 +148,7 @@ public final class MariaDbUndoSchema implements UndoSchema {
         for (WatchedTable table : tables) {
             steps.addAll(words.triggers(table, new TableTriggers(words, table, tables, isolation).steps()));
             steps.add(new TableUndo(words, table).step());
+            steps.add(SkippedChanges.step(table));
         }
         for (WatchedTable table : tables) {
             steps.add(new TableParts(table).settled());

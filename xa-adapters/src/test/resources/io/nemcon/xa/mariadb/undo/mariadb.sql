@@ -508,6 +508,20 @@ BEGIN
   SET problem = IF(difference <> '', CONCAT('person', ' | ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(IFNULL(nemcon_image.`new_id`, nemcon_image.`old_id`), 60), 'NULL'))), ' | ', difference), NULL);
 END
 ;;
+CREATE OR REPLACE PROCEDURE `nemcon_prune_person` (IN me BIGINT) MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE of_seq BIGINT UNSIGNED;
+  DECLARE skipped CURSOR FOR SELECT i.seq FROM `nemcon_image_person` i WHERE i.tx = me AND i.op <> 'I' AND (
+    SELECT NOT (ABS(t.nemcon_tx) <=> me) AND t.`id` <=> i.`old_id` AND BINARY t.`mail` <=> BINARY i.`old_mail`
+      FROM `person` t WHERE t.`id` = i.`old_id` LOCK IN SHARE MODE);
+  DECLARE EXIT HANDLER FOR NOT FOUND BEGIN END;
+  OPEN skipped;
+  LOOP
+    FETCH skipped INTO of_seq;
+    DELETE FROM `nemcon_image_person` WHERE tx = me AND seq = of_seq;
+  END LOOP;
+END
+;;
 CREATE OR REPLACE TRIGGER `nemcon_bi_pet` BEFORE INSERT ON `pet` FOR EACH ROW
 BEGIN
   SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
@@ -881,6 +895,20 @@ BEGIN
   SET problem = IF(difference <> '', CONCAT('pet', ' | ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(IFNULL(nemcon_image.`new_id`, nemcon_image.`old_id`), 60), 'NULL'))), ' | ', difference), NULL);
 END
 ;;
+CREATE OR REPLACE PROCEDURE `nemcon_prune_pet` (IN me BIGINT) MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE of_seq BIGINT UNSIGNED;
+  DECLARE skipped CURSOR FOR SELECT i.seq FROM `nemcon_image_pet` i WHERE i.tx = me AND i.op <> 'I' AND (
+    SELECT NOT (ABS(t.nemcon_tx) <=> me) AND t.`id` <=> i.`old_id` AND t.`owner` <=> i.`old_owner` AND t.`changed` <=> i.`old_changed`
+      FROM `pet` t WHERE t.`id` = i.`old_id` LOCK IN SHARE MODE);
+  DECLARE EXIT HANDLER FOR NOT FOUND BEGIN END;
+  OPEN skipped;
+  LOOP
+    FETCH skipped INTO of_seq;
+    DELETE FROM `nemcon_image_pet` WHERE tx = me AND seq = of_seq;
+  END LOOP;
+END
+;;
 CREATE OR REPLACE SQL SECURITY DEFINER VIEW `nemcon_settled_person` AS
   SELECT t.`id`, t.`mail` FROM `person` t
     WHERE t.nemcon_tx IS NULL OR NOT EXISTS (SELECT 1 FROM nemcon_branch b WHERE b.tx = ABS(t.nemcon_tx) AND b.state IN ('V', 'U'))
@@ -1096,9 +1124,11 @@ BEGIN
     SET images_now = @nemcon_images;
   ELSEIF how <> 1 THEN
     IF @nemcon_changed_1 IS NOT NULL THEN
+      CALL `nemcon_prune_person`(me);
       SELECT images_now + COUNT(*), NULL INTO images_now, @nemcon_changed_1 FROM `nemcon_image_person` i WHERE i.tx = me;
     END IF;
     IF @nemcon_changed_2 IS NOT NULL THEN
+      CALL `nemcon_prune_pet`(me);
       SELECT images_now + COUNT(*), NULL INTO images_now, @nemcon_changed_2 FROM `nemcon_image_pet` i WHERE i.tx = me;
     END IF;
   END IF;
@@ -1275,7 +1305,7 @@ BEGIN
   RETURN MD5(CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now));
 END
 ;;
-CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '306b1c70' MODIFIES SQL DATA SQL SECURITY DEFINER
+CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT 'cd698c54' MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
   SELECT IFNULL((SELECT GROUP_CONCAT(g.name COLLATE utf8mb4_bin SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
       (SELECT GROUP_CONCAT(DISTINCT l.name SEPARATOR ', ') FROM information_schema.REFERENTIAL_CONSTRAINTS r
