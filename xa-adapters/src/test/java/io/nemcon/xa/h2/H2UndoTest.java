@@ -103,6 +103,22 @@ class H2UndoTest extends UndoneH2 {
     }
 
     @Test
+    void aRowThatIsLeftAloneIsShownWithTheOldValuesOfAllColumnsThatTheBranchChanged() throws SQLException {
+        run("alter table account add note int default 1");
+        super.install();
+        Transaction transaction = transactions.begin();
+        update(shop, "update account set note = 2 where id = 1");
+        Branch branch = ending(transaction);
+        branch.prepare();
+        changePastTheTrigger();
+
+        assertThatThrownBy(() -> log.undo(other, transaction.id("shop")))
+                .hasMessageContainingAll("BALANCE is 7", "NOTE is 2, the branch had left 2 and found 1");
+        log.undoAllBut(other, transaction.id("shop"));
+        branch.release();
+    }
+
+    @Test
     void aRowThatWasChangedPastItsGuardStopsTheUndoUntilAPersonHasSettledIt() throws SQLException {
         Transaction transaction = transactions.begin();
         update(shop, "update account set balance = balance - 10");

@@ -53,6 +53,24 @@ class MariaDbUndoCheckTest extends MariaDbUndoBank {
     }
 
     @Test
+    void aRowThatWasChangedPastItsGuardIsShownWithAllItsOldValues() throws Exception {
+        execute("alter table item add shelf int default 1");
+        install();
+        Transaction transaction = voted(orders, "update item set price = 11 where id = 1");
+        String triggers = "select group_concat(trigger_name) from information_schema.triggers where trigger_schema"
+                + " = database() and event_object_table = 'item' and event_manipulation = 'UPDATE'";
+        for (String trigger : ask(triggers).split(",", -1)) {
+            execute("drop trigger " + trigger);
+        }
+        execute("update item set shelf = 99 where id = 1");
+        install();
+
+        assertThatThrownBy(() -> undo(transaction)).isInstanceOf(ChangedRowException.class);
+
+        assertThat(settle(transaction)).singleElement().asString().contains("shelf is 99", "price=10");
+    }
+
+    @Test
     void aRowThatComesBackUnderAnotherKeyIsReported() throws Exception {
         Transaction transaction = voted(orders, "delete from item where id = 1");
         execute("create trigger renumber before insert on item for each row set new.id = new.id + 100");

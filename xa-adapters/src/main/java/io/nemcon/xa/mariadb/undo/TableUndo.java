@@ -54,9 +54,9 @@ final class TableUndo {
                   END;
                   SET @nemcon_restores = NULL;
                   IF failure <> '' THEN
-                    SET difference = CONCAT('%10$s', failure, %11$s, IF(%7$s = 'I', '', %12$s));
+                    SET difference = CONCAT('%10$s', failure, %11$s);
                   END IF;
-                  SET problem = IF(difference <> '', CONCAT(%13$s, ' | ', %14$s, ' | ', difference), NULL);
+                  SET problem = IF(difference <> '', CONCAT(%13$s, ' | ', %14$s, ' | ', difference, IF(%7$s = 'I', '', %12$s)), NULL);
                 END""".formatted(
                         procedure(table),
                         words.declareImage(table),

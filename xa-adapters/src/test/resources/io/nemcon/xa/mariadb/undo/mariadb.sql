@@ -503,9 +503,9 @@ BEGIN
   END;
   SET @nemcon_restores = NULL;
   IF failure <> '' THEN
-    SET difference = CONCAT('not restored: ', failure, CASE nemcon_image.op WHEN 'I' THEN '' WHEN 'U' THEN '' ELSE '' END, IF(nemcon_image.op = 'I', '', CONCAT('; its old values: ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(nemcon_image.`old_id`, 60), 'NULL')), CONCAT('mail=', IFNULL(LEFT(CONVERT(nemcon_image.`old_mail` USING utf8mb4), 60), 'NULL'))))));
+    SET difference = CONCAT('not restored: ', failure, CASE nemcon_image.op WHEN 'I' THEN '' WHEN 'U' THEN '' ELSE '' END);
   END IF;
-  SET problem = IF(difference <> '', CONCAT('person', ' | ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(IFNULL(nemcon_image.`new_id`, nemcon_image.`old_id`), 60), 'NULL'))), ' | ', difference), NULL);
+  SET problem = IF(difference <> '', CONCAT('person', ' | ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(IFNULL(nemcon_image.`new_id`, nemcon_image.`old_id`), 60), 'NULL'))), ' | ', difference, IF(nemcon_image.op = 'I', '', CONCAT('; its old values: ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(nemcon_image.`old_id`, 60), 'NULL')), CONCAT('mail=', IFNULL(LEFT(CONVERT(nemcon_image.`old_mail` USING utf8mb4), 60), 'NULL')))))), NULL);
 END
 ;;
 CREATE OR REPLACE PROCEDURE `nemcon_prune_person` (IN me BIGINT) MODIFIES SQL DATA SQL SECURITY DEFINER
@@ -890,9 +890,9 @@ BEGIN
   END;
   SET @nemcon_restores = NULL;
   IF failure <> '' THEN
-    SET difference = CONCAT('not restored: ', failure, CASE nemcon_image.op WHEN 'I' THEN '' WHEN 'U' THEN '; its UPDATE fires the application''s triggers stamp' ELSE '' END, IF(nemcon_image.op = 'I', '', CONCAT('; its old values: ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(nemcon_image.`old_id`, 60), 'NULL')), CONCAT('owner=', IFNULL(LEFT(nemcon_image.`old_owner`, 60), 'NULL')), CONCAT('changed=', IFNULL(LEFT(nemcon_image.`old_changed`, 60), 'NULL'))))));
+    SET difference = CONCAT('not restored: ', failure, CASE nemcon_image.op WHEN 'I' THEN '' WHEN 'U' THEN '; its UPDATE fires the application''s triggers stamp' ELSE '' END);
   END IF;
-  SET problem = IF(difference <> '', CONCAT('pet', ' | ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(IFNULL(nemcon_image.`new_id`, nemcon_image.`old_id`), 60), 'NULL'))), ' | ', difference), NULL);
+  SET problem = IF(difference <> '', CONCAT('pet', ' | ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(IFNULL(nemcon_image.`new_id`, nemcon_image.`old_id`), 60), 'NULL'))), ' | ', difference, IF(nemcon_image.op = 'I', '', CONCAT('; its old values: ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(nemcon_image.`old_id`, 60), 'NULL')), CONCAT('owner=', IFNULL(LEFT(nemcon_image.`old_owner`, 60), 'NULL')), CONCAT('changed=', IFNULL(LEFT(nemcon_image.`old_changed`, 60), 'NULL')))))), NULL);
 END
 ;;
 CREATE OR REPLACE PROCEDURE `nemcon_prune_pet` (IN me BIGINT) MODIFIES SQL DATA SQL SECURITY DEFINER
@@ -1305,7 +1305,7 @@ BEGIN
   RETURN MD5(CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now));
 END
 ;;
-CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT 'cd698c54' MODIFIES SQL DATA SQL SECURITY DEFINER
+CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '3bff9429' MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
   SELECT IFNULL((SELECT GROUP_CONCAT(g.name COLLATE utf8mb4_bin SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
       (SELECT GROUP_CONCAT(DISTINCT l.name SEPARATOR ', ') FROM information_schema.REFERENTIAL_CONSTRAINTS r
