@@ -24,8 +24,9 @@ final class MariaDbWork implements WorkListener {
     private static final Set<String> PLAIN = Set.of("select", "insert", "update", "delete", "replace");
 
     /**
-     * Clauses that hide that something was undone, in the second group: IGNORE, an error that comes only when the rows are
-     * read, and functions of other databases, which the undo log may not see. The first one is the table of an INSERT.
+     * Clauses that hide that something was undone, in the second group: IGNORE, an error that comes only when the rows
+     * are read, and functions of other databases, which the undo log may not see. The first one is the table of an
+     * INSERT.
      */
     private static final Pattern HIDING = Pattern.compile(
             "(\\binto\\s+[\\w$`.]+\\s*\\()|(\\b(?:returning|ignore)\\b|\\.\\s*[\\w$`]+\\s*\\()",

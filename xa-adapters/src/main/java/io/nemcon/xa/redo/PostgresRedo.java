@@ -38,8 +38,8 @@ final class PostgresRedo implements RedoDialect {
             + " where k.conrelid = to_regclass(?) and k.condeferrable and k.contype in ('u', 'p') group by k.oid, k.conname";
 
     /**
-     * Numeric columns of a table with the sequences that number them: one that the column owns, and one whose next value
-     * is the default of the column or of its domain.
+     * Numeric columns of a table with the sequences that number them: one that the column owns, and one whose next
+     * value is the default of the column or of its domain.
      */
     private static final String SEQUENCES = """
             select a.attname, s.seqrelid::regclass::text, s.seqincrement > 0, s.seqmin, s.seqmax

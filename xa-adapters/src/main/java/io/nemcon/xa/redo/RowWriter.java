@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Puts changes of rows back. Each is made only if the row is, value by value, as the original change had found it.
- * Afterwards each row is compared with its new image. Works in the local transaction that is open on its connection. Not thread-safe.
+ * Afterwards each row is compared with its new image. Works in the local transaction that is open on its connection.
+ * Not thread-safe.
  */
 final class RowWriter implements AutoCloseable {
 
