@@ -15,6 +15,7 @@ import io.nemcon.core.recovery.Heuristic;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.RecoveryProtocol;
 import io.nemcon.core.recovery.RecoveryStep;
+import io.nemcon.core.recovery.Testimony;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -34,6 +35,10 @@ final class RecoveryRound {
     private final RecoveryProtocol protocol;
     private final Vitals vitals;
     private final ToldAnswers answers;
+
+    /** Whether the database is known to be in an older state than it once was. */
+    private final boolean setBack;
+
     private final Deque<RecoveryStep> steps = new ArrayDeque<>();
     private int left;
     private boolean scanWanted;
@@ -46,13 +51,15 @@ final class RecoveryRound {
             RecoverableResource resource,
             RecoveryProtocol protocol,
             Vitals vitals,
-            ToldAnswers answers) {
+            ToldAnswers answers,
+            boolean setBack) {
         this.port = port;
         this.group = new AskedGroup(port);
         this.resource = resource;
         this.protocol = protocol;
         this.vitals = vitals;
         this.answers = answers;
+        this.setBack = setBack;
     }
 
     /** Runs the round. Returns how many branches need another one soon. */
@@ -152,7 +159,11 @@ final class RecoveryRound {
 
     private List<RecoveryStep> askWitness(RecoveryStep.AskWitness step)
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
-        return protocol.witnessAnswered(step.branch(), resource.ask(step.branch(), whole(step)));
+        // A restored database gives the numbers of its lost transactions to other ones, and answers for those.
+        boolean mayBeReused =
+                setBack && step.witness().number() > 0 && !step.witness().isUndo();
+        Testimony testimony = mayBeReused ? Testimony.UNKNOWN : resource.ask(step.branch(), whole(step));
+        return protocol.witnessAnswered(step.branch(), testimony);
     }
 
     /** Returns the witness with its timeline, which the list of unfinished branches leaves out. */

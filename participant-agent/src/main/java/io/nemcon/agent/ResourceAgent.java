@@ -200,9 +200,9 @@ final class ResourceAgent implements AutoCloseable {
                 }
                 vitals.registered(active);
             }
-            int left = active ? round() : 0;
+            int left = active ? round(incident != 0) : 0;
             if (!active) {
-                finishNeglected();
+                finishNeglected(incident != 0);
             }
             failure.over();
             if (!active) {
@@ -242,7 +242,9 @@ final class ResourceAgent implements AutoCloseable {
         throw new GroupUnreachableException("registering as agent of " + resource.name() + " was answered " + result);
     }
 
-    private int round() throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+    /** @param suspended whether an open incident says that the database was set back */
+    private int round(boolean suspended)
+            throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         RecoveryProtocol of = protocol;
         if (of == null) {
             GroupId id = askGroupId();
@@ -256,7 +258,8 @@ final class ResourceAgent implements AutoCloseable {
             stepAside(found.otherDatabase()); // a report from there would be about another database's branches
             return 0;
         }
-        RecoveryRound round = new RecoveryRound(port, resource, of, vitals, answers);
+        boolean setBack = suspended || !found.suspended().isEmpty();
+        RecoveryRound round = new RecoveryRound(port, resource, of, vitals, answers, setBack);
         int left = round.run();
         String hindrance = resource.hindrance();
         if (!hindrance.isEmpty()) {
@@ -280,7 +283,7 @@ final class ResourceAgent implements AutoCloseable {
      * Looks once a minute for branches that the active agent of another process leaves prepared, and finishes them. Two
      * agents at once do no harm.
      */
-    private void finishNeglected() throws GroupUnreachableException, InterruptedException {
+    private void finishNeglected(boolean suspended) throws GroupUnreachableException, InterruptedException {
         long nowNanos = host.nanoTime();
         if (!resource.mayBeMistaken() || nowNanos - lookedNanos < LOOK_INTERVAL_NANOS) {
             return;
@@ -288,7 +291,7 @@ final class ResourceAgent implements AutoCloseable {
         lookedNanos = nowNanos;
         try {
             if (NeglectedBranches.areIn(resource, answers)) {
-                round();
+                round(suspended);
             }
         } catch (ResourceUnreachableException silent) {
             LOG.debug("resource {} was not looked through beside its active agent", resource.name(), silent);

@@ -129,6 +129,40 @@ class ParticipantAgentTest {
         assertThat(agent.refusal(orders.name(), () -> 1002)).isEmpty();
     }
 
+    /** A restored database gives the numbers of lost transactions to other ones, which commit. */
+    @Test
+    void aTransactionNumberProvesNothingInADatabaseThatWasSetBack() throws Exception {
+        agent.register(orders);
+        eventually().until(() -> !other.agents(orders.name()).isEmpty());
+        BranchId committed = branch(owner.gtrid(1));
+        BranchId aborted = branch(owner.gtrid(2));
+        orders.settle(committed, Testimony.IN_PROGRESS);
+        orders.settle(aborted, Testimony.IN_PROGRESS);
+        Process.get(owner.decide(
+                committed.gtrid(),
+                Decision.COMMIT,
+                Reason.NONE,
+                new DecidedBranch(orders.name(), 0, new Witness("1000"))));
+        Process.get(owner.decide(
+                aborted.gtrid(),
+                Decision.ABORT,
+                Reason.TIMEOUT,
+                new DecidedBranch(orders.name(), 0, new Witness("1001"))));
+        orders.position.set(990L);
+        awaitIncident(IncidentKind.RESOURCE_SET_BACK, "");
+
+        orders.settle(committed, Testimony.COMMITTED);
+        orders.settle(aborted, Testimony.COMMITTED);
+        owner.kill();
+
+        awaitIncident(IncidentKind.LOST_BRANCH, committed.toString());
+        eventually().untilAsserted(() -> assertThat(other.unfinished(orders.name()))
+                .noneMatch(one -> one.branch().equals(aborted)));
+        assertThat(other.incidents())
+                .extracting(Answer.IncidentInfo::kind)
+                .containsExactlyInAnyOrder(IncidentKind.RESOURCE_SET_BACK, IncidentKind.LOST_BRANCH);
+    }
+
     /** Its number was the newest when it was taken, and is below the mark when it arrives. */
     @Test
     void whatOthersCommitWhileADatabaseIsAskedWhereItStandsDoesNotSetItBack() throws Exception {
