@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
+import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The number below which triggers pass by the undo log: it is never above that of an undecided branch. */
@@ -20,16 +24,66 @@ class SettledBeforeTest extends PostgresUndoTest {
             "do $$ begin for i in 1 .. 1100 loop perform pg_current_xact_id(); commit; end loop; end $$";
 
     private void assertGuarded() {
-        assertThatThrownBy(() -> dba("set lock_timeout = '20ms'", "update account set balance = 0 where id = 1"))
-                .isInstanceOf(SQLException.class)
-                .extracting(e -> ((SQLException) e).getSQLState())
-                .isEqualTo("40001");
+        for (String write :
+                List.of("update account set balance = 0 where id = 1", "delete from account where id = 1")) {
+            assertThatThrownBy(() -> dba("set lock_timeout = '20ms'", write))
+                    .isInstanceOf(SQLException.class)
+                    .extracting(e -> ((SQLException) e).getSQLState())
+                    .isEqualTo("40001");
+        }
     }
 
     private void assertUndone(Branch branch) throws SQLException {
         assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
         branch.release();
         assertThat(balance(1)).isEqualTo("100");
+    }
+
+    @Test
+    void anotherWriterDeletesSettledRowsWithoutALookIntoTheUndoLog() throws SQLException {
+        install();
+        dba("set synchronous_commit = off", MANY_TRANSACTIONS, CLEAN);
+        try (Connection writer = DriverManager.getConnection(url);
+                Statement statement = writer.createStatement()) {
+            writer.setAutoCommit(false);
+            assertThat(statement.executeUpdate("delete from account")).isPositive();
+            try (ResultSet scans =
+                    statement.executeQuery("select pg_stat_get_xact_numscans('nemcon.image_1_row'::regclass)")) {
+                scans.next();
+                assertThat(scans.getLong(1)).isZero();
+            }
+        }
+    }
+
+    @Test
+    void aBranchThatDeletesASettledRowIsUndone() throws SQLException {
+        install();
+        dba("set synchronous_commit = off", MANY_TRANSACTIONS, CLEAN);
+        NemconDataSource source = open("orders");
+        Transaction transaction = transactions.begin();
+        execute(source, "delete from account where id = 1");
+        Branch branch = ending(transaction);
+        branch.prepare();
+
+        assertUndone(branch);
+    }
+
+    /** Each would wait for a note that the other one has locked. */
+    @Test
+    void cleaningDoesNotWaitForTheNotesOfAWriter() throws SQLException {
+        install();
+        dba("insert into nemcon.given_up (place, value, slot, made) values (1, 1, 0, '2000-01-01'),"
+                + " (1, 2, 0, '2000-01-01')");
+        try (Connection writer = DriverManager.getConnection(url);
+                Statement statement = writer.createStatement()) {
+            writer.setAutoCommit(false);
+            statement.execute("update nemcon.given_up set made = clock_timestamp() where value = 1");
+
+            dba(CLEAN);
+
+            assertThat(ask("select string_agg(value::text, ',') from nemcon.given_up"))
+                    .isEqualTo("1");
+        }
     }
 
     /** There the rows of an undecided branch were written by a transaction with a lower number than its own. */

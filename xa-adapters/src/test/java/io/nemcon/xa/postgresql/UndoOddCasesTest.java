@@ -233,6 +233,7 @@ class UndoOddCasesTest extends TestBank {
                 "alter table late disable trigger user",
                 "insert into late values (9, 1)",
                 "alter table late enable always trigger \"Z_nemcon\"",
+                "alter table late enable always trigger \"Z_nemcon_delete\"",
                 "alter table late enable always trigger \"Z_nemcon_at_commit\"",
                 "alter table late enable always trigger \"Z_nemcon_truncate\"");
 
@@ -245,6 +246,7 @@ class UndoOddCasesTest extends TestBank {
             dba(
                     "set nemcon.upkeep = 'on'",
                     "alter table late enable always trigger \"Z_nemcon\"",
+                    "alter table late enable always trigger \"Z_nemcon_delete\"",
                     "alter table late enable always trigger \"Z_nemcon_at_commit\"",
                     "alter table late enable always trigger \"Z_nemcon_truncate\"");
             assertThat(log.undo(agent, id)).isEqualTo(State.UNDONE);

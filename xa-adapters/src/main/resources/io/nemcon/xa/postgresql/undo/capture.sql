@@ -5,17 +5,12 @@ declare
   row_held constant text := '(select i.tx from nemcon.%I i where %s order by i.seq desc limit 1)';
   own text := format(row_held, p_image, nemcon.about(p_table, nemcon.key_of(p_table, 'old.')));
   taken text := format(row_held, p_image, nemcon.about(p_table, nemcon.key_of(p_table, 'new.')));
-  values_taken text[] := (select array_agg(k.holder order by k.id) from nemcon.keys_of(p_table, p_image) k where not k.is_primary);
-  parents text[] := (select array_agg(r.parent_holder order by r.id) from nemcon.references_of(p_table) r where r.child = p_table);
-  children text[] := (select array_agg(r.child_holder order by r.id) from nemcon.references_of(p_table) r where r.parent = p_table);
-  meet_values text := (select nemcon.meet_sql(array_agg(k.id order by k.id), array_agg(k.taken order by k.id), array_agg(k.coarse order by k.id)) from nemcon.keys_of(p_table, p_image) k);
-  meet_children text := (select nemcon.meet_sql(array_agg(r.id order by r.id), array_agg(r.left_behind order by r.id), array_agg(true)) from nemcon.references_of(p_table) r where r.parent = p_table);
-  key_columns int2[] := (
-    select array_agg(distinct n) from (
-      select unnest(k.columns) from nemcon.keys_of(p_table, p_image) k
-      union all select unnest(r.child_columns) from nemcon.references_of(p_table) r where r.child = p_table
-      union all select unnest(r.parent_columns) from nemcon.references_of(p_table) r where r.parent = p_table) s (n));
-  moved text := nemcon.differs_sql(p_table, key_columns);
+  values_taken text[];
+  parents text[];
+  children text[];
+  meet_values text;
+  meet_children text;
+  key_columns int2[];
   rekeyed text := format('row(%s)::record *<> row(%s)::record', array_to_string(nemcon.key_of(p_table, 'old.'), ', '), array_to_string(nemcon.key_of(p_table, 'new.'), ', '));
   image_columns text := (select string_agg(quote_ident('old_' || c.kept), ', ' order by c.num) || ', ' || string_agg(quote_ident('new_' || c.kept), ', ' order by c.num)
     from nemcon.columns_of(p_table) c);
@@ -24,6 +19,17 @@ declare
   new_key_columns text := (select string_agg(quote_ident('new_' || c.kept), ', ') from nemcon.columns_of(p_table) c where 'new.' || c.name = any (nemcon.key_of(p_table, 'new.')));
   new_key_values text := (select string_agg('new.' || c.name, ', ') from nemcon.columns_of(p_table) c where 'new.' || c.name = any (nemcon.key_of(p_table, 'new.')));
 begin
+  with k as (select * from nemcon.keys_of(p_table, p_image)), r as (select * from nemcon.references_of(p_table))
+  select (select array_agg(k.holder order by k.id) from k where not k.is_primary),
+    (select array_agg(r.parent_holder order by r.id) from r where r.child = p_table),
+    (select array_agg(r.child_holder order by r.id) from r where r.parent = p_table),
+    (select nemcon.meet_sql(array_agg(k.id order by k.id), array_agg(k.taken order by k.id), array_agg(k.coarse order by k.id)) from k),
+    (select nemcon.meet_sql(array_agg(r.id order by r.id), array_agg(r.left_behind order by r.id), array_agg(true)) from r where r.parent = p_table),
+    (select array_agg(distinct n) from (
+      select unnest(k.columns) from k
+      union all select unnest(r.child_columns) from r where r.child = p_table
+      union all select unnest(r.parent_columns) from r where r.parent = p_table) s (n))
+  into values_taken, parents, children, meet_values, meet_children, key_columns;
   return format($x$create or replace function nemcon.capture_%1$s() returns trigger
 language plpgsql security definer set search_path = pg_catalog, pg_temp as $body$
 declare
@@ -94,7 +100,7 @@ begin
   end if;
   return null;
 end $body$$x$,
-    p_no, moved,
+    p_no, nemcon.differs_sql(p_table, key_columns),
     nemcon.holder_sql(array[taken] || values_taken || parents),
     nemcon.holder_sql(array[own] || children),
     nemcon.holder_sql(array[own, taken] || values_taken || parents || children),

@@ -44,7 +44,7 @@ end $$;
 
 --- After each change of the schema: brings the triggers of guarded tables up to date, or refuses the change while a transaction still needs the table as it was.
 create or replace function nemcon.follow_change() returns event_trigger
-language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
+language plpgsql security definer set search_path = pg_catalog, pg_temp set jit = off as $$
 declare
   t record;
   step record;

@@ -1,23 +1,28 @@
 --- The columns of a table whose values are kept: all but those that are computed. kept is what they are called in the image table, after old_ or new_.
 create or replace function nemcon.columns_of(p_table oid) returns table (num int2, name text, kept text, type text, type_is text, always boolean)
-language plpgsql stable set search_path = pg_catalog, pg_temp as $$
-#variable_conflict use_column
+language plpgsql stable rows 10 set search_path = pg_catalog, pg_temp as $$
+declare
+  a record;
 begin
-  return query
-  with recursive base (num, typ, mod) as (
-    select a.attnum, a.atttypid, a.atttypmod from pg_attribute a
-    where a.attrelid = p_table and a.attnum > 0 and not a.attisdropped and a.attgenerated = ''
-    union all
-    select b.num, t.typbasetype, t.typtypmod from base b join pg_type t on t.oid = b.typ where t.typtype = 'd'
-  )
-  select a.attnum, quote_ident(a.attname), case when octet_length(a.attname) <= 59 then a.attname::text else '#' || a.attnum end,
-    format_type(b.typ, b.mod) || case when a.attcollation <> 0 and a.attcollation <> t.typcollation
-      then (select format(' collate %I.%I', n.nspname, c.collname) from pg_collation c join pg_namespace n on n.oid = c.collnamespace where c.oid = a.attcollation)
-      else '' end,
-    format_type(b.typ, -1), a.attidentity = 'a'
-  from base b join pg_attribute a on a.attrelid = p_table and a.attnum = b.num join pg_type t on t.oid = b.typ
-  where t.typtype <> 'd'
-  order by a.attnum;
+  for a in
+    select c.attnum, c.attname, c.attcollation, c.attidentity, c.atttypid as typ, c.atttypmod as mod, (select t.typtype from pg_type t where t.oid = c.atttypid) as kind
+    from pg_attribute c where c.attrelid = p_table and c.attnum > 0 and not c.attisdropped and c.attgenerated = '' order by c.attnum
+  loop
+    while a.kind = 'd' loop -- an image has the base type of a domain, without its checks
+      select t.typbasetype, t.typtypmod, (select b.typtype from pg_type b where b.oid = t.typbasetype) into a.typ, a.mod, a.kind from pg_type t where t.oid = a.typ;
+    end loop;
+    num := a.attnum;
+    name := quote_ident(a.attname);
+    kept := case when octet_length(a.attname) <= 59 then a.attname::text else '#' || a.attnum end;
+    type := format_type(a.typ, a.mod);
+    if a.attcollation <> 0 and not (a.attcollation = 100 and a.typ in (25, 1042, 1043)) then -- the default collation of text, char and varchar
+      type := type || coalesce((select format(' collate %I.%I', n.nspname, c.collname) from pg_collation c join pg_namespace n on n.oid = c.collnamespace
+        where c.oid = a.attcollation and c.oid <> (select t.typcollation from pg_type t where t.oid = a.typ)), '');
+    end if;
+    type_is := format_type(a.typ, -1);
+    always := a.attidentity = 'a';
+    return next;
+  end loop;
 end $$;
 
 --- The partitioned table at the top of a partition; any other table itself. Has no search path of its own, so that the server can inline it.
@@ -65,7 +70,9 @@ begin
   return query
   select min(f.oid), nemcon.root_of(f.conrelid), nemcon.root_of(f.confrelid), nemcon.columns_in_root(f.conrelid, f.conkey), nemcon.columns_in_root(f.confrelid, f.confkey), f.conindid, f.conpfeqop
   from pg_constraint f
-  where f.contype = 'f' and f.conparentid = 0 and (f.conrelid = any (parts) or f.confrelid = any (parts))
+  where f.oid = any (array( -- pg_constraint has no index of the referenced table
+      select d.objid from pg_depend d where d.refclassid = 'pg_class'::regclass and d.refobjid = any (parts) and d.classid = 'pg_constraint'::regclass))
+    and f.contype = 'f' and f.conparentid = 0 and (f.conrelid = any (parts) or f.confrelid = any (parts))
   group by 2, 3, 4, 5, 6, 7;
 end $$;
 

@@ -46,7 +46,7 @@ end $$;
 
 --- Tables that an application may have, and that are not guarded.
 create or replace function nemcon.left_out() returns table (relation oid, is_fit boolean, is_linked boolean)
-language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+language plpgsql stable set search_path = pg_catalog, pg_temp set jit = off set plan_cache_mode = force_generic_plan as $$
 #variable_conflict use_column
 begin
   return query

@@ -383,9 +383,10 @@ begin
     get diagnostics removed = row_count;
     cleaned := greatest(cleaned, removed);
   end loop;
-  -- Nobody has a snapshot so old any more; sessions that can't be seen may be a day old.
-  delete from nemcon.given_up g where g.made < (
-    select min(case when a.state is null then now() - interval '1 day' else coalesce(a.xact_start, now()) end) from pg_stat_activity a where a.backend_type = 'client backend');
+  -- Nobody has a snapshot so old any more; sessions that can't be seen may be a day old. Waiting for a writer's note could end in a deadlock, with the writer as its victim.
+  delete from nemcon.given_up where ctid = any (array(select g.ctid from nemcon.given_up g where g.made < (
+    select min(case when a.state is null then now() - interval '1 day' else coalesce(a.xact_start, now()) end) from pg_stat_activity a where a.backend_type = 'client backend')
+    for update of g skip locked));
   return least(cleaned, p_most);
 end $$;
 

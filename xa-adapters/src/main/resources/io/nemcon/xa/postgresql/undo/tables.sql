@@ -124,6 +124,14 @@ begin
   return case when number between 0 and 8796093022207 then number else 0 end::text::xid8;
 end $$;
 
+--- settled_before for the condition of a trigger; far from all transactions if it counts for nothing here. Declared immutable, so that the server calls it once for a statement and not for each row:
+--- an older value is a lower one, and only makes the trigger run more often.
+create or replace function nemcon.settled_at_statement() returns bigint
+language plpgsql immutable security definer set search_path = pg_catalog, pg_temp as $$
+begin
+  return coalesce(pg_sequence_last_value('nemcon.settled_before'), 0) - nemcon.this_run();
+end $$;
+
 --- All branches that are not over: the watched ones, and some of the last. The numbers above are those that take_over gives out. One SELECT, so that who knows a branch's number looks at that one alone.
 create or replace view nemcon.undecided as
 select b.tx, b.gtrid, b.bqual, b.state, b.since from nemcon.branch b

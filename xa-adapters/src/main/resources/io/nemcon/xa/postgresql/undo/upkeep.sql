@@ -1,6 +1,8 @@
 --- What tells whether a table is as it was when its trigger was written: its columns, its keys, its triggers, its functions.
 create or replace function nemcon.manifest_of(p_table oid, p_no int) returns text[]
-language sql stable set search_path = pg_catalog, pg_temp as $$
+language plpgsql stable set search_path = pg_catalog, pg_temp set enable_seqscan = off set jit = off set plan_cache_mode = force_generic_plan as $$
+begin
+  return (
   select array[
     (select md5(p_table::regclass::text || string_agg(concat_ws(' ', a.attnum, a.attname, a.atttypid, a.atttypmod, a.attcollation, a.attgenerated, a.attidentity), ',' order by a.attnum))
       from pg_attribute a where a.attrelid = p_table and a.attnum > 0 and not a.attisdropped),
@@ -8,36 +10,43 @@ language sql stable set search_path = pg_catalog, pg_temp as $$
       (select string_agg(pg_get_constraintdef(f.oid), ',' order by f.oid) from nemcon.foreign_keys_of(p_table) f
         join nemcon.guarded_table c on c.relation = f.conrelid join nemcon.guarded_table p on p.relation = f.confrelid))),
     (select string_agg(t.tgname || ' ' || t.tgenabled::text, ',' order by t.tgrelid, t.tgname) from pg_trigger t join pg_proc p on p.oid = t.tgfoid join pg_namespace n on n.oid = p.pronamespace
-      where n.nspname = 'nemcon' and t.tgrelid in (select p_table union all select q.relid from pg_partition_tree(p_table) q where q.relid <> p_table)),
+      where n.nspname = 'nemcon' and t.tgrelid = any (nemcon.with_partitions(p_table))),
     (select md5(string_agg(p.prosrc, ',' order by p.proname)) from pg_proc p join pg_namespace n on n.oid = p.pronamespace
-      where n.nspname = 'nemcon' and p.proname in ('capture_' || p_no, 'undo_' || p_no))]
-$$;
+      where n.nspname = 'nemcon' and p.proname in (('capture_' || p_no)::name, ('undo_' || p_no)::name))]);
+end $$;
 
 --- The triggers of one table. ALWAYS: also in sessions that replay changes. Their names sort after those of the server's own constraints, so that a writer has waited for these first.
+--- Where no foreign key refers to the table, deletes have a trigger of their own. Its condition spares other writers the call for rows that were settled long ago.
 create or replace function nemcon.triggers_sql(p_table oid, p_no int) returns table (why text, sql text)
-language sql stable set search_path = pg_catalog, pg_temp as $$
-  with part (relation) as (
-    select p_table union select q.relid from pg_partition_tree(p_table) q
-  ), wanted (relation, name, made) as (
-    select p_table, 'Z_nemcon', format('after insert or update or delete on %s for each row execute function nemcon.capture_%s()', p_table::regclass, p_no)
+language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+#variable_conflict use_column
+declare
+  parts oid[] := nemcon.with_partitions(p_table);
+  deletes_apart boolean := (select g.capture = 'undo' from nemcon.guarded_table g where g.no = p_no) and not exists (select from nemcon.foreign_keys_of(p_table) f where f.confrelid = p_table);
+  defers boolean := exists (select from pg_trigger t join pg_constraint c on c.oid = t.tgconstraint where t.tgrelid = any (parts) and c.condeferrable and t.tgname <> 'Z_nemcon_at_commit');
+  names name[] := array['Z_nemcon', 'Z_nemcon_truncate'] || case when deletes_apart then array['Z_nemcon_delete'] end || case when defers then array['Z_nemcon_at_commit'] end;
+  outdated name[] := array(select t.tgname from pg_trigger t where t.tgrelid = p_table
+    and (t.tgname in ('Z_nemcon_delete', 'Z_nemcon_at_commit') and t.tgname <> all (names) or t.tgname = 'Z_nemcon' and (t.tgtype & 8 <> 0) = deletes_apart)); -- 8: fires on DELETE
+begin
+  return query select '', format('drop trigger %I on %s', o, p_table::regclass) from unnest(outdated) o;
+  return query
+  select w.why, w.made from (
+    select p_table, 'Z_nemcon', '', format('create trigger "Z_nemcon" after insert or update%s on %s for each row execute function nemcon.capture_%s()',
+      case when not deletes_apart then ' or delete' end, p_table::regclass, p_no)
     union all
-    select p_table, 'Z_nemcon_at_commit', format('constraint %s', p_no) where exists (select from pg_constraint c where c.condeferrable and exists (select from part p where p.relation in (c.conrelid, c.confrelid)))
+    select p_table, 'Z_nemcon_delete', '', format('create trigger "Z_nemcon_delete" after delete on %s for each row when (pg_catalog.current_setting(''nemcon.capture'', true) <> '''''
+      || ' or pg_catalog.age(old.xmin) <= pg_catalog.abs(pg_catalog.txid_current() - nemcon.settled_at_statement())) execute function nemcon.capture_%s()', p_table::regclass, p_no)
     union all
-    select relation, 'Z_nemcon_truncate', format('before truncate on %s for each statement execute function nemcon.refuse_truncate(%L)', relation::regclass, p_no) from part
-  )
-  select case w.name when 'Z_nemcon_at_commit' then 'Again when deferred constraints are checked' else '' end,
-    case w.name when 'Z_nemcon_at_commit'
-      then format('create constraint trigger %I after insert or update or delete on %s deferrable initially deferred for each row execute function nemcon.capture_%s(''again'')', w.name, p_table::regclass, p_no)
-      else format('create trigger %I %s', w.name, w.made) end
-    from wanted w
-    where not exists (select from pg_trigger t where t.tgrelid = w.relation and t.tgname = w.name)
-  union all
-  select '', format('drop trigger %I on %s', t.tgname, p_table::regclass) from pg_trigger t where t.tgrelid = p_table and t.tgname = 'Z_nemcon_at_commit' and t.tgname not in (select w.name from wanted w)
-  union all
-  select '', format('alter table only %s enable always trigger %I', relation::regclass, name)
-    from part, (select distinct w.name from wanted w) n (name)
-    where not exists (select from pg_trigger t where t.tgrelid = relation and t.tgname = n.name and t.tgenabled = 'A')
-$$;
+    select p_table, 'Z_nemcon_at_commit', 'Again when deferred constraints are checked',
+      format('create constraint trigger "Z_nemcon_at_commit" after insert or update or delete on %s deferrable initially deferred for each row execute function nemcon.capture_%s(''again'')', p_table::regclass, p_no)
+    union all
+    select p, 'Z_nemcon_truncate', '', format('create trigger "Z_nemcon_truncate" before truncate on %s for each statement execute function nemcon.refuse_truncate(%L)', p::regclass, p_no)
+    from unnest(parts) p) w (relation, name, why, made)
+  where w.name = any (names) and (w.name = any (outdated) or not exists (select from pg_trigger t where t.tgrelid = w.relation and t.tgname = w.name::name));
+  return query
+  select '', format('alter table only %s enable always trigger %I', p::regclass, n) from unnest(parts) p, unnest(names) n
+  where n = any (outdated) or not exists (select from pg_trigger t where t.tgrelid = p and t.tgname = n and t.tgenabled = 'A');
+end $$;
 
 --- This database among all others. A copy that was dumped and restored elsewhere is another one.
 create or replace function nemcon.server_now() returns text
@@ -107,7 +116,7 @@ end $$;
 
 --- What has to run so that each guarded table, or only some, is captured as it is now. Nothing if all is well.
 create or replace function nemcon.upkeep(p_only int[] default null) returns table (why text, sql text)
-language plpgsql stable set search_path = pg_catalog, pg_temp as $f$
+language plpgsql stable set search_path = pg_catalog, pg_temp set enable_seqscan = off set jit = off set plan_cache_mode = force_generic_plan as $f$
 declare
   t record;
   body text;
@@ -122,7 +131,7 @@ begin
     foreach body in array case when t.capture = 'redo' then array[nemcon.keep_sql(t.relation, t.no, t.image_table)]
       else array(select nemcon.parts_sql(t.relation)) || array[nemcon.capture_sql(t.relation, t.no, t.image_table), nemcon.undo_sql(t.relation, t.no, t.image_table), nemcon.wait_for_row_sql(t.relation, t.no, t.image_table)] end loop
       if not exists (select from pg_proc p join pg_namespace n on n.oid = p.pronamespace
-          where n.nspname = 'nemcon' and p.proname = substring(body from 'function nemcon\.(\w+)') and p.prosrc = split_part(body, '$body$', 2)) then
+          where n.nspname = 'nemcon' and p.proname = substring(body from 'function nemcon\.(\w+)')::name and p.prosrc = split_part(body, '$body$', 2)) then
         rewritten := true;
         return query select format('For %s', t.relation::regclass), body;
       end if;
@@ -176,8 +185,8 @@ $$;
 
 --- What is not as it was when the triggers were written, a row for each table and thing.
 create or replace function nemcon.differences() returns table (relation text, words text)
-language sql stable set search_path = pg_catalog, pg_temp as $$
-  with there as (
+language sql stable set search_path = pg_catalog, pg_temp set jit = off as $$
+  with there as materialized (
     select t.relation, t.no, t.manifest, exists (select from pg_class c where c.oid = t.relation) as is_there, nemcon.manifest_of(t.relation, t.no) as now
     from nemcon.guarded_table t
   )
@@ -214,7 +223,7 @@ end $$;
 
 --- The same, asked every few seconds: looks closer only when the catalog has changed.
 create or replace function nemcon.damage() returns table (relation text, words text)
-language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
+language plpgsql security definer set search_path = pg_catalog, pg_temp set jit = off as $$
 #variable_conflict use_column
 declare
   state text := nemcon.catalog_now();
