@@ -20,7 +20,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,7 +36,7 @@ final class UndoOptions {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    private static final long SAY_EVERY_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long SAY_EVERY_SECONDS = 5;
 
     @Mixin
     private DatabaseLogin login = new DatabaseLogin();
@@ -46,8 +49,7 @@ final class UndoOptions {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
 
-    private int statements;
-    private long saidNanos = System.nanoTime();
+    private final AtomicInteger statements = new AtomicInteger();
 
     /** The work of one command on its database. Returns its exit code. */
     interface Work {
@@ -58,13 +60,17 @@ final class UndoOptions {
     int run(Work work) throws IOException {
         CommandSpec spec = Objects.requireNonNull(command);
         PrintWriter out = spec.commandLine().getOut();
+        ScheduledExecutorService progress = Executors.newSingleThreadScheduledExecutor();
+        long beganNanos = System.nanoTime();
+        var unused = progress.scheduleWithFixedDelay(
+                () -> sayProgress(beganNanos), SAY_EVERY_SECONDS, SAY_EVERY_SECONDS, TimeUnit.SECONDS);
         try {
             inJson = UserSettings.isJson(output, spec);
             return work.with(login.settings(Mode.UNDO, PATIENCE), out);
         } catch (SQLException e) {
             say(JdbcPasswords.masked(String.valueOf(e.getMessage())));
             return CommandAnswer.isSilent(e)
-                    ? (statements > 0 ? CommandAnswer.UNKNOWN : CommandAnswer.NO_ANSWER)
+                    ? (statements.get() > 0 ? CommandAnswer.UNKNOWN : CommandAnswer.NO_ANSWER)
                     : CommandAnswer.FAILED;
         } catch (ResourceUnreachableException e) {
             say(JdbcPasswords.masked(String.valueOf(e.getMessage())));
@@ -75,21 +81,20 @@ final class UndoOptions {
         } catch (IllegalArgumentException bad) {
             throw new ParameterException(spec.commandLine(), String.valueOf(bad.getMessage()));
         } finally {
+            progress.shutdownNow();
             out.flush();
         }
     }
 
-    /**
-     * Returns the undo log of this database. While it runs many statements, it prints its progress every two seconds.
-     */
+    private void sayProgress(long beganNanos) {
+        int begun = statements.get();
+        say("Working for " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos) + " s"
+                + (begun == 0 ? "" : "; statements run so far: " + begun));
+    }
+
+    /** Returns the undo log of this database. */
     Undo undo(AdapterSettings settings) {
-        return Undo.in(settings.url(), settings.driverProperties()).telling(step -> {
-            statements++;
-            if (System.nanoTime() - saidNanos >= SAY_EVERY_NANOS) {
-                saidNanos = System.nanoTime();
-                say("Statements run so far: " + statements);
-            }
-        });
+        return Undo.in(settings.url(), settings.driverProperties()).telling(step -> statements.incrementAndGet());
     }
 
     boolean isJson() {
