@@ -54,6 +54,7 @@ class MariaDbBinaryLogTest extends TestBank {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final WitnessTable WITNESSES = new WitnessTable(DATABASE);
     private static final String BALANCE = "select balance from bank.account where id = 1";
+    private static final int CRASHES_MAX = 4;
 
     private static MariaDbServer primary;
     private static MariaDbServer replica;
@@ -320,17 +321,34 @@ class MariaDbBinaryLogTest extends TestBank {
         sendAndCrash(id, witness ? witness(id, CommitKind.ONE_PHASE) : "DO 0", commit);
     }
 
-    /** Kills the server as soon as it has acknowledged the last command, and checks that the branch is prepared. */
+    /**
+     * Kills the server as soon as it has acknowledged the last command, and checks that the branch is prepared. Now and
+     * then a thread of InnoDB writes a commit before the kill: then its changes are removed, and it is sent again.
+     */
     private void sendAndCrash(BranchId id, String insertRow, String last) throws SQLException {
         String xid = MariaDbXid.literal(id);
-        try (Connection connection = DriverManager.getConnection(url);
-                Statement statement = connection.createStatement()) {
-            for (String sql : List.of("XA START " + xid, WITHDRAW_TEN, insertRow, "XA END " + xid, last)) {
-                statement.execute(sql);
+        for (int attempt = 1; attempt <= CRASHES_MAX; attempt++) {
+            try (Connection connection = DriverManager.getConnection(url);
+                    Statement statement = connection.createStatement()) {
+                for (String sql : List.of("XA START " + xid, WITHDRAW_TEN, insertRow, "XA END " + xid, last)) {
+                    statement.execute(sql);
+                }
+                primary.crash();
             }
-            primary.crash();
+            if (!TestMariaDb.prepared(url).isEmpty()) {
+                break;
+            }
+            removeCommittedWork();
         }
         assertThat(TestMariaDb.prepared(url)).hasSize(1);
+    }
+
+    private void removeCommittedWork() throws SQLException {
+        TestMariaDb.execute(
+                url,
+                "update account set balance = balance + 10 where id = 1",
+                "begin not atomic declare continue handler for 1146 begin end; delete from nemcon_witness;"
+                        + " delete from nemcon_decision where outcome = 'C'; end");
     }
 
     private void assertCommittedOnBothServers() throws SQLException {
