@@ -33,13 +33,14 @@ class AwayNodeLogTest extends EndToEnd {
     void eachOfTheOthersHasALineWhenItGoesAndOneWhenItIsBack() throws Exception {
         TmGroup group = teardown.add(
                 TmGroup.start(folder, GroupLaunch.of(3).with(JvmLaunch.SMALL.with("-Dnemcon.log.level=INFO"))));
-        TmNodeProcess follower = group.otherThan(group.leader().orElseThrow());
+        TmNodeProcess leader = group.leader().orElseThrow();
+        TmNodeProcess follower = group.otherThan(leader);
         List<TmNodeProcess> others =
                 group.nodes().stream().filter(node -> node != follower).toList();
         String connected = "at " + follower.endpoint();
         eventually().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            assertThat(lines(leader)).anyMatch(line -> line.endsWith(connected));
             for (TmNodeProcess one : others) {
-                assertThat(lines(one)).anyMatch(line -> line.endsWith(connected));
                 // What looks for the leader keeps trying a node that was not up yet, and may reach it seconds later.
                 assertThat(lines(one)).anyMatch(line -> line.contains("ServerSession - status ("));
             }
@@ -50,20 +51,23 @@ class AwayNodeLogTest extends EndToEnd {
             shop.commit();
             Map<TmNodeProcess, Integer> before = new HashMap<>();
             for (TmNodeProcess one : others) {
-                before.put(one, lines(one).size());
+                // A follower that heard of the leader before it asked for votes has no connection to the other one.
+                if (lines(one).stream().anyMatch(line -> line.endsWith(connected))) {
+                    before.put(one, lines(one).size());
+                }
             }
 
             follower.process().kill();
             commitFor(shop, AWAY);
             follower.startAgain();
             eventually().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-                for (TmNodeProcess one : others) {
+                for (TmNodeProcess one : before.keySet()) {
                     assertThat(since(before, one)).anyMatch(line -> line.endsWith(connected));
                 }
             });
             commitFor(shop, BACK);
 
-            for (TmNodeProcess one : others) {
+            for (TmNodeProcess one : before.keySet()) {
                 assertThat(since(before, one))
                         .satisfiesExactly(
                                 gone -> assertThat(gone)
