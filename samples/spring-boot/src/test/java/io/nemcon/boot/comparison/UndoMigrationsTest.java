@@ -9,8 +9,12 @@ import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -32,6 +36,23 @@ class UndoMigrationsTest {
 
         assertThat(rowsAfterRollback(url, tables, key + "=" + first)).containsExactly(Map.of("id", 1, "junk", 0));
         assertThat(rowsAfterRollback(url, tables, key + "=" + second)).containsExactly(Map.of("id", 1, "pieces", 7));
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void springBootsOwnMigrationsComeTooLateAndTheLogNamesTheRemedy(CapturedOutput output) {
+        assertThatThrownBy(() -> Applications.start(
+                        JdbcTransactionsTest.Shop.class,
+                        true,
+                        Applications.WITHOUT_JPA,
+                        "spring.datasource.url=" + Applications.newDatabase("too_late"),
+                        "spring.datasource.mode=undo",
+                        "spring.datasource.undo-tables=item",
+                        "spring.flyway.enabled=true",
+                        "spring.flyway.locations=classpath:db/undo/first"))
+                .hasStackTraceContaining("there is no such table");
+
+        assertThat(output).contains("Set spring.flyway.enabled=false and spring.datasource.flyway.locations");
     }
 
     /**

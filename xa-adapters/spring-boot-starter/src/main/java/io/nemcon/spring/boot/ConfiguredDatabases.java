@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
-import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.StringUtils;
 
 /** Opens databases by their properties, and migrates their tables. */
@@ -44,12 +43,12 @@ final class ConfiguredDatabases {
     ConfiguredDatabases(
             Nemcon nemcon,
             Environment environment,
-            ResourceLoader files,
+            Migrations migrations,
             Recoverables recoverables,
             ClosedLast closedLast) {
         this.nemcon = nemcon;
         this.binder = Binder.get(environment);
-        this.migrations = new Migrations(files);
+        this.migrations = migrations;
         this.recoverables = recoverables;
         this.closedLast = closedLast;
     }
@@ -79,6 +78,9 @@ final class ConfiguredDatabases {
      * stays open until then, because a database in memory may end with its last connection.
      */
     private NemconDataSource migrateAndOpen(String resource, String prefix, DatabaseProperties wanted) {
+        if (!wanted.getUndoTables().isEmpty()) {
+            migrations.warnIfSpringBootMigrates(resource, prefix);
+        }
         try (HikariDataSource plain = plainPool(resource + "-migrations", prefix, wanted)) {
             plain.setMinimumIdle(1);
             plain.setMaximumPoolSize(MIGRATION_CONNECTIONS);

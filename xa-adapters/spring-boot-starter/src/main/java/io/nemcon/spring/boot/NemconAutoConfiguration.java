@@ -110,8 +110,9 @@ public class NemconAutoConfiguration {
             Environment environment,
             ResourceLoader files,
             Recoverables recoverables,
-            ClosedLast closedLast) {
-        return new ConfiguredDatabases(nemcon, environment, files, recoverables, closedLast);
+            ClosedLast closedLast,
+            ConfigurableListableBeanFactory beans) {
+        return new ConfiguredDatabases(nemcon, environment, new Migrations(files, beans), recoverables, closedLast);
     }
 
     @Bean
