@@ -19,6 +19,11 @@ final class Intactness {
     /** Shorter while the log is damaged, so that a repair is noticed soon. */
     private static final long LOOK_AT_DAMAGE_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** Checks that take long, as on MariaDB with hundreds of tables, are this many times their duration apart. */
+    private static final int PAUSE_FACTOR = 10;
+
+    private static final long PAUSE_MAX_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private final ResourceName name;
     private final String url;
     private final AdaptedDatabase database;
@@ -27,6 +32,9 @@ final class Intactness {
     private final AtomicLong dueNanos = new AtomicLong(System.nanoTime());
 
     private volatile String damage = "";
+
+    /** Duration of the last check. */
+    private volatile long tookNanos;
 
     Intactness(ResourceName name, String url, AdaptedDatabase database) {
         this.name = name;
@@ -44,9 +52,9 @@ final class Intactness {
         long now = System.nanoTime();
         if (now - due >= 0 && dueNanos.compareAndSet(due, now + LOOK_EVERY_NANOS)) {
             damage = database.damageOf(pooled);
-            if (!damage.isEmpty()) {
-                dueNanos.set(now + LOOK_AT_DAMAGE_EVERY_NANOS);
-            }
+            long took = System.nanoTime() - now;
+            dueNanos.set(now + (damage.isEmpty() ? pauseAfter(tookNanos, took) : LOOK_AT_DAMAGE_EVERY_NANOS));
+            tookNanos = took;
         }
         String known = damage;
         if (!known.isEmpty()) {
@@ -55,5 +63,10 @@ final class Intactness {
                             + UndoCommandLine.addressed(known, url),
                     Admission.REFUSED);
         }
+    }
+
+    /** Returns the time until the next check, from the durations of the last two. One slow check changes nothing. */
+    static long pauseAfter(long earlierNanos, long lastNanos) {
+        return Math.max(LOOK_EVERY_NANOS, Math.min(PAUSE_FACTOR * Math.min(earlierNanos, lastNanos), PAUSE_MAX_NANOS));
     }
 }

@@ -37,6 +37,8 @@ public final class UndoRecovery implements RecoverableResource {
 
     private static final int CLEANED_AT_ONCE = 1_000;
     private static final long TIDYING_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SLOW_CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long AFTER_SLOW_CHECK_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final AdapterSettings settings;
     private final UndoLog log;
@@ -52,6 +54,9 @@ public final class UndoRecovery implements RecoverableResource {
 
     /** The connection over which {@link #position} was last read. */
     private volatile @Nullable Connection positionTold;
+
+    /** Until when the health report relies on the last check of the undo log. */
+    private long intactUntilNanos = System.nanoTime();
 
     public UndoRecovery(AdapterSettings settings, UndoLog log) {
         this.settings = settings;
@@ -210,11 +215,23 @@ public final class UndoRecovery implements RecoverableResource {
     public @Nullable UndoUse undoUse() throws ResourceUnreachableException {
         return ask(open -> {
             UndoLog.Backlog backlog = log.backlog(open);
-            String damage = log.damage(open);
+            String damage = damageForHealth(open);
             return backlog == null
                     ? new UndoUse(0, 0, 0, damage)
                     : new UndoUse(backlog.undecided(), backlog.oldestUndecidedMs(), backlog.unclean(), damage);
         });
+    }
+
+    /** A check of hundreds of tables takes MariaDB seconds, in which this agent finishes no branch. */
+    private String damageForHealth(Connection open) throws SQLException {
+        long beganNanos = System.nanoTime();
+        if (beganNanos - intactUntilNanos < 0) {
+            return "";
+        }
+        String damage = log.damage(open);
+        long tookNanos = System.nanoTime() - beganNanos;
+        intactUntilNanos = beganNanos + (damage.isEmpty() && tookNanos > SLOW_CHECK_NANOS ? AFTER_SLOW_CHECK_NANOS : 0);
+        return damage;
     }
 
     @Override

@@ -6,11 +6,15 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +26,9 @@ final class Catalog {
 
     /** The names of tables, views and routines; read when the first trigger of the application is. */
     private @Nullable List<String> objects;
+
+    /** All foreign keys; read once, because the server opens every table to find those that refer to one. */
+    private @Nullable List<Reference> references;
 
     Catalog(Connection connection) throws SQLException {
         this.connection = connection;
@@ -119,8 +126,8 @@ final class Catalog {
                 engine.contains("partitioned"),
                 columns,
                 keys(name, columns),
-                references("k.TABLE_NAME", name),
-                references("k.REFERENCED_TABLE_NAME", name),
+                references(Reference::child, name),
+                references(Reference::parent, name),
                 triggers(name));
     }
 
@@ -190,29 +197,61 @@ final class Catalog {
             String parentColumn,
             String rules) {}
 
+    private List<Reference> references(Function<Reference, String> side, String table) throws SQLException {
+        if (references == null) {
+            references = readReferences();
+        }
+        return references.stream().filter(one -> side.apply(one).equals(table)).toList();
+    }
+
+    /** Returns the actions of the foreign keys, by table and name. */
+    private Map<List<String>, String> rules() throws SQLException {
+        Map<List<String>, String> rules = new HashMap<>();
+        query(
+                "SELECT TABLE_NAME, CONSTRAINT_NAME, TRIM(CONCAT(IF(DELETE_RULE IN ('RESTRICT', 'NO ACTION'), '',"
+                        + " CONCAT('ON DELETE ', DELETE_RULE)), IF(UPDATE_RULE IN ('RESTRICT', 'NO ACTION'), '',"
+                        + " CONCAT(' ON UPDATE ', UPDATE_RULE)))) FROM information_schema.REFERENTIAL_CONSTRAINTS"
+                        + " WHERE CONSTRAINT_SCHEMA = DATABASE()",
+                row -> rules.merge(
+                        List.of(row.getString(1), row.getString(2)),
+                        row.getString(3),
+                        BinaryOperator.maxBy(Comparator.naturalOrder())));
+        return rules;
+    }
+
+    private static String rulesOf(Map<List<String>, String> rules, String table, String key) throws SQLException {
+        String found = rules.get(List.of(table, key));
+        if (found == null) {
+            throw new SQLException("the actions of the foreign key " + key + " of " + table
+                    + " can't be read: run this as the table's owner, while nobody changes the schema");
+        }
+        return found;
+    }
+
     /**
      * The catalog cuts names of foreign keys that are longer than 64 letters, so two of them may look the same; it
      * tells the columns of each together, the first one first.
      */
-    private List<Reference> references(String side, String table) throws SQLException {
+    private List<Reference> readReferences() throws SQLException {
+        Map<List<String>, String> rules = rules();
+        // With lower_case_table_names = 2 a foreign key names its parent in lower case, whatever that is called.
+        Map<String, String> names = new HashMap<>();
+        List<String> tables = tables();
+        tables.forEach(name -> names.put(name.toLowerCase(Locale.ROOT), name));
+        tables.forEach(name -> names.put(name, name));
         List<ReferencePart> parts = query(
-                "SELECT k.CONSTRAINT_NAME, k.TABLE_NAME, k.ORDINAL_POSITION, k.COLUMN_NAME, k.REFERENCED_TABLE_NAME, k.REFERENCED_COLUMN_NAME,"
-                        + " (SELECT MAX(TRIM(CONCAT(IF(r.DELETE_RULE IN ('RESTRICT', 'NO ACTION'), '', CONCAT('ON DELETE ',"
-                        + " r.DELETE_RULE)), IF(r.UPDATE_RULE IN ('RESTRICT', 'NO ACTION'), '', CONCAT(' ON UPDATE ',"
-                        + " r.UPDATE_RULE))))) FROM information_schema.REFERENTIAL_CONSTRAINTS r WHERE r.CONSTRAINT_SCHEMA ="
-                        + " k.CONSTRAINT_SCHEMA AND r.TABLE_NAME = k.TABLE_NAME AND r.CONSTRAINT_NAME = k.CONSTRAINT_NAME)"
-                        + " FROM information_schema.KEY_COLUMN_USAGE k WHERE"
-                        + " k.CONSTRAINT_SCHEMA = DATABASE() AND k.REFERENCED_TABLE_SCHEMA = DATABASE() AND " + side
-                        + " = ? AND k.TABLE_NAME NOT LIKE 'nemcon\\\\_%'" + dialect.orderOfKeys(),
+                "SELECT k.CONSTRAINT_NAME, k.TABLE_NAME, k.ORDINAL_POSITION, k.COLUMN_NAME, k.REFERENCED_TABLE_NAME,"
+                        + " k.REFERENCED_COLUMN_NAME FROM information_schema.KEY_COLUMN_USAGE k WHERE"
+                        + " k.TABLE_SCHEMA = DATABASE() AND k.REFERENCED_TABLE_SCHEMA = DATABASE()"
+                        + " AND k.TABLE_NAME NOT LIKE 'nemcon\\\\_%'" + dialect.orderOfKeys(),
                 row -> new ReferencePart(
                         row.getString(1),
                         row.getString(2),
                         row.getInt(3),
                         row.getString(4),
-                        row.getString(5),
+                        names.getOrDefault(row.getString(5), row.getString(5)),
                         row.getString(6),
-                        row.getString(7)),
-                table);
+                        rulesOf(rules, row.getString(2), row.getString(1))));
         List<List<ReferencePart>> keys = new ArrayList<>();
         for (ReferencePart part : parts) {
             if (part.position() == 1) {

@@ -28,9 +28,10 @@ final class Manifest {
 
     private Manifest() {}
 
+    /** The name has the character set of the catalog. With another one the server reads the names of all tables. */
     static Step function(Dialect words) {
         return new Step("columns, keys and triggers of a table, as a hash", """
-            CREATE OR REPLACE FUNCTION nemcon_manifest (the_table VARCHAR(64) CHARACTER SET utf8mb4) RETURNS CHAR(32) READS SQL DATA SQL SECURITY DEFINER
+            CREATE OR REPLACE FUNCTION nemcon_manifest (the_table VARCHAR(64) CHARACTER SET utf8mb3 COLLATE utf8mb3_bin) RETURNS CHAR(32) READS SQL DATA SQL SECURITY DEFINER
             BEGIN
               DECLARE columns_now, keys_now, parents_now, triggers_now CHAR(32);
               DECLARE length_before BIGINT DEFAULT @@group_concat_max_len;

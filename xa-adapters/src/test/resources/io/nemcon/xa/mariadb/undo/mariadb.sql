@@ -1287,7 +1287,7 @@ CREATE OR REPLACE PROCEDURE nemcon_backlog () READS SQL DATA SQL SECURITY DEFINE
   SELECT COUNT(*), IFNULL(UNIX_TIMESTAMP(SYSDATE(3)) * 1000 - MIN(since), 0), (SELECT COUNT(DISTINCT nemcon_tx) FROM `nemcon_gone_1_8d99534b`) + (SELECT COUNT(DISTINCT nemcon_tx) FROM `nemcon_gone_1_12614ef5`) + (SELECT COUNT(DISTINCT nemcon_tx) FROM `nemcon_left_1_8d99534b`) + (SELECT COUNT(DISTINCT nemcon_tx) FROM `nemcon_gone_2_8d99534b`)
     FROM nemcon_branch WHERE state IN ('V', 'U')
 ;;
-CREATE OR REPLACE FUNCTION nemcon_manifest (the_table VARCHAR(64) CHARACTER SET utf8mb4) RETURNS CHAR(32) READS SQL DATA SQL SECURITY DEFINER
+CREATE OR REPLACE FUNCTION nemcon_manifest (the_table VARCHAR(64) CHARACTER SET utf8mb3 COLLATE utf8mb3_bin) RETURNS CHAR(32) READS SQL DATA SQL SECURITY DEFINER
 BEGIN
   DECLARE columns_now, keys_now, parents_now, triggers_now CHAR(32);
   DECLARE length_before BIGINT DEFAULT @@group_concat_max_len;
@@ -1305,7 +1305,7 @@ BEGIN
   RETURN MD5(CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now));
 END
 ;;
-CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '3bff9429' MODIFIES SQL DATA SQL SECURITY DEFINER
+CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '7a2f0eb1' MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
   SELECT IFNULL((SELECT GROUP_CONCAT(g.name COLLATE utf8mb4_bin SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
       (SELECT GROUP_CONCAT(DISTINCT l.name SEPARATOR ', ') FROM information_schema.REFERENTIAL_CONSTRAINTS r
