@@ -17,6 +17,7 @@ import picocli.CommandLine.Option;
 /** {@code nemcon bench undo}. */
 @Command(
         name = "undo",
+        subcommands = WritersBenchmark.class,
         mixinStandardHelpOptions = true,
         description = {
             "Measures undo mode over two databases: one UPDATE in each.",
