@@ -22,9 +22,13 @@ import org.postgresql.PGConnection;
  */
 final class PostgresRedo implements RedoDialect {
 
+    /** Matches columns by name where a restored dump has given them other numbers, like nemcon.known_columns. */
     private static final String COLUMNS = "select g.no, g.image_table, n.nspname, c.relname, a.attname, k.value"
             + " from nemcon.guarded_table g join pg_class c on c.oid = g.relation join pg_namespace n on n.oid = c.relnamespace"
-            + " cross join jsonb_each_text(g.columns) k join pg_attribute a on a.attrelid = c.oid and a.attnum = k.key::int2"
+            + " cross join lateral (select exists (select from pg_attribute r join jsonb_each_text(g.columns) o on o.value = r.attname"
+            + " where r.attrelid = c.oid and r.attnum between 1 and o.key::int2 and g.columns -> r.attnum::text is null)"
+            + " offset 0) d (renumbered) cross join jsonb_each_text(g.columns) k join pg_attribute a on a.attrelid = c.oid"
+            + " and case when d.renumbered then a.attname = k.value else a.attnum = k.key::int2 end"
             + " where not a.attisdropped order by g.no, a.attnum";
 
     /** Columns of a table that can be written, with their types, including schemas. */

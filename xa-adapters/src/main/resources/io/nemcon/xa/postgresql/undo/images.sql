@@ -1,8 +1,21 @@
+--- The columns that the images have, by the numbers that they have in the table now. A restored dump leaves out dropped columns, so that a known column takes a number that was unused: then
+--- columns are matched by name, and those that are gone get a number that no column has.
+create or replace function nemcon.known_columns(p_table oid) returns jsonb
+language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+declare
+  known jsonb := (select g.columns from nemcon.guarded_table g where g.relation = p_table);
+begin
+  if exists (select from nemcon.columns_of(p_table) c join jsonb_each_text(known) k on k.value = c.kept where not known ? c.num::text and c.num < k.key::int2) then
+    return (select jsonb_object_agg(coalesce(c.num, -k.key::int2), k.value) from jsonb_each_text(known) k left join nemcon.columns_of(p_table) c on c.kept = k.value);
+  end if;
+  return known;
+end $$;
+
 --- The table that keeps the images of another one.
 create or replace function nemcon.image_table_sql(p_table oid, p_image text) returns table (why text, sql text)
 language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 declare
-  known jsonb := (select g.columns from nemcon.guarded_table g where g.relation = p_table);
+  known jsonb := nemcon.known_columns(p_table);
 begin
   if to_regclass('nemcon.' || quote_ident(p_image)) is null then
     return query select format('The images of %s', p_table::regclass),
