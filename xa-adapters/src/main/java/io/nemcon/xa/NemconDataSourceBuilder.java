@@ -9,6 +9,7 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.doctor.Doctor;
+import io.nemcon.xa.redo.RedoShipping;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
@@ -269,6 +270,7 @@ public final class NemconDataSourceBuilder {
             if (examined && adapter != null && Databases.isAdapted(adapter, settings)) {
                 Doctor.admit(settings, adapter, database, pool);
             }
+            RedoShipping.requireRights(settings);
             logWhoDecides(database);
             registrar.register(database.recoverable());
         } catch (RuntimeException | SQLException e) {

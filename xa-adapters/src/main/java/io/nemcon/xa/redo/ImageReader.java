@@ -121,6 +121,15 @@ final class ImageReader implements RedoFolder.Source<SQLException> {
         return ChangedRow.values(values);
     }
 
+    /** Runs each kind of statement that copying needs, for no rows. */
+    void tryRights() throws SQLException {
+        execute("update " + dialect.own("branch") + " set shipped = shipped where 1 = 0");
+        execute("update " + dialect.own("redo") + " set keep_ms = keep_ms where 1 = 0");
+        for (ImageTable table : dialect.imageTables(connection)) {
+            execute("select tx from " + table.image() + " where 1 = 0");
+        }
+    }
+
     /** Marks branches as copied, once their changes are on disk elsewhere. */
     void markShipped(List<Committed> branches) throws SQLException {
         execute("update " + dialect.own("branch") + " set shipped = 1 where shipped = 0 and "

@@ -151,13 +151,18 @@ final class MariaDbRedo implements RedoDialect {
 
     private static void refuseTriggers(Connection connection, ChangedTable table)
             throws SQLException, UnfitTableException {
-        try (PreparedStatement statement = connection.prepareStatement(
-                "select trigger_name from information_schema.triggers"
-                        + " where event_object_schema = database() and event_object_table = ? and trigger_name not like 'nemcon\\_%'")) {
+        try (PreparedStatement statement =
+                connection.prepareStatement("select trigger_name from information_schema.triggers"
+                        + " where event_object_schema = database() and event_object_table = ? and trigger_name not like 'nemcon\\_%'"
+                        + " order by trigger_name")) {
             statement.setString(1, table.name());
             try (ResultSet rows = statement.executeQuery()) {
-                if (rows.next()) {
-                    throw new UnfitTableException("trigger " + rows.getString(1)
+                List<String> names = new ArrayList<>();
+                while (rows.next()) {
+                    names.add(rows.getString(1));
+                }
+                if (!names.isEmpty()) {
+                    throw new UnfitTableException("trigger " + String.join(" and trigger ", names)
                             + " would do its work a second time: drop it, and make it again when all is back");
                 }
             }

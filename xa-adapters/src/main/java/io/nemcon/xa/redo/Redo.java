@@ -180,6 +180,19 @@ public final class Redo implements AutoCloseable {
         return new Lost(search.missing, search.read, search.whole);
     }
 
+    /**
+     * Whether an earlier run wrote the branch's row. Then it does not show that the database has all that came before.
+     */
+    private boolean wasPutBack(ChangedBranch branch) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("select " + dialect.ms("since") + " from "
+                        + dialect.own("branch")
+                        + " where gtrid = " + dialect.bytes(branch.id().gtrid().toBytes()) + " and bqual = "
+                        + dialect.bytes(branch.id().bqual()))) {
+            return row.next() && Math.abs(row.getLong(1) - branch.votedMs()) > 1; // H2 rounds it at an update
+        }
+    }
+
     /** One pass through the files. */
     private final class Search {
 
@@ -203,7 +216,7 @@ public final class Redo implements AutoCloseable {
         void ask() throws SQLException {
             Map<BranchId, Presence> found = presence(waiting);
             if (read == 0 && !waiting.isEmpty()) {
-                whole = found.get(waiting.get(0).id()) == Presence.THERE;
+                whole = found.get(waiting.get(0).id()) == Presence.THERE && !wasPutBack(waiting.get(0));
             }
             read += waiting.size();
             waiting.clear();

@@ -66,6 +66,30 @@ class MariaDbUndoCascadeTest extends MariaDbUndoBank {
         assertThat(all("author", "book", "review")).isEqualTo(before);
     }
 
+    /** A cleaner that kept its locks while it waited could make the writer the victim of a deadlock. */
+    @Test
+    void cleaningPassesOverTheKeysThatAWriterHasLocked() throws Exception {
+        commit(voted(library(), "delete from review where id = 100", "delete from author where id = 3"));
+        try (Connection writer = connect();
+                Connection cleaner = connect()) {
+            writer.setAutoCommit(false);
+            assertThat(ask(writer, "select count(*) from " + keysOf("review") + " lock in share mode"))
+                    .isEqualTo("1");
+
+            log.clean(cleaner, 100);
+
+            assertThat(ask("select count(*) from " + keysOf("author"))).isEqualTo("0");
+            assertThat(ask("select count(*) from " + keysOf("review"))).isEqualTo("1");
+        }
+    }
+
+    /** Returns the name of the table that has the ids which branches have given up in this one. */
+    private String keysOf(String table) throws SQLException {
+        String number = ask("select number from nemcon_guarded_table where name = '" + table + "'");
+        return ask("select table_name from information_schema.columns where table_schema = database()"
+                + " and column_name = 'id' and table_name like 'nemcon_gone_" + number + "%'");
+    }
+
     @Test
     void theCascadeOfAnotherWriterDoesNotReachUndecidedRows() throws Exception {
         NemconDataSource orders = library();

@@ -91,6 +91,11 @@ abstract class LostWorkConformance extends TestBank {
         create();
         dba(ACCOUNTS.toArray(String[]::new));
         dba(tables().toArray(String[]::new));
+        install();
+        startShipping();
+    }
+
+    void install() throws SQLException {
         try (Connection owner = DriverManager.getConnection(url())) {
             UndoSchema schema = Adapters.forUrl(url()).undoSchema();
             UndoSchema.Script script = schema.install(owner, new UndoSchema.Choice(List.of(), capture(), List.of()));
@@ -101,7 +106,6 @@ abstract class LostWorkConformance extends TestBank {
                 }
             }
         }
-        startShipping();
     }
 
     private void startShipping() {
@@ -238,6 +242,30 @@ abstract class LostWorkConformance extends TestBank {
         assertThat(contents()).isEqualTo(before);
         assertThat(redo()).as("the second time").isEmpty();
         transact(open("orders"), work(21));
+    }
+
+    /** Nothing shows what was committed between the backup and the first branch of the redo log. */
+    @Test
+    void aRedoLogThatBeginsAfterTheBackupIsNotTakenForCompleteByASecondRun() throws Exception {
+        backUp();
+        transact(open("orders"), List.of(WITHDRAW_TEN));
+        ship();
+        closeSources();
+        shipping.close();
+        assertThat(isComplete()).isTrue();
+        restore();
+        assertThat(isComplete()).isFalse();
+
+        assertThat(redo()).hasSize(1);
+
+        assertThat(isComplete()).isFalse();
+    }
+
+    private boolean isComplete() throws Exception {
+        try (Redo redo = new Redo(DriverManager.getConnection(url()), url())) {
+            return redo.lost(RedoFiles.in(List.of(folder), null), new Redo.Choice(0, null))
+                    .whole();
+        }
     }
 
     @Test

@@ -1,8 +1,10 @@
 package io.nemcon.xa.redo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.MariaDbCopy;
 import io.nemcon.xa.testkit.TestMariaDb;
 import java.util.LinkedHashMap;
@@ -90,6 +92,43 @@ class MariaDbLostWorkTest extends LostWorkConformance {
         assertThat(redo()).hasSize(3).flatExtracting(Redo.Result::differences).isEmpty();
 
         assertThat(contents()).isEqualTo(before);
+    }
+
+    @Test
+    void anUpdateThatChangesNothingIsPutBackWithTheTimestampThatItLeft() throws Exception {
+        backUp();
+        transact(
+                open("orders"),
+                List.of(
+                        "insert into orders (region, note, at) values (1, 'same', '2020-01-01'), (2, 'same', '2020-01-01')",
+                        "update orders set note = 'same'",
+                        "update orders set region = 12, at = at where region = 2"));
+        ship();
+        Map<String, List<String>> before = contents();
+        closeSources();
+        shipping.close();
+        restore();
+
+        assertThat(redo()).hasSize(1).flatExtracting(Redo.Result::differences).isEmpty();
+
+        assertThat(contents()).isEqualTo(before);
+    }
+
+    @Test
+    void anApplicationThatMayNotCopyItsChangesDoesNotStart() throws Exception {
+        dba(
+                "create or replace user clerk",
+                "grant select, insert, delete, execute on redo_lost.* to clerk",
+                "grant update on redo_lost.account to clerk");
+        if (mode() == Mode.TWO_PHASE) {
+            dba("grant update on redo_lost.nemcon_witness to clerk");
+        }
+
+        assertThatThrownBy(() -> builder("orders")
+                        .url(url().replace("user=root", "user=clerk"))
+                        .property(RedoSettings.PREFIX + "folder", folder.toString())
+                        .build())
+                .hasMessageContainingAll("redo.folder is set", "may not copy", "nemcon_branch");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.nemcon.xa.redo;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.nemcon.xa.testkit.TestPostgres;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,6 +99,27 @@ class PostgresLostWorkTest extends LostWorkConformance {
         tables.put("Order", "select t::text from \"Order\" t order by region, no");
         tables.put("log", "select t::text from log t order by id");
         return tables;
+    }
+
+    /** The table had a dropped first column, which a dump leaves out. */
+    @Test
+    void columnsThatARestoredDumpHasRenumberedAreMatchedByName() throws Exception {
+        backUp();
+        transact(open("orders"), work(1));
+        dba("update nemcon.guarded_table g set manifest[1] = '', columns = (select jsonb_object_agg(k.key::int + 1,"
+                + " k.value) from jsonb_each_text(g.columns) k)");
+
+        ship();
+        install();
+        transact(source("orders"), work(2));
+        ship();
+
+        Map<String, List<String>> before = contents();
+        closeSources();
+        shipping.close();
+        restore();
+        assertThat(redo()).hasSize(2).flatExtracting(Redo.Result::differences).isEmpty();
+        assertThat(contents()).isEqualTo(before);
     }
 
     @Test

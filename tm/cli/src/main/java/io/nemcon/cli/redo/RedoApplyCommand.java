@@ -83,6 +83,10 @@ final class RedoApplyCommand implements Callable<Integer> {
                 options.say("stopped after " + back + " transactions, repeat the command: " + e.getMessage());
                 return CommandAnswer.UNKNOWN;
             }
+            if (!lost.whole() && lost.read() > 0) {
+                options.say("the restored database lacked the first transaction that was read, or more are missing than"
+                        + " one run takes. So it may lack others that are older than the redo log, or than --since");
+            }
             boolean whole = refusedCount == 0 && choice.gtrid() == null && lost.whole();
             SetBackIncident.Closing closing = dryRun
                     ? SetBackIncident.Closing.NONE

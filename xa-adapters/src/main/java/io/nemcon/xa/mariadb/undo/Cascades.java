@@ -71,9 +71,15 @@ final class Cascades {
                 """.formatted(
                         when,
                         children.count("@nemcon_children"),
-                        SqlPieces.message("a cascade can't be undone; first change or delete the child rows in "
-                                + reference.child() + " (foreign key " + reference.name() + ")"),
+                        SqlPieces.message(refusal(reference)),
                         SqlPieces.indented(4, awaitBranches(children)));
+    }
+
+    /** Names the foreign key only if the whole text fits into a message. */
+    private static String refusal(Reference reference) {
+        String text = "a cascade can't be undone; first change or delete the child rows in " + reference.child();
+        String named = text + " (foreign key " + reference.name() + ")";
+        return named.length() <= SqlPieces.MESSAGE_MAX ? named : text;
     }
 
     /** Each query has a cursor of its own: a UNION would keep a table open once for each time that it occurs. */

@@ -89,21 +89,25 @@ final class Cleaning {
 
     /**
      * Of a branch without a row nothing is kept: it never voted, and what it did has been committed apart from any
-     * transaction.
+     * transaction. Writers lock these rows in any order, so this skips the locked ones and commits after each table:
+     * otherwise a writer could become the victim of a deadlock.
      */
     private static String keys(Dialect words, WatchedTable table) {
         return SqlPieces.join(kept(table), "\n", kept -> """
                         %2$s
-                          DELETE FROM %1$s WHERE nemcon_tx = %3$s;
-                          SET done = done + 1;
-                        %4$s""".formatted(
-                        kept,
+                          BEGIN
+                            DECLARE EXIT HANDLER FOR 1205 IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
+                            %1$s
+                            SET done = done + 1;
+                          END;
+                        %3$s
+                        COMMIT; SET TRANSACTION ISOLATION LEVEL READ COMMITTED; START TRANSACTION;""".formatted(
+                        words.impatient("DELETE FROM " + kept + " WHERE nemcon_tx = " + words.of("kept", "tx") + ";"),
                         words.each(
                                 "kept",
                                 List.of("tx"),
                                 "SELECT DISTINCT k.nemcon_tx AS tx FROM " + kept
                                         + " k LEFT JOIN nemcon_branch b ON b.tx = k.nemcon_tx AND b.state IN ('V', 'U') WHERE b.tx IS NULL LIMIT branches_max"),
-                        words.of("kept", "tx"),
                         words.endEach("kept")));
     }
 

@@ -93,6 +93,9 @@ public final class MariaDbUndoSchema implements UndoSchema {
         List<Step> steps = new ArrayList<>(steps(catalog, tables, choice));
         steps.addAll(0, outdated);
         notes.addAll(Notes.of(catalog, tables));
+        if (!kept) {
+            TriggerMemory.warning(catalog.dialect(), tables, isolation(catalog)).ifPresent(notes::add);
+        }
         return new Script(steps, List.of(), notes);
     }
 

@@ -122,7 +122,7 @@ final class TableTriggers {
         String mark = "SET NEW." + Names.MARK + " = IF(@nemcon_capture = 1, IF(OLD." + Names.MARK + " = -"
                 + KeyGuards.ME + moved + ", -" + KeyGuards.ME + ", " + KeyGuards.ME + "), NULL);\n";
         return guardRow()
-                + unlessSame(mark)
+                + unlessSame(mark + keepStamps())
                 + asItWas("UPDATE")
                 + cascades.beforeUpdate()
                 + (hasLateImage() ? "" : changed())
@@ -187,6 +187,23 @@ final class TableTriggers {
     }
 
     /**
+     * MariaDB shows triggers a new timestamp also if it then writes nothing, as when the row has this branch's mark
+     * already. The assignment makes it write what the image says.
+     */
+    private String keepStamps() {
+        return words.stampsLate() || !isStamped()
+                ? ""
+                : "IF @nemcon_capture = 1 THEN SET "
+                        + SqlPieces.join(
+                                stamps(), ", ", column -> "NEW." + column.quoted() + " = NEW." + column.quoted())
+                        + "; END IF;\n";
+    }
+
+    private List<Column> stamps() {
+        return table.written().stream().filter(Column::stamped).toList();
+    }
+
+    /**
      * The mark alone would make a change of an UPDATE that changes nothing, and the server would count and stamp it. A
      * trigger can't tell the server's stamp from one that the statement has set, so a branch takes it for a change.
      * Other writers only clear the mark of a decided branch, so they may skip that if a column has been dropped.
@@ -216,8 +233,7 @@ final class TableTriggers {
 
     /** Refuses an update whose only change is a timestamp that the server set after the row could have been marked. */
     private String refuseLateStamp() {
-        List<Column> stamps = table.written().stream().filter(Column::stamped).toList();
-        if (!words.stampsLate() || stamps.isEmpty()) {
+        if (!words.stampsLate() || !isStamped()) {
             return "";
         }
         return """
@@ -227,7 +243,7 @@ final class TableTriggers {
                 """.formatted(
                         Names.MARK,
                         KeyGuards.ME,
-                        same(stamps),
+                        same(stamps()),
                         SqlPieces.message("MySQL has set a timestamp that can't be undone; update " + table.name()
                                 + " in a statement of its own"));
     }
@@ -297,8 +313,22 @@ final class TableTriggers {
     List<Step> imagesAlone() {
         return List.of(
                 trigger("AFTER", "INSERT", kept(insertImage("I", false, true, "@nemcon_keeps"))),
-                trigger("AFTER", "UPDATE", kept(insertImage("U", true, true, "@nemcon_keeps"))),
+                trigger("AFTER", "UPDATE", kept(ifWritten(insertImage("U", true, true, "@nemcon_keeps")))),
                 trigger("AFTER", "DELETE", kept(insertImage("D", true, false, "@nemcon_keeps"))));
+    }
+
+    /** After an update that changed nothing, the new row has a timestamp that the server did not write. */
+    private String ifWritten(String statements) {
+        if (!isStamped()) {
+            return statements;
+        }
+        List<Column> others =
+                table.written().stream().filter(column -> !column.stamped()).toList();
+        String changed = others.isEmpty() ? "" : "NOT (" + same(others) + ") OR ";
+        String stamped =
+                SqlPieces.join(stamps(), "", column -> " AND t." + column.quoted() + " <=> NEW." + column.quoted());
+        return "  IF " + changed + "EXISTS (SELECT 1 FROM " + table.quoted() + " t WHERE "
+                + table.rowKey().same("t", "NEW") + stamped + ") THEN\n" + statements + "  END IF;\n";
     }
 
     private static String kept(String insert) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.xa.undo.install.UndoSchema.Step;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,25 @@ class UndoScriptTest {
                 .collect(Collectors.joining("\n;;\n", "", "\n"));
 
         assertThat(script).isEqualTo(stored());
+    }
+
+    @Test
+    void cascadesThatReachManyTablesGetAWarningAboutMemory() {
+        List<WatchedTable> family = new ArrayList<>();
+        List<Reference> toChildren = new ArrayList<>();
+        List<UniqueKey> keys = List.of(key("PRIMARY", 1, ID));
+        for (int number = 2; number <= 60; number++) {
+            String name = "pet" + number;
+            Reference owned = new Reference(name, name, List.of("owner"), "person", List.of("id"), "ON DELETE CASCADE");
+            toChildren.add(owned);
+            family.add(table(name, number, List.of(ID, OWNER), keys, List.of(owned), List.of(), List.of()));
+        }
+        family.add(table("person", 1, List.of(ID), keys, List.of(), toChildren, List.of()));
+
+        assertThat(TriggerMemory.warning(new MariaDbDialect(), family, "@@transaction_isolation"))
+                .hasValueSatisfying(warning -> assertThat(warning).contains("a write to person", "MB of memory"));
+        assertThat(TriggerMemory.warning(new MariaDbDialect(), TABLES, "@@transaction_isolation"))
+                .isEmpty();
     }
 
     private static String stored() throws Exception {

@@ -577,6 +577,7 @@ BEGIN
       DECLARE EXIT HANDLER FOR 1054 IF @nemcon_capture IS NOT NULL THEN RESIGNAL; END IF;
       IF NOT (NEW.`id` <=> OLD.`id` AND NEW.`owner` <=> OLD.`owner`) OR @nemcon_capture IS NOT NULL AND NOT (NEW.`id` <=> OLD.`id` AND NEW.`owner` <=> OLD.`owner` AND NEW.`changed` <=> OLD.`changed`) THEN
         SET NEW.nemcon_tx = IF(@nemcon_capture = 1, IF(OLD.nemcon_tx = -@nemcon_me, -@nemcon_me, @nemcon_me), NULL);
+  IF @nemcon_capture = 1 THEN SET NEW.`changed` = NEW.`changed`; END IF;
       END IF;
     END;
   END IF;
@@ -1227,21 +1228,37 @@ BEGIN
   START TRANSACTION;
   SET now_ms = UNIX_TIMESTAMP(SYSDATE(3)) * 1000;
   FOR kept IN (SELECT DISTINCT k.nemcon_tx AS tx FROM `nemcon_gone_1_8d99534b` k LEFT JOIN nemcon_branch b ON b.tx = k.nemcon_tx AND b.state IN ('V', 'U') WHERE b.tx IS NULL LIMIT branches_max) DO
-    DELETE FROM `nemcon_gone_1_8d99534b` WHERE nemcon_tx = kept.tx;
-    SET done = done + 1;
+    BEGIN
+      DECLARE EXIT HANDLER FOR 1205 IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
+      SET STATEMENT innodb_lock_wait_timeout = 0 FOR DELETE FROM `nemcon_gone_1_8d99534b` WHERE nemcon_tx = kept.tx;
+      SET done = done + 1;
+    END;
   END FOR;
+  COMMIT; SET TRANSACTION ISOLATION LEVEL READ COMMITTED; START TRANSACTION;
   FOR kept IN (SELECT DISTINCT k.nemcon_tx AS tx FROM `nemcon_gone_1_12614ef5` k LEFT JOIN nemcon_branch b ON b.tx = k.nemcon_tx AND b.state IN ('V', 'U') WHERE b.tx IS NULL LIMIT branches_max) DO
-    DELETE FROM `nemcon_gone_1_12614ef5` WHERE nemcon_tx = kept.tx;
-    SET done = done + 1;
+    BEGIN
+      DECLARE EXIT HANDLER FOR 1205 IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
+      SET STATEMENT innodb_lock_wait_timeout = 0 FOR DELETE FROM `nemcon_gone_1_12614ef5` WHERE nemcon_tx = kept.tx;
+      SET done = done + 1;
+    END;
   END FOR;
+  COMMIT; SET TRANSACTION ISOLATION LEVEL READ COMMITTED; START TRANSACTION;
   FOR kept IN (SELECT DISTINCT k.nemcon_tx AS tx FROM `nemcon_left_1_8d99534b` k LEFT JOIN nemcon_branch b ON b.tx = k.nemcon_tx AND b.state IN ('V', 'U') WHERE b.tx IS NULL LIMIT branches_max) DO
-    DELETE FROM `nemcon_left_1_8d99534b` WHERE nemcon_tx = kept.tx;
-    SET done = done + 1;
+    BEGIN
+      DECLARE EXIT HANDLER FOR 1205 IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
+      SET STATEMENT innodb_lock_wait_timeout = 0 FOR DELETE FROM `nemcon_left_1_8d99534b` WHERE nemcon_tx = kept.tx;
+      SET done = done + 1;
+    END;
   END FOR;
+  COMMIT; SET TRANSACTION ISOLATION LEVEL READ COMMITTED; START TRANSACTION;
   FOR kept IN (SELECT DISTINCT k.nemcon_tx AS tx FROM `nemcon_gone_2_8d99534b` k LEFT JOIN nemcon_branch b ON b.tx = k.nemcon_tx AND b.state IN ('V', 'U') WHERE b.tx IS NULL LIMIT branches_max) DO
-    DELETE FROM `nemcon_gone_2_8d99534b` WHERE nemcon_tx = kept.tx;
-    SET done = done + 1;
+    BEGIN
+      DECLARE EXIT HANDLER FOR 1205 IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
+      SET STATEMENT innodb_lock_wait_timeout = 0 FOR DELETE FROM `nemcon_gone_2_8d99534b` WHERE nemcon_tx = kept.tx;
+      SET done = done + 1;
+    END;
   END FOR;
+  COMMIT; SET TRANSACTION ISOLATION LEVEL READ COMMITTED; START TRANSACTION;
   SELECT MAX(last.since), MAX(last.place) INTO newest, highest FROM (
     (SELECT since, place FROM nemcon_branch WHERE shipped = 0 ORDER BY place DESC LIMIT 1) UNION ALL
     (SELECT since, place FROM nemcon_branch WHERE shipped = 1 ORDER BY place DESC LIMIT 1) UNION ALL
@@ -1305,7 +1322,7 @@ BEGIN
   RETURN MD5(CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now));
 END
 ;;
-CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '7a2f0eb1' MODIFIES SQL DATA SQL SECURITY DEFINER
+CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT 'c02ffa1c' MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
   SELECT IFNULL((SELECT GROUP_CONCAT(g.name COLLATE utf8mb4_bin SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
       (SELECT GROUP_CONCAT(DISTINCT l.name SEPARATOR ', ') FROM information_schema.REFERENTIAL_CONSTRAINTS r
