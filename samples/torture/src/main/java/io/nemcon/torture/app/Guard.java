@@ -28,6 +28,7 @@ final class Guard {
     private final Claims claims;
     private final FencedStore store;
     private final HistoryFile history;
+    private final OpenRequests requests = new OpenRequests();
 
     /** @param claims records claims made with {@code locks} */
     Guard(Locks locks, Claims claims, FencedStore store, HistoryFile history) {
@@ -103,10 +104,11 @@ final class Guard {
     Section enter(int number, Duration patience) throws IOException, InterruptedException {
         String name = lockOf(number);
         DistributedLock lock = locks.lock(name);
-        long askedNs = System.nanoTime();
+        long askedNs = requests.ask(name, System.nanoTime());
         if (!lock.tryLock(patience.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new LockException(LockException.Kind.UNREACHABLE, name + " is not free in time");
         }
+        requests.granted(name);
         Section section = new Section(lock, name, askedNs);
         section.store(number);
         return section;
@@ -117,11 +119,12 @@ final class Guard {
     Grant enter(int number, Duration patience, LockingTransaction transaction, Gtrid gtrid)
             throws IOException, InterruptedException {
         String name = lockOf(number);
-        long askedNs = System.nanoTime();
+        long askedNs = requests.ask(name, System.nanoTime());
         if (!tryLock(transaction, patience, name)) {
             return null;
         }
         long heardNs = System.nanoTime();
+        requests.granted(name);
         Claims.Grant grant = claims.of(gtrid);
         if (grant == null) {
             throw new IllegalStateException("tx " + gtrid + " has " + name + ", and no grant was heard of");

@@ -7,7 +7,7 @@ package io.nemcon.torture.history;
  * clock affects.
  *
  * @param holder the thread, and the app's life
- * @param askedNs before the lock was requested
+ * @param askedNs before the lock was requested; before the first of them if earlier requests had timed out
  * @param queuedNs when the group was known to have the claim, granted or waiting; 0 if that is unknown
  * @param heardNs when the grant arrived
  * @param surelyNs the last time at which the holder was certain to have the lock; 0 if it never was
