@@ -157,6 +157,11 @@ class WireFaultTest {
         CompletableFuture<byte[]> next = call(connection, "next");
         service.held.forEach(call -> call.reply(call.payload()));
         Eventually.until("it is delivered", () -> service.handled.get() == 1_001);
+        Eventually.until(
+                "it is held or answered",
+                () -> next.isDone()
+                        || service.held.stream()
+                                .anyMatch(call -> text(call.payload()).equals("next")));
         service.held.stream()
                 .filter(call -> call.peer().isOpen() && text(call.payload()).equals("next"))
                 .findFirst()
