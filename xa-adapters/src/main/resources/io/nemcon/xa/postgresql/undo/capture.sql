@@ -7,6 +7,7 @@ declare
   taken text := format(row_held, p_image, nemcon.about(p_table, nemcon.key_of(p_table, 'new.')));
   values_taken text[];
   parents text[];
+  parents_writers text[];
   children text[];
   meet_values text;
   meet_children text;
@@ -22,6 +23,8 @@ begin
   with k as (select * from nemcon.keys_of(p_table, p_image)), r as (select * from nemcon.references_of(p_table))
   select (select array_agg(k.holder order by k.id) from k where not k.is_primary),
     (select array_agg(r.parent_holder order by r.id) from r where r.child = p_table),
+    (select array_agg(case when p.key is null then r.parent_holder else format(row_held, g.image_table, nemcon.about(r.parent, p.key)) end order by r.id)
+      from r join nemcon.guarded_table g on g.relation = r.parent, nemcon.parent_key(r.child, r.child_columns, r.parent, r.parent_columns) p (key) where r.child = p_table),
     (select array_agg(r.child_holder order by r.id) from r where r.parent = p_table),
     (select nemcon.meet_sql(array_agg(k.id order by k.id), array_agg(k.taken order by k.id), array_agg(k.coarse order by k.id)) from k),
     (select nemcon.meet_sql(array_agg(r.id order by r.id), array_agg(r.left_behind order by r.id), array_agg(true)) from r where r.parent = p_table),
@@ -29,7 +32,7 @@ begin
       select unnest(k.columns) from k
       union all select unnest(r.child_columns) from r where r.child = p_table
       union all select unnest(r.parent_columns) from r where r.parent = p_table) s (n))
-  into values_taken, parents, children, meet_values, meet_children, key_columns;
+  into values_taken, parents, parents_writers, children, meet_values, meet_children, key_columns;
   return format($x$create or replace function nemcon.capture_%1$s() returns trigger
 language plpgsql security definer set search_path = pg_catalog, pg_temp as $body$
 declare
@@ -101,7 +104,9 @@ begin
   return null;
 end $body$$x$,
     p_no, nemcon.differs_sql(p_table, key_columns),
-    nemcon.holder_sql(array[taken] || values_taken || parents),
+    -- A smaller plan first: the server takes longer to set one up than to run it, and only recent writers can be undecided.
+    format(E'exit when (greatest(%s) >= nemcon.settled_from()) is not true;\n      ', array_to_string(array[taken] || values_taken || parents_writers, E',\n        '))
+      || nemcon.holder_sql(array[taken] || values_taken || parents),
     nemcon.holder_sql(array[own] || children),
     nemcon.holder_sql(array[own, taken] || values_taken || parents || children),
     nemcon.holder_sql(array[own]),

@@ -120,6 +120,16 @@ begin
     p_found_by, p_image, nemcon.about(p_parent, p_key), case when p_found_by = '' then '' else 'on true ' end, p_condition, p_moved));
 end $$;
 
+--- The columns of the new row that name its parent, in the order of the parent's primary key; null if the foreign key refers to another key.
+create or replace function nemcon.parent_key(p_child oid, p_child_columns int2[], p_parent oid, p_parent_columns int2[]) returns text[]
+language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+begin
+  return (
+  select array_agg('new.' || c.name order by k) from pg_index x, generate_series(0, x.indnkeyatts - 1) k, nemcon.columns_of(p_child) c
+  where x.indrelid = p_parent and x.indisprimary and x.indnkeyatts = cardinality(p_parent_columns) and c.num = p_child_columns[array_position(p_parent_columns, x.indkey[k])]
+  having count(*) = cardinality(p_parent_columns));
+end $$;
+
 --- Foreign keys between guarded tables. parent_holder: the branch that put the parent there which a new child needs. child_holder: the branch that took a child from the parent that goes.
 create or replace function nemcon.references_of(p_table oid) returns table (id oid, child oid, parent oid, child_columns int2[], parent_columns int2[], image_index text, parent_holder text, child_holder text, given_up text, left_behind text)
 language plpgsql stable set search_path = pg_catalog, pg_temp as $$
@@ -129,9 +139,7 @@ begin
   select f.oid, f.conrelid, f.confrelid, f.conkey, f.confkey,
     string_agg(format('%I', 'old_' || c.kept), ', ' order by k),
     case when f.conindid = (select x.indexrelid from pg_index x where x.indrelid = f.confrelid and x.indisprimary) then
-      nemcon.parent_holder(f.confrelid, pt.image_table, '',
-        (select array_agg('new.' || c2.name order by k2) from pg_index x, generate_series(0, x.indnkeyatts - 1) k2, nemcon.columns_of(f.conrelid) c2
-         where x.indexrelid = f.conindid and c2.num = f.conkey[array_position(f.confkey, x.indkey[k2])]), '', '')
+      nemcon.parent_holder(f.confrelid, pt.image_table, '', nemcon.parent_key(f.conrelid, f.conkey, f.confrelid, f.confkey), '', '')
     else
       nemcon.parent_holder(f.confrelid, pt.image_table, format('%s p join lateral ', pt.relation), nemcon.key_of(f.confrelid, 'p.'),
         string_agg(format(' and p.%s %s new.%s', p.name, nemcon.operator_named(f.conpfeqop[k]), c.name), '' order by k),
