@@ -148,12 +148,19 @@ final class Run implements AutoCloseable {
         new Instance("passer-by", node, decidedBy, LONG_TTL).close();
     }
 
-    /** Closes the open incident of this kind, as an operator would. */
+    /** Closes the open incident of this kind, as an operator would, and those about branches that a restore has lost. */
     void closeIncident(String kind) {
         List<MatchResult> found =
                 incidents().stream().filter(one -> one.group(2).equals(kind)).toList();
         assertThat(found).as("open incidents of kind %s", kind).hasSize(1);
         NemconShell.json(node).expect(0, "incident", "close", found.get(0).group(1), "--reason", "checked");
+        for (MatchResult one : incidents()) {
+            if (kind.equals(SET_BACK)
+                    && one.group(2).equals(LOST_BRANCH)
+                    && one.group(3).equals(found.get(0).group(3))) {
+                NemconShell.json(node).expect(0, "incident", "close", one.group(1), "--reason", "checked");
+            }
+        }
     }
 
     // ---- observing
