@@ -10,7 +10,9 @@ import io.nemcon.samples.harness.database.PlainSql;
 import io.nemcon.xa.NemconDataSource;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,15 +89,16 @@ public record WritersCost(DatabaseKind kind, int singles, int bulk, int turns) {
     private String compare(BankServer server, Connection writer, Write write) throws SQLException {
         int rows = write.isBulk() ? bulk : singles;
         int lowest = write.isBulk() ? turns * singles + 1 : 1;
+        ProcessHandle process = processOf(server, writer);
         long plainNanos = 0;
         long guardedNanos = 0;
         for (int turn = 0; turn < turns; turn++) {
-            long began = cpuNanos(server);
+            long began = cpuNanos(process);
             write.run(writer, PLAIN, lowest + turn * rows, rows);
-            long between = cpuNanos(server);
+            long between = cpuNanos(process);
             write.run(writer, GUARDED, lowest + turn * rows, rows);
             plainNanos += between - began;
-            guardedNanos += cpuNanos(server) - between;
+            guardedNanos += cpuNanos(process) - between;
         }
         double all = 1_000.0 * rows * turns;
         return String.format(
@@ -107,28 +110,38 @@ public record WritersCost(DatabaseKind kind, int singles, int bulk, int turns) {
                 (double) guardedNanos / plainNanos);
     }
 
-    private static String deleteInTransaction(BankServer server, Nemcon nemcon, NemconDataSource source, int rows)
+    private String deleteInTransaction(BankServer server, Nemcon nemcon, NemconDataSource source, int rows)
             throws Exception {
         try (Connection writer = server.bank().plain().getConnection()) {
             Write.BULK_INSERT.run(writer, GUARDED, 1, rows);
         }
         nemcon.userTransaction().setTransactionTimeout((int) Duration.ofHours(1).toSeconds());
         nemcon.userTransaction().begin();
-        long began = cpuNanos(server);
+        long nanos;
         try (Connection connection = source.getConnection()) {
+            ProcessHandle process = processOf(server, connection);
+            long began = cpuNanos(process);
             Write.BULK_DELETE.run(connection, GUARDED, 1, rows);
+            nanos = cpuNanos(process) - began;
         }
-        long nanos = cpuNanos(server) - began;
         nemcon.userTransaction().commit();
         return String.format(
                 Locale.ROOT, "A transaction in undo mode deletes %,d rows in %.1f us/row.", rows, nanos / 1e3 / rows);
     }
 
-    /** Returns the processor time of the server's living processes. */
-    private static long cpuNanos(BankServer server) {
-        return server.lives().pids().stream()
-                .flatMap(pid -> ProcessHandle.of(pid).flatMap(one -> one.info().totalCpuDuration()).stream())
-                .mapToLong(Duration::toNanos)
-                .sum();
+    /** Returns the process that runs the connection's statements. */
+    private ProcessHandle processOf(BankServer server, Connection connection) throws SQLException {
+        if (kind != DatabaseKind.POSTGRESQL) {
+            return ProcessHandle.of(server.lives().pids().get(0)).orElseThrow();
+        }
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("select pg_backend_pid()")) {
+            row.next();
+            return ProcessHandle.of(row.getLong(1)).orElseThrow();
+        }
+    }
+
+    private static long cpuNanos(ProcessHandle process) {
+        return process.info().totalCpuDuration().orElseThrow().toNanos();
     }
 }
