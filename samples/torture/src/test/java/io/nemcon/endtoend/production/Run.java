@@ -148,7 +148,7 @@ final class Run implements AutoCloseable {
         new Instance("passer-by", node, decidedBy, LONG_TTL).close();
     }
 
-    /** Closes the open incident of this kind, as an operator would, and those about branches that a restore has lost. */
+    /** Closes the open incident of this kind, as an operator would, and after a restore those of lost branches. */
     void closeIncident(String kind) {
         List<MatchResult> found =
                 incidents().stream().filter(one -> one.group(2).equals(kind)).toList();
