@@ -204,12 +204,18 @@ class DecidedInDatabasesTest {
     @Test
     void aCommitThatIsReportedAfterAnotherDatabaseWasRestoredAndCheckedStillShowsTheLoss() throws Exception {
         assertThat(incidentsAfterRestartAt(7))
-                .filteredOn(incident -> incident.kind() != IncidentKind.LOST_BRANCH) // may be there already
+                .filteredOn(incident -> !isAboutTheLostBranch(incident)) // which may be there already
                 .singleElement()
                 .satisfies(incident -> {
                     assertThat(incident.kind()).isEqualTo(IncidentKind.RESOURCE_SET_BACK);
                     assertThat(incident.resource()).isEqualTo(orders.name());
                 });
+    }
+
+    private boolean isAboutTheLostBranch(IncidentInfo incident) {
+        return incident.kind() == IncidentKind.LOST_BRANCH
+                && incident.resource().equals(orders.name())
+                && incident.evidence().contains("witness '7'");
     }
 
     @Test
