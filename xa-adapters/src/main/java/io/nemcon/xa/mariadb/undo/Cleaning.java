@@ -90,7 +90,7 @@ final class Cleaning {
     /**
      * Of a branch without a row nothing is kept: it never voted, and what it did has been committed apart from any
      * transaction. Writers lock these rows in any order, so this skips the locked ones and commits after each table:
-     * otherwise a writer could become the victim of a deadlock.
+     * otherwise a writer could become the victim of a deadlock. MySQL can't skip at once, and waits for a second.
      */
     private static String keys(Dialect words, WatchedTable table) {
         return SqlPieces.join(kept(table), "\n", kept -> """
