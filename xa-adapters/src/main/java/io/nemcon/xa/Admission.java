@@ -3,11 +3,9 @@ package io.nemcon.xa;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.socket.ChangingServer;
 import io.nemcon.xa.spi.AdaptedDatabase;
+import io.nemcon.xa.spi.ConnectionMap;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Collections;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +32,7 @@ final class Admission {
         final long suspension;
 
         /** The driver's own connections. */
-        final Set<Connection> connections = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+        final ConnectionMap<Boolean> connections = new ConnectionMap<>();
 
         volatile String life = "";
 
@@ -72,7 +70,7 @@ final class Admission {
             known = new Admitted(suspension);
             admitted = known;
         }
-        if (known.connections.contains(physical)) {
+        if (known.connections.get(physical) != null) {
             if (!(database instanceof ChangingServer server && server.hasServerChanged(pooled))) {
                 return;
             }
@@ -83,7 +81,7 @@ final class Admission {
             admit(life, pooled);
             known.life = life;
         }
-        known.connections.add(physical);
+        known.connections.put(physical, true);
     }
 
     private void admit(String life, Connection pooled) throws SQLException {

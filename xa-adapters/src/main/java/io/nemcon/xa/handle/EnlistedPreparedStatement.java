@@ -8,8 +8,10 @@ import org.jspecify.annotations.Nullable;
 /** A prepared statement of a handle. Its SQL was checked when it was prepared. */
 final class EnlistedPreparedStatement extends EnlistedStatement<PreparedStatement> implements DelegatedParameters {
 
+    private static final TextCache<SqlText> TEXTS = new TextCache<>(SqlText::of);
+
     EnlistedPreparedStatement(EnlistedConnection handle, PreparedStatement target, String sql) {
-        super(handle, target, PreparedTexts.of(sql));
+        super(handle, target, TEXTS.get(sql));
     }
 
     @Override

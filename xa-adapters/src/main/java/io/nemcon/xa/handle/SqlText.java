@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The SQL of a call, with what its text shows before it runs. Not a parser: when in doubt a statement writes, and one
@@ -100,17 +101,23 @@ public record SqlText(String sql, boolean onlyReads, boolean mayEnd) {
 
     /** Refuses a statement that would end the transaction. */
     static void requireNoEnd(String sql, int from) throws SQLException {
-        int start = SqlScript.startOf(sql, from);
-        if (start == sql.length() || ENDING_INITIALS.indexOf(sql.charAt(start)) < 0) {
-            return;
-        }
-        Matcher ending = ENDS_TRANSACTION.matcher(sql).region(start, sql.length());
-        if (ending.lookingAt()) {
+        String command = endOfTransaction(sql, from);
+        if (command != null) {
             throw new SQLException(
-                    ending.group().toUpperCase(Locale.ROOT) + " is refused inside a transaction: end it with"
-                            + " UserTransaction.commit() or UserTransaction.rollback()",
+                    command + " is refused inside a transaction: end it with UserTransaction.commit() or"
+                            + " UserTransaction.rollback()",
                     "2D000");
         }
+    }
+
+    /** Returns the command by which the statement that begins here would end the transaction, or null. */
+    static @Nullable String endOfTransaction(String sql, int from) {
+        int start = SqlScript.startOf(sql, from);
+        if (start == sql.length() || ENDING_INITIALS.indexOf(sql.charAt(start)) < 0) {
+            return null;
+        }
+        Matcher ending = ENDS_TRANSACTION.matcher(sql).region(start, sql.length());
+        return ending.lookingAt() ? ending.group().toUpperCase(Locale.ROOT) : null;
     }
 
     /** Whether a statement that begins with this word ends the transaction by rolling back. */

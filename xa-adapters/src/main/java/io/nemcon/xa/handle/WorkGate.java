@@ -6,8 +6,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,14 +32,17 @@ public final class WorkGate {
     /** SQLSTATEs of a statement that was cancelled: of the standard, and of MariaDB, ODBC and Derby. */
     private static final Set<String> CANCELLED = Set.of("57014", "70100", "HY008", "XCL52");
 
+    /** The first word of a single statement that does not end the transaction; empty for any other text. */
+    private static final TextCache<String> ORDINARY = new TextCache<>(sql ->
+            SqlText.hasSeveral(sql) || SqlText.endOfTransaction(sql, 0) != null ? "" : SqlText.firstWord(sql, 0));
+
     private final BranchId id;
     private final Connection connection;
     private final BranchContext context;
     private final WorkListener listener;
     private final AtomicInteger inside = new AtomicInteger();
 
-    /** Hardly ever more than one. Guards itself. */
-    private final List<Statement> running = new ArrayList<>(1);
+    private final StatementSet running = new StatementSet();
 
     /** The result set that was moved last. Written before a row is counted, so whoever has seen the count sees it. */
     private @Nullable ResultSet rows;
@@ -133,11 +134,7 @@ public final class WorkGate {
 
     /** Asks the driver to cancel each running statement, also one that only computes its next row. */
     public void cancelRunning() throws SQLException {
-        List<Statement> now;
-        synchronized (running) {
-            now = List.copyOf(running);
-        }
-        for (Statement statement : now) {
+        for (Statement statement : running.all()) {
             statement.cancel();
         }
         ResultSet read = (inside.get() & ~SEALED) >= ROW ? rows : null;
@@ -149,6 +146,11 @@ public final class WorkGate {
 
     /** Refuses SQL of which a statement would end the transaction, or can't run in one in this database. */
     void requireAllowed(String sql) throws SQLException {
+        String firstWord = ORDINARY.get(sql);
+        if (!firstWord.isEmpty()) {
+            listener.requireAllowed(firstWord, sql);
+            return;
+        }
         if (!SqlText.hasSeveral(sql)) {
             requireOneAllowed(sql, 0, sql);
             return;
@@ -191,15 +193,11 @@ public final class WorkGate {
     /** Runs a statement: counts it, tells the listener, and lets {@link #cancelRunning} reach it. */
     @Nullable
     Object execute(Statement statement, SqlText text, Work work) throws SQLException {
-        synchronized (running) {
-            running.add(statement);
-        }
+        running.add(statement);
         try {
             return run(text, work);
         } finally {
-            synchronized (running) {
-                running.remove(statement);
-            }
+            running.remove(statement);
         }
     }
 

@@ -50,6 +50,9 @@ final class PostgresSession implements Decisions.Work {
     private final AutoSave savepointsOfWork;
     private int networkTimeoutBefore = -1;
 
+    /** Whether query mode and autosave differ from those of the application's work. */
+    private boolean switched;
+
     /** @param pooled null for a direct connection, whose transaction begins with its first statement */
     PostgresSession(Connection borrowed, Duration answerTimeout, Pooler.@Nullable Start pooled) throws SQLException {
         long sinceNanos = System.nanoTime();
@@ -59,8 +62,10 @@ final class PostgresSession implements Decisions.Work {
         this.answerTimeoutMs = (int) Math.min(answerTimeout.toMillis(), Integer.MAX_VALUE);
         this.modeOfWork = connection.getPreferQueryMode();
         this.savepointsOfWork = connection.getAutosave();
-        beginIfPooled();
-        restoreSettings();
+        if (pooled != null) {
+            beginIfPooled();
+            restoreSettings();
+        }
     }
 
     private void beginIfPooled() throws SQLException {
@@ -374,7 +379,7 @@ final class PostgresSession implements Decisions.Work {
 
     /** Commits. Only in state OPEN: a failed transaction would be rolled back. */
     void commit() throws SQLException {
-        limitAnswers();
+        limitTime();
         connection.clearWarnings();
         DriverCalls.run(connection::commit);
         requireIdle("COMMIT");
@@ -457,8 +462,11 @@ final class PostgresSession implements Decisions.Work {
     }
 
     private void restoreSettings() throws SQLException {
-        switchTo(modeOfWork);
-        connection.setAutosave(savepointsOfWork);
+        if (switched) {
+            switchTo(modeOfWork);
+            connection.setAutosave(savepointsOfWork);
+            switched = false;
+        }
         if (networkTimeoutBefore >= 0) {
             connection.setNetworkTimeout(null, networkTimeoutBefore);
             networkTimeoutBefore = -1;
@@ -488,9 +496,16 @@ final class PostgresSession implements Decisions.Work {
      * message, without savepoints between them.
      */
     private void limitAnswers() throws SQLException {
-        if (networkTimeoutBefore < 0) {
+        if (!switched) {
+            switched = true;
             switchTo(PreferQueryMode.EXTENDED_FOR_PREPARED);
             connection.setAutosave(AutoSave.NEVER);
+        }
+        limitTime();
+    }
+
+    private void limitTime() throws SQLException {
+        if (networkTimeoutBefore < 0) {
             int before = connection.getNetworkTimeout();
             connection.setNetworkTimeout(null, answerTimeoutMs);
             networkTimeoutBefore = before;

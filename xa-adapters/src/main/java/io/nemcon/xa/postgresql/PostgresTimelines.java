@@ -1,12 +1,10 @@
 package io.nemcon.xa.postgresql;
 
+import io.nemcon.xa.spi.ConnectionMap;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Collections;
-import java.util.Map;
-import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +31,10 @@ final class PostgresTimelines {
             "exists (select from pg_catalog.pg_proc p where p.proname = 'keep' and p.pronamespace ="
                     + " (select n.oid from pg_catalog.pg_namespace n where n.nspname = 'nemcon' and has_schema_privilege(n.oid, 'usage')))";
 
-    private final Map<Connection, Long> byConnection = Collections.synchronizedMap(new WeakHashMap<>());
+    private final ConnectionMap<Long> byConnection = new ConnectionMap<>();
 
     /** The value of {@link Pooler#RUN} that was read together with each connection's timeline. */
-    private final Map<Connection, String> runs = Collections.synchronizedMap(new WeakHashMap<>());
+    private final ConnectionMap<String> runs = new ConnectionMap<>();
 
     private volatile boolean behindPooler;
 

@@ -1,6 +1,7 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.xa.handle.SqlText;
+import io.nemcon.xa.handle.TextCache;
 import io.nemcon.xa.handle.WorkListener;
 import java.sql.SQLException;
 import java.util.List;
@@ -26,6 +27,17 @@ final class PostgresWork implements WorkListener {
 
     /** Of a statement after which the transaction may keep its snapshot, or one that looks for undecided work. */
     private static final List<String> WANTS_ALL = List.of("isolation", "nemcon_settled", "nemcon_locked");
+
+    /** What the text of a statement suggests. */
+    private record Hints(boolean changesSession, boolean wantsAllCommitted) {
+
+        static Hints of(String sql) {
+            String lower = sql.toLowerCase(Locale.ROOT);
+            return new Hints(hasAny(lower, OF_CHANGE) && CHANGE.matcher(sql).find(), hasAny(lower, WANTS_ALL));
+        }
+    }
+
+    private static final TextCache<Hints> HINTS = new TextCache<>(Hints::of);
 
     private final PostgresSession session;
 
@@ -68,11 +80,11 @@ final class PostgresWork implements WorkListener {
 
     @Override
     public void starting(SqlText text) throws SQLException {
-        String lower = text.sql().toLowerCase(Locale.ROOT);
-        if (hasAny(lower, OF_CHANGE) && CHANGE.matcher(text.sql()).find()) {
+        Hints hints = HINTS.get(text.sql());
+        if (hints.changesSession()) {
             changed = true;
         }
-        if (hasAny(lower, WANTS_ALL)) {
+        if (hints.wantsAllCommitted()) {
             settle.run();
         }
         if (text.mayEnd() && xid == null && session.state() != TransactionState.FAILED) {

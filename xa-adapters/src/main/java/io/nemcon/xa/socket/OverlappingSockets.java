@@ -100,6 +100,9 @@ public final class OverlappingSockets extends SocketFactory {
             return new FilterInputStream(super.getInputStream()) {
                 @Override
                 public int read(byte[] into, int offset, int length) throws IOException {
+                    if (!Overlap.isUsed()) {
+                        return in.read(into, offset, length);
+                    }
                     long askedNanos = System.nanoTime();
                     return Overlap.waiting()
                             ? readInTime(in, askedNanos, into, offset, length)

@@ -22,6 +22,9 @@ public final class Overlap<T> {
 
     private static final ThreadLocal<@Nullable Overlap<?>> CURRENT = new ThreadLocal<>();
 
+    /** False as long as no calls have overlapped, as in an application with one database: reads then skip the rest. */
+    private static volatile boolean used;
+
     private final List<Supplier<T>> calls;
     private final List<@Nullable T> results;
     private int begun;
@@ -39,6 +42,9 @@ public final class Overlap<T> {
      */
     @SuppressWarnings("NullAway") // each call has left its result, or an exception
     public static <T> List<T> all(List<Supplier<T>> calls) {
+        if (!used) {
+            used = true;
+        }
         Overlap<T> overlap = new Overlap<>(calls);
         Overlap<?> outer = CURRENT.get();
         CURRENT.set(overlap);
@@ -55,6 +61,11 @@ public final class Overlap<T> {
             throw exception;
         }
         return overlap.results;
+    }
+
+    /** Whether {@link #waiting} may have something to do on some thread. */
+    public static boolean isUsed() {
+        return used;
     }
 
     /**

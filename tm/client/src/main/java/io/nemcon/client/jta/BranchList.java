@@ -13,7 +13,7 @@ import java.sql.SQLNonTransientException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,13 +27,14 @@ final class BranchList {
     private final BranchNumbers numbers;
     private final int branchesMax;
     private final TransactionMetrics metrics;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final List<Enlistment> branches = new ArrayList<>(2);
+
+    /** Immutable, and replaced when a branch is added, so that reading it takes neither a lock nor a copy. */
+    private volatile List<Enlistment> branches = List.of();
 
     /** Keys of branches that are being opened. */
     private final List<Object> opening = new ArrayList<>(1);
 
-    /** Completes when one of {@link #opening} is open or has failed; null while nobody waits. Guarded by the lock. */
+    /** Completes when one of {@link #opening} is open or has failed; null while nobody waits. Guarded by this. */
     private @Nullable CompletableFuture<Void> opened;
 
     /** Why no more branches are accepted; null while they are. */
@@ -58,8 +59,7 @@ final class BranchList {
         BranchId id;
         while (true) {
             CompletableFuture<Void> another;
-            lock.lock();
-            try {
+            synchronized (this) {
                 if (!opening.contains(key)) {
                     Enlistment there = find(key);
                     if (there != null) {
@@ -73,8 +73,6 @@ final class BranchList {
                 }
                 another = opened == null ? new CompletableFuture<>() : opened;
                 opened = another;
-            } finally {
-                lock.unlock();
             }
             host.awaitDone(another);
         }
@@ -90,19 +88,16 @@ final class BranchList {
         try {
             enlistment = openBranch(id, key, resource, factory, context);
         } finally {
-            lock.lock();
-            try {
+            synchronized (this) {
                 opening.remove(key);
                 waitedFor = opened;
                 opened = null;
                 if (enlistment != null) {
                     refusal = frozen != null ? noMoreWork(frozen) : refusalBeside(enlistment);
                     if (refusal.isEmpty()) {
-                        branches.add(enlistment);
+                        branches = with(enlistment);
                     }
                 }
-            } finally {
-                lock.unlock();
             }
             if (waitedFor != null) {
                 waitedFor.complete(null);
@@ -114,6 +109,13 @@ final class BranchList {
             throw new SQLNonTransientException(refusal, "25000");
         }
         return enlistment;
+    }
+
+    private List<Enlistment> with(Enlistment added) {
+        if (branches.isEmpty()) {
+            return List.of(added);
+        }
+        return Stream.concat(branches.stream(), Stream.of(added)).toList();
     }
 
     private Enlistment openBranch(
@@ -193,24 +195,14 @@ final class BranchList {
     }
 
     /** Accepts no more branches, for this reason. Returns those that there are. */
-    List<Enlistment> freeze(String why) {
-        lock.lock();
-        try {
-            if (frozen == null) {
-                frozen = why;
-            }
-            return List.copyOf(branches);
-        } finally {
-            lock.unlock();
+    synchronized List<Enlistment> freeze(String why) {
+        if (frozen == null) {
+            frozen = why;
         }
+        return branches;
     }
 
     List<Enlistment> all() {
-        lock.lock();
-        try {
-            return List.copyOf(branches);
-        } finally {
-            lock.unlock();
-        }
+        return branches;
     }
 }

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -96,9 +97,10 @@ final class Completion implements BranchSteps.Group {
 
     /**
      * Commits. Returns what the application is told. Branches are released, unless the outcome is still being resolved.
+     *
+     * @param tokens of the locks that the transaction relies on
      */
-    Told commit() {
-        List<Long> tokens = locks.rely();
+    Told commit(List<Long> tokens) {
         boolean underLocks = !tokens.isEmpty();
         if (underLocks) {
             protocol.guardedBy(tokens);
@@ -119,6 +121,12 @@ final class Completion implements BranchSteps.Group {
                 refusal.isEmpty()
                         ? protocol.commit(participants)
                         : protocol.rollback(participants, Reason.VOTED_NO, refusal));
+    }
+
+    /** Goes on after the only branch was asked to commit in one phase, and did not say that it has. */
+    Told onePhaseFailed(OnePhaseEnd end) {
+        protocol.commit(branches.participants()); // asks for the commit that was sent already
+        return drive(commitOnePhase(branches.all().get(0), asked -> end));
     }
 
     /** Whether the transaction has locks that the group keeps for deciding databases, or will be asked to keep. */
@@ -242,7 +250,7 @@ final class Completion implements BranchSteps.Group {
         if (step instanceof Step.Decide decide) {
             return decide(decide.command());
         } else if (step instanceof Step.CommitOnePhase onePhase) {
-            return commitOnePhase(branches.branch(onePhase.number()));
+            return commitOnePhase(branches.branch(onePhase.number()), Enlistment::commitOnePhase);
         } else if (step instanceof Step.DecideThere there) {
             return decideThere(branches.branch(there.number()), there.prepared());
         } else if (step instanceof Step.EndReadOnly check) {
@@ -269,8 +277,8 @@ final class Completion implements BranchSteps.Group {
                 branch.number(), answer.vote(), BranchSteps.inWords(branch, answer, " is broken: "));
     }
 
-    private List<Step> commitOnePhase(Enlistment only) {
-        OnePhaseEnd end = branches.commitOnePhase(only, Enlistment::commitOnePhase);
+    private List<Step> commitOnePhase(Enlistment only, Function<Enlistment, OnePhaseEnd> call) {
+        OnePhaseEnd end = branches.commitOnePhase(only, call);
         String why = BranchEnds.inWords(only, end);
         if (end.ended() == Ended.MIXED) {
             new BranchEnds(environment.sessions(), slot.gtrid()).mixedInOnePhase(only, why);

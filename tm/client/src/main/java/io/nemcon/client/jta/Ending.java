@@ -1,13 +1,15 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.session.TransactionSlot;
+import io.nemcon.core.commit.Ended;
 import io.nemcon.core.commit.Told;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.SessionCommand;
 import jakarta.transaction.Status;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +25,8 @@ import org.slf4j.LoggerFactory;
 final class Ending implements End {
 
     private static final Logger LOG = LoggerFactory.getLogger(Ending.class);
+
+    private static final String COMMIT_HAS_BEGUN = "its commit has begun";
 
     private final TransactionSlot slot;
     private final Parts parts;
@@ -53,8 +57,32 @@ final class Ending implements End {
         }
         RollbackCause cause = lifecycle.cause();
         return end(
-                "its commit has begun",
-                steps -> cause == null ? steps.commit() : steps.rollback(cause.reason(), cause.why()));
+                cause == null
+                        ? this::commitBranches
+                        : () -> begin(COMMIT_HAS_BEGUN).rollback(cause.reason(), cause.why()));
+    }
+
+    /**
+     * Commits. A single branch, in a transaction that neither locks nor other processes depend on, is committed in one
+     * phase right here: that is the most common transaction, and it needs no protocol unless it fails.
+     */
+    private Told commitBranches() {
+        List<Enlistment> branches = parts.branches().freeze(COMMIT_HAS_BEGUN);
+        List<Long> tokens = locks.rely();
+        if (branches.size() != 1 || !tokens.isEmpty() || transaction.isHandedOut()) {
+            return begin(COMMIT_HAS_BEGUN).commit(tokens);
+        }
+        Enlistment only = branches.get(0);
+        status(Status.STATUS_COMMITTING);
+        OnePhaseEnd end = only.commitOnePhase();
+        if (end.ended() != Ended.COMMITTED) {
+            return begin(COMMIT_HAS_BEGUN).onePhaseFailed(end);
+        }
+        status(Status.STATUS_COMMITTED);
+        only.release();
+        locks.ended();
+        slot.close();
+        return Told.COMMITTED;
     }
 
     @Override
@@ -71,13 +99,13 @@ final class Ending implements End {
     private Told rollBack(RollbackCause why) {
         RollbackCause first = lifecycle.cause();
         RollbackCause cause = first == null ? why : first;
-        return end(cause.why(), steps -> steps.rollback(cause.reason(), cause.why()));
+        return end(() -> begin(cause.why()).rollback(cause.reason(), cause.why()));
     }
 
-    private Told end(String why, Function<Completion, Told> steps) {
+    private Told end(Supplier<Told> steps) {
         Told told;
         try {
-            told = steps.apply(begin(why));
+            told = steps.get();
         } catch (RuntimeException | Error broken) { // outer edge: threads that wait for this end must be told
             LOG.error("{}: its commit or rollback failed unexpectedly", transaction, broken);
             unexpected = broken;

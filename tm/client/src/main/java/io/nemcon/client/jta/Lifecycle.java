@@ -5,7 +5,6 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.node.host.Host;
 import jakarta.transaction.Status;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,11 +56,14 @@ final class Lifecycle {
 
     private final Host host;
     private final Gtrid gtrid;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final CompletableFuture<Void> done = new CompletableFuture<>();
 
-    /** Completes when all who registered for the end have been told. */
-    private final CompletableFuture<Void> allTold = new CompletableFuture<>();
+    /** Completes when the end is known. Null until somebody waits for that. Guarded by this, like the next two. */
+    private @Nullable CompletableFuture<Void> done;
+
+    /** Completes when all who registered for the end have been told. Null until somebody waits for that. */
+    private @Nullable CompletableFuture<Void> allTold;
+
+    private boolean areAllTold;
 
     private Stage stage = Stage.ACTIVE;
 
@@ -96,26 +98,16 @@ final class Lifecycle {
         return mark(why, Mark.FINAL);
     }
 
-    boolean mark(RollbackCause why, Mark how) {
-        lock.lock();
-        try {
-            return markLocked(why, how);
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean mark(RollbackCause why, Mark how) {
+        return markLocked(why, how);
     }
 
     /** Removes a mark that was set {@link Mark#UNTIL_SAVEPOINT}, unless a stronger one was set too. */
-    void unmark() {
-        lock.lock();
-        try {
-            if (mark == Mark.UNTIL_SAVEPOINT && stage == Stage.ACTIVE) {
-                mark = Mark.NONE;
-                cause = null;
-                status = Status.STATUS_ACTIVE;
-            }
-        } finally {
-            lock.unlock();
+    synchronized void unmark() {
+        if (mark == Mark.UNTIL_SAVEPOINT && stage == Stage.ACTIVE) {
+            mark = Mark.NONE;
+            cause = null;
+            status = Status.STATUS_ACTIVE;
         }
     }
 
@@ -125,13 +117,8 @@ final class Lifecycle {
     }
 
     /** Whether it is marked, by nobody but the application, and its end has not begun. */
-    boolean isMarkedByApplication() {
-        lock.lock();
-        try {
-            return stage == Stage.ACTIVE && (mark == Mark.UNTIL_SAVEPOINT || mark == Mark.BY_APPLICATION);
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean isMarkedByApplication() {
+        return stage == Stage.ACTIVE && (mark == Mark.UNTIL_SAVEPOINT || mark == Mark.BY_APPLICATION);
     }
 
     private boolean markLocked(RollbackCause why, Mark how) {
@@ -168,8 +155,7 @@ final class Lifecycle {
      */
     Claim claimCommit() {
         boolean over;
-        lock.lock();
-        try {
+        synchronized (this) {
             if (stage == Stage.BEFORE_COMPLETION) {
                 throw new IllegalStateException("tx " + gtrid + ": its commit has begun already, on thread "
                         + nameOf(endedBy) + ": only one thread may end it");
@@ -180,8 +166,6 @@ final class Lifecycle {
                 return Claim.MINE;
             }
             over = isOver();
-        } finally {
-            lock.unlock();
         }
         return awaitEnd(over);
     }
@@ -191,21 +175,16 @@ final class Lifecycle {
      *
      * @return false if another thread is rolling it back: then {@link #awaitEnded} comes next
      */
-    boolean startEnding() {
-        lock.lock();
-        try {
-            if (!taken) {
-                becomeEnding(cause == null ? Status.STATUS_PREPARING : Status.STATUS_ROLLING_BACK);
-            }
-            return !taken;
-        } finally {
-            lock.unlock();
+    synchronized boolean startEnding() {
+        if (!taken) {
+            becomeEnding(cause == null ? Status.STATUS_PREPARING : Status.STATUS_ROLLING_BACK);
         }
+        return !taken;
     }
 
     /** Waits until another thread has ended it. */
     Told awaitEnded() {
-        host.awaitDone(done);
+        host.awaitDone(done());
         Told ended = told();
         if (ended == null) {
             throw new IllegalStateException("tx " + gtrid + " has ended without a verdict");
@@ -220,8 +199,7 @@ final class Lifecycle {
      */
     Claim claimRollback(RollbackCause why) {
         boolean over;
-        lock.lock();
-        try {
+        synchronized (this) {
             if (stage == Stage.ACTIVE) {
                 markLocked(why, Mark.FINAL);
                 becomeEnding(Status.STATUS_ROLLING_BACK);
@@ -233,8 +211,6 @@ final class Lifecycle {
                 return Claim.MINE;
             }
             over = isOver();
-        } finally {
-            lock.unlock();
         }
         return awaitEnd(over);
     }
@@ -242,35 +218,25 @@ final class Lifecycle {
     /**
      * Claims the end for the timeout. True only if the transaction is marked and its end has not begun. Never waits.
      */
-    boolean claimMarked() {
-        lock.lock();
-        try {
-            if (cause == null || stage == Stage.ENDING || stage == Stage.DONE) {
-                return false;
-            }
-            if (stage == Stage.BEFORE_COMPLETION) {
-                take();
-            } else {
-                becomeEnding(Status.STATUS_ROLLING_BACK);
-            }
-            return true;
-        } finally {
-            lock.unlock();
+    synchronized boolean claimMarked() {
+        if (cause == null || stage == Stage.ENDING || stage == Stage.DONE) {
+            return false;
         }
+        if (stage == Stage.BEFORE_COMPLETION) {
+            take();
+        } else {
+            becomeEnding(Status.STATUS_ROLLING_BACK);
+        }
+        return true;
     }
 
     /** Like {@link #claimMarked}, but only while the committing thread calls synchronizations. */
-    boolean takeMarked() {
-        lock.lock();
-        try {
-            boolean takes = cause != null && stage == Stage.BEFORE_COMPLETION;
-            if (takes) {
-                take();
-            }
-            return takes;
-        } finally {
-            lock.unlock();
+    synchronized boolean takeMarked() {
+        boolean takes = cause != null && stage == Stage.BEFORE_COMPLETION;
+        if (takes) {
+            take();
         }
+        return takes;
     }
 
     /**
@@ -297,7 +263,7 @@ final class Lifecycle {
         status = firstStatus;
     }
 
-    /** Whether it is over. Throws if the calling thread itself is ending it. Called under the lock. */
+    /** Whether it is over. Throws if the calling thread itself is ending it. Called with the monitor held. */
     private boolean isOver() {
         if (stage != Stage.DONE && endedBy == Thread.currentThread()) {
             throw new IllegalStateException(
@@ -312,7 +278,7 @@ final class Lifecycle {
      */
     private Claim awaitEnd(boolean over) {
         if (Thread.currentThread() != endedBy) {
-            host.awaitDone(allTold);
+            host.awaitDone(whenAllTold());
         }
         return over ? Claim.WAS_OVER : Claim.ENDED_MEANWHILE;
     }
@@ -322,29 +288,51 @@ final class Lifecycle {
      * is known.
      */
     void whenOver(Runnable action) {
-        done.thenRun(action);
+        done().thenRun(action);
     }
 
     /** Sets how it ended. {@link #allTold} comes next. */
     void ended(Told verdict) {
-        lock.lock();
-        try {
+        CompletableFuture<Void> awaited;
+        synchronized (this) {
             told = verdict;
             stage = Stage.DONE;
-        } finally {
-            lock.unlock();
+            awaited = done;
         }
-        done.complete(null);
+        if (awaited != null) {
+            awaited.complete(null);
+        }
+    }
+
+    private synchronized CompletableFuture<Void> done() {
+        if (done == null) {
+            done = stage == Stage.DONE ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
+        }
+        return done;
     }
 
     /** Waits until all who registered for the end have been told. */
     void awaitAllTold() {
-        host.awaitDone(allTold);
+        host.awaitDone(whenAllTold());
     }
 
     /** All who registered for the end have been told. */
     void allTold() {
-        allTold.complete(null);
+        CompletableFuture<Void> awaited;
+        synchronized (this) {
+            areAllTold = true;
+            awaited = allTold;
+        }
+        if (awaited != null) {
+            awaited.complete(null);
+        }
+    }
+
+    private synchronized CompletableFuture<Void> whenAllTold() {
+        if (allTold == null) {
+            allTold = areAllTold ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
+        }
+        return allTold;
     }
 
     /** Returns why it accepts no more work, in words; empty if it does. */
@@ -352,8 +340,7 @@ final class Lifecycle {
         if (status == Status.STATUS_ACTIVE) {
             return "";
         }
-        lock.lock();
-        try {
+        synchronized (this) {
             if (status == Status.STATUS_ACTIVE
                     || isMarkedByApplication() && (worksWhenMarked || mark == Mark.UNTIL_SAVEPOINT)) {
                 return "";
@@ -366,8 +353,6 @@ final class Lifecycle {
                             + "; finish all work before the transaction ends"
                     : "tx " + gtrid + " takes no more work: its commit has begun, on thread " + nameOf(endedBy)
                             + "; other threads must finish their work for it before";
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -384,12 +369,7 @@ final class Lifecycle {
     }
 
     /** Whether its end has not begun, so that synchronizations may still be registered. */
-    boolean beforeEnd() {
-        lock.lock();
-        try {
-            return stage == Stage.ACTIVE || stage == Stage.BEFORE_COMPLETION;
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean beforeEnd() {
+        return stage == Stage.ACTIVE || stage == Stage.BEFORE_COMPLETION;
     }
 }

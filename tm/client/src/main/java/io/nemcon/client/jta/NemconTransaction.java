@@ -25,7 +25,6 @@ import java.sql.SQLTransactionRollbackException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
@@ -42,13 +41,13 @@ public class NemconTransaction implements Transaction {
     private final TransactionMetrics metrics;
     private final Lifecycle lifecycle;
     private final BranchList branches;
-    private final XaEnlisting xa;
+    private final Environment environment;
     private final Synchronizations synchronizations = new Synchronizations();
     private final Values values = new Values();
     private final Context context = new Context();
     private final End ending;
 
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
 
     /** Number of threads that have it as their own. Guarded by the lock. */
     private int associations;
@@ -57,6 +56,9 @@ public class NemconTransaction implements Transaction {
     private volatile boolean acknowledged;
 
     private volatile @Nullable TransactionControl control;
+
+    /** Null until an XAResource is enlisted or delisted. Guarded by the lock. */
+    private @Nullable XaEnlisting xa;
 
     /** Whether other processes may have joined it. */
     private volatile boolean handedOut;
@@ -80,7 +82,7 @@ public class NemconTransaction implements Transaction {
                 new BranchNumbers(gtrid, place, place == 0 && environment.databasesDecide()),
                 environment.config().branchesMax(),
                 metrics);
-        this.xa = new XaEnlisting(environment.host(), branches, environment.recovery());
+        this.environment = environment;
         this.ending = end.apply(new Parts(this, deadline, branches, lifecycle, synchronizations, values, environment));
     }
 
@@ -214,7 +216,7 @@ public class NemconTransaction implements Transaction {
         requireBeforeEnd("a resource can't be enlisted");
         refuseIfMarked();
         try {
-            RollbackCause cause = xa.enlist(resource, context);
+            RollbackCause cause = xa().enlist(resource, context);
             if (cause != null) {
                 lifecycle.mark(cause);
                 throw rolledBack(cause);
@@ -234,12 +236,21 @@ public class NemconTransaction implements Transaction {
     public boolean delistResource(XAResource resource, int flag) throws SystemException {
         Objects.requireNonNull(resource, "resource");
         requireBeforeEnd("a resource can't be delisted");
-        XaEnlisting.Delisted delisted = xa.delist(resource, flag);
+        XaEnlisting.Delisted delisted = xa().delist(resource, flag);
         RollbackCause failed = delisted.cause();
         if (failed != null) {
             lifecycle.mark(failed);
         }
         return delisted.done();
+    }
+
+    private XaEnlisting xa() {
+        synchronized (lock) {
+            if (xa == null) {
+                xa = new XaEnlisting(environment.host(), branches, environment.recovery());
+            }
+            return xa;
+        }
     }
 
     /** Returns the branch of this resource, opened if there is none. */
@@ -255,16 +266,13 @@ public class NemconTransaction implements Transaction {
 
     /** Returns its control, which is created when it is first needed. */
     TransactionControl control() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             TransactionControl known = control;
             if (known == null) {
                 known = new TransactionControl(this, lifecycle, branches);
                 control = known;
             }
             return known;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -314,28 +322,22 @@ public class NemconTransaction implements Transaction {
 
     /** A thread has it as its own from now on. With the first one, parked branches are resumed. */
     void associate() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             associations++;
             if (associations > 1) {
                 return;
             }
-        } finally {
-            lock.unlock();
         }
         branches.all().forEach(Enlistment::resume);
     }
 
     /** A thread has suspended it. With the last one, its branches are parked. */
     void dissociate() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             associations--;
             if (associations > 0) {
                 return;
             }
-        } finally {
-            lock.unlock();
         }
         branches.all().forEach(Enlistment::suspend);
     }

@@ -4,7 +4,6 @@ import io.nemcon.core.protocol.Reason;
 import jakarta.transaction.Synchronization;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,27 +19,21 @@ final class Synchronizations {
 
     private static final Logger LOG = LoggerFactory.getLogger(Synchronizations.class);
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final List<Synchronization> ordinary = new ArrayList<>(2);
-    private final List<Synchronization> interposed = new ArrayList<>(2);
+    private final List<Synchronization> ordinary = new ArrayList<>();
+    private final List<Synchronization> interposed = new ArrayList<>();
     private int ordinaryDone;
     private int interposedDone;
 
     /** Whether one was added. Lets a transaction without any end without the lock. */
     private volatile boolean any;
 
-    void add(Synchronization synchronization, boolean asInterposed) {
-        lock.lock();
-        try {
-            if (ordinary.size() + interposed.size() >= SYNCHRONIZATIONS_MAX) {
-                throw new IllegalStateException(
-                        "limit synchronizationsMax of " + SYNCHRONIZATIONS_MAX + " of one transaction reached");
-            }
-            (asInterposed ? interposed : ordinary).add(synchronization);
-            any = true;
-        } finally {
-            lock.unlock();
+    synchronized void add(Synchronization synchronization, boolean asInterposed) {
+        if (ordinary.size() + interposed.size() >= SYNCHRONIZATIONS_MAX) {
+            throw new IllegalStateException(
+                    "limit synchronizationsMax of " + SYNCHRONIZATIONS_MAX + " of one transaction reached");
         }
+        (asInterposed ? interposed : ordinary).add(synchronization);
+        any = true;
     }
 
     /**
@@ -70,16 +63,11 @@ final class Synchronizations {
         }
     }
 
-    private @Nullable Synchronization nextBefore() {
-        lock.lock();
-        try {
-            if (ordinaryDone < ordinary.size()) {
-                return ordinary.get(ordinaryDone++);
-            }
-            return interposedDone < interposed.size() ? interposed.get(interposedDone++) : null;
-        } finally {
-            lock.unlock();
+    private synchronized @Nullable Synchronization nextBefore() {
+        if (ordinaryDone < ordinary.size()) {
+            return ordinary.get(ordinaryDone++);
         }
+        return interposedDone < interposed.size() ? interposed.get(interposedDone++) : null;
     }
 
     /** Calls {@code afterCompletion} of all, even if some throw: the outcome stands (JTA 2.0, Synchronization). */
@@ -96,14 +84,9 @@ final class Synchronizations {
         }
     }
 
-    private List<Synchronization> inOrderAfter() {
-        lock.lock();
-        try {
-            List<Synchronization> all = new ArrayList<>(interposed);
-            all.addAll(ordinary);
-            return all;
-        } finally {
-            lock.unlock();
-        }
+    private synchronized List<Synchronization> inOrderAfter() {
+        List<Synchronization> all = new ArrayList<>(interposed);
+        all.addAll(ordinary);
+        return all;
     }
 }

@@ -15,7 +15,6 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 
 /** The locks that one transaction relies on: its own, and those that its process holds. Thread-safe. */
 final class TransactionLocks {
@@ -25,10 +24,9 @@ final class TransactionLocks {
     private final TransactionDeadline deadline;
     private final BranchList branches;
     private final ThreadHolds holds;
-    private final ReentrantLock lock = new ReentrantLock();
 
-    /** Claims of the transaction, and those that it was told to depend on. Guarded by the lock. */
-    private final Set<LockClaim> claims = new LinkedHashSet<>();
+    /** Claims of the transaction, and those that it was told to depend on. Guarded by this. */
+    private Set<LockClaim> claims = Set.of();
 
     /** The claims that it relied on when its end began. */
     private volatile List<LockClaim> relied = List.of();
@@ -67,28 +65,21 @@ final class TransactionLocks {
         return true;
     }
 
-    void add(LockClaim claim) {
-        lock.lock();
-        try {
-            claims.add(claim);
-        } finally {
-            lock.unlock();
+    synchronized void add(LockClaim claim) {
+        if (claims.isEmpty()) {
+            claims = new LinkedHashSet<>();
         }
+        claims.add(claim);
     }
 
     void dependOn(HeldClaim held) {
         add(held.claim());
     }
 
-    private boolean has(LockWant want) {
-        lock.lock();
-        try {
-            return isCovered(want, claims)
-                    || isCovered(want, holds.ofThisThread())
-                    || isCovered(want, holds.keptBy(slot.gtrid()));
-        } finally {
-            lock.unlock();
-        }
+    private synchronized boolean has(LockWant want) {
+        return isCovered(want, claims)
+                || isCovered(want, holds.ofThisThread())
+                || isCovered(want, holds.keptBy(slot.gtrid()));
     }
 
     private static boolean isCovered(LockWant want, Iterable<LockClaim> held) {
@@ -127,6 +118,9 @@ final class TransactionLocks {
      */
     List<Long> rely() {
         Set<LockClaim> all = reliedOnNow();
+        if (all.isEmpty()) {
+            return List.of();
+        }
         if (all.size() > CommandCodec.TOKENS_MAX) {
             throw new IllegalStateException(tooMany());
         }
@@ -138,14 +132,11 @@ final class TransactionLocks {
         List<LockClaim> ofThread = holds.ofThisThread();
         List<LockClaim> kept = holds.keptBy(slot.gtrid());
         Set<LockClaim> all;
-        lock.lock();
-        try {
+        synchronized (this) {
             if (claims.isEmpty() && ofThread.isEmpty() && kept.isEmpty()) {
                 return Set.of();
             }
             all = new LinkedHashSet<>(claims);
-        } finally {
-            lock.unlock();
         }
         all.addAll(ofThread);
         all.addAll(kept);
@@ -177,27 +168,20 @@ final class TransactionLocks {
     }
 
     /** The transaction is over: its own locks pass on without a word from here. */
-    void ended() {
-        lock.lock();
-        try {
-            for (LockClaim claim : claims) {
-                if (claim.acquire().sequence() != 0) {
-                    claim.endedWithTransaction();
-                }
+    synchronized void ended() {
+        if (claims.isEmpty()) {
+            return;
+        }
+        for (LockClaim claim : claims) {
+            if (claim.acquire().sequence() != 0) {
+                claim.endedWithTransaction();
             }
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Returns the tokens of the transaction's own locks, which the group's decision frees. */
-    List<Long> own() {
-        lock.lock();
-        try {
-            return tokensOf(claims);
-        } finally {
-            lock.unlock();
-        }
+    synchronized List<Long> own() {
+        return tokensOf(claims);
     }
 
     private static List<Long> tokensOf(Collection<LockClaim> claims) {

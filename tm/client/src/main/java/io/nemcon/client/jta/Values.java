@@ -2,7 +2,6 @@ package io.nemcon.client.jta;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,56 +10,34 @@ import org.jspecify.annotations.Nullable;
  */
 final class Values {
 
-    private final ReentrantLock lock = new ReentrantLock();
-
-    /** Guarded by the lock; null while there is none. */
+    /** Guarded by this; null while there is none. */
     private @Nullable Map<Object, @Nullable Object> values;
 
     private boolean cleared;
 
     /** Sets a value; false if the values are cleared. */
-    boolean put(Object key, @Nullable Object value) {
-        lock.lock();
-        try {
-            if (cleared) {
-                return false;
-            }
-            if (values == null) {
-                values = new HashMap<>();
-            }
-            values.put(key, value);
-            return true;
-        } finally {
-            lock.unlock();
+    synchronized boolean put(Object key, @Nullable Object value) {
+        if (cleared) {
+            return false;
         }
+        if (values == null) {
+            values = new HashMap<>();
+        }
+        values.put(key, value);
+        return true;
     }
 
     @Nullable
-    Object get(Object key) {
-        lock.lock();
-        try {
-            return values == null ? null : values.get(key);
-        } finally {
-            lock.unlock();
-        }
+    synchronized Object get(Object key) {
+        return values == null ? null : values.get(key);
     }
 
-    boolean isCleared() {
-        lock.lock();
-        try {
-            return cleared;
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean isCleared() {
+        return cleared;
     }
 
-    void clear() {
-        lock.lock();
-        try {
-            cleared = true;
-            values = null;
-        } finally {
-            lock.unlock();
-        }
+    synchronized void clear() {
+        cleared = true;
+        values = null;
     }
 }

@@ -1,6 +1,5 @@
 package io.nemcon.client.session;
 
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,15 +28,14 @@ final class NumberWindow<S extends NumberWindow.Slot> {
     }
 
     private final int openMax;
-    private final ReentrantLock lock = new ReentrantLock();
     private @Nullable Slot first;
     private @Nullable Slot last;
     private long next = 1;
 
-    /** Guarded by the lock. */
+    /** Guarded by this. */
     private int size;
 
-    /** Open numbers that count towards the limit. Guarded by the lock. */
+    /** Open numbers that count towards the limit. Guarded by this. */
     private int counted;
 
     private volatile long lowest = 1;
@@ -50,8 +48,7 @@ final class NumberWindow<S extends NumberWindow.Slot> {
     /** Gives the slot the next number; false if the limit is reached. A slot is opened once. */
     boolean open(S slot) {
         Slot opening = slot;
-        lock.lock();
-        try {
+        synchronized (this) {
             if (counted >= openMax) {
                 return false;
             }
@@ -68,16 +65,13 @@ final class NumberWindow<S extends NumberWindow.Slot> {
             last = opening;
             size++;
             return true;
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Closes the slot; false if it was closed before. */
     boolean close(S slot) {
         Slot closing = slot;
-        lock.lock();
-        try {
+        synchronized (this) {
             if (!closing.open) {
                 return false;
             }
@@ -87,19 +81,12 @@ final class NumberWindow<S extends NumberWindow.Slot> {
             size--;
             lowest = first == null ? next : first.number;
             return true;
-        } finally {
-            lock.unlock();
         }
     }
 
     /** The slot stays open, but makes room for another one. */
-    void makeRoom(S slot) {
-        lock.lock();
-        try {
-            uncount(slot);
-        } finally {
-            lock.unlock();
-        }
+    synchronized void makeRoom(S slot) {
+        uncount(slot);
     }
 
     private void uncount(Slot slot) {
@@ -129,45 +116,25 @@ final class NumberWindow<S extends NumberWindow.Slot> {
         return lowest;
     }
 
-    int size() {
-        lock.lock();
-        try {
-            return size;
-        } finally {
-            lock.unlock();
-        }
+    synchronized int size() {
+        return size;
     }
 
     /** Returns the highest number given out; 0 before the first. */
-    long newest() {
-        lock.lock();
-        try {
-            return next - 1;
-        } finally {
-            lock.unlock();
-        }
+    synchronized long newest() {
+        return next - 1;
     }
 
     /** Whether the number was ever given out. */
-    boolean wasOpened(long number) {
-        lock.lock();
-        try {
-            return number < next;
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean wasOpened(long number) {
+        return number < next;
     }
 
     /** Visits each open slot, lowest first, under the lock: the visitor must be quick and must not call this object. */
     @SuppressWarnings("unchecked") // only open() links slots, and it takes nothing but S
-    void forEachOpen(Consumer<? super S> visitor) {
-        lock.lock();
-        try {
-            for (Slot slot = first; slot != null; slot = slot.after) {
-                visitor.accept((S) slot);
-            }
-        } finally {
-            lock.unlock();
+    synchronized void forEachOpen(Consumer<? super S> visitor) {
+        for (Slot slot = first; slot != null; slot = slot.after) {
+            visitor.accept((S) slot);
         }
     }
 }

@@ -3,7 +3,7 @@ package io.nemcon.node.host;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,9 +12,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostLock {
 
+    private static final AtomicReferenceFieldUpdater<HostLock, @Nullable Thread> OWNER =
+            AtomicReferenceFieldUpdater.newUpdater(HostLock.class, Thread.class, "owner");
+
     private final Host host;
-    private final AtomicReference<@Nullable Thread> owner = new AtomicReference<>();
-    private final Queue<CompletableFuture<Void>> waiting = new ConcurrentLinkedQueue<>();
+    private volatile @Nullable Thread owner;
+
+    /** Null until a thread has to wait: each transaction has several of these locks, and hardly any is contended. */
+    private volatile @Nullable Queue<CompletableFuture<Void>> waiting;
 
     /** Number of times that the owner has locked it beyond the first. Owner only. */
     private int again;
@@ -25,11 +30,11 @@ public final class HostLock {
 
     public void lock() {
         Thread self = Thread.currentThread();
-        if (owner.get() == self) {
+        if (owner == self) {
             again++;
             return;
         }
-        while (!owner.compareAndSet(null, self)) {
+        while (!OWNER.compareAndSet(this, null, self)) {
             awaitUnlock();
         }
     }
@@ -40,17 +45,27 @@ public final class HostLock {
      */
     private void awaitUnlock() {
         CompletableFuture<Void> unlocked = new CompletableFuture<>();
-        waiting.add(unlocked);
-        if (owner.get() == null) {
-            waiting.remove(unlocked);
+        Queue<CompletableFuture<Void>> queue = queue();
+        queue.add(unlocked);
+        if (owner == null) {
+            queue.remove(unlocked);
         } else {
             host.awaitDone(unlocked);
         }
     }
 
+    private synchronized Queue<CompletableFuture<Void>> queue() {
+        Queue<CompletableFuture<Void>> queue = waiting;
+        if (queue == null) {
+            queue = new ConcurrentLinkedQueue<>();
+            waiting = queue;
+        }
+        return queue;
+    }
+
     /** @throws IllegalMonitorStateException if the calling thread does not hold the lock */
     public void unlock() {
-        if (owner.get() != Thread.currentThread()) {
+        if (owner != Thread.currentThread()) {
             throw new IllegalMonitorStateException(
                     Thread.currentThread().getName() + " unlocks a lock that it does not hold");
         }
@@ -58,8 +73,9 @@ public final class HostLock {
             again--;
             return;
         }
-        owner.set(null);
-        CompletableFuture<Void> next = waiting.poll();
+        owner = null;
+        Queue<CompletableFuture<Void>> queue = waiting;
+        CompletableFuture<Void> next = queue == null ? null : queue.poll();
         if (next != null) {
             next.complete(null);
         }
