@@ -38,7 +38,7 @@ final class H2UndoSchema implements UndoSchema {
         for (int gone : catalog.gone()) {
             steps.addAll(H2UndoScript.forget(gone));
         }
-        List<Found> chosen = choice.tables().isEmpty() ? catalog.all() : named(catalog, choice.tables(), refusals);
+        List<Found> chosen = choice.all() ? catalog.all() : named(catalog, choice.tables(), refusals);
         for (Found table : chosen) {
             refusals.addAll(table.refusals());
             String view = catalog.viewOf(table);

@@ -89,7 +89,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
         try {
             org.mariadb.jdbc.Connection connection = borrowed.connection().unwrap(org.mariadb.jdbc.Connection.class);
             rowLogging.prefer(connection);
-            MariaDbWork work = new MariaDbWork(readsMayWrite, this::beforeDecidedRows);
+            MariaDbWork work = new MariaDbWork(readsMayWrite, this::beforeDecidedRows, log.newTables());
             MariaDbUndoSession session = new MariaDbUndoSession(
                     id,
                     connection,

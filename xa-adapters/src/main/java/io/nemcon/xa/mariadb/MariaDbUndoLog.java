@@ -7,6 +7,7 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.xa.mariadb.undo.NewTables;
 import io.nemcon.xa.redo.ReachedNumber;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.undo.UndoLog;
@@ -21,12 +22,16 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.mariadb.jdbc.Configuration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The undo log in MariaDB. Whatever changes it is a procedure there, which runs with the rights of whoever installed
  * it; of the tables the application's user sees a view alone. So all of this can be done by hand as well. Thread-safe.
  */
 final class MariaDbUndoLog implements UndoLog {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MariaDbUndoLog.class);
 
     private static final String MEND = "run nemcon undo install";
 
@@ -47,6 +52,8 @@ final class MariaDbUndoLog implements UndoLog {
      * found.
      */
     private volatile boolean triggersCount;
+
+    private volatile NewTables newTables = NewTables.NONE;
 
     /** Up to which place {@link #ended} has told branches. */
     private final AtomicLong told = new AtomicLong();
@@ -277,8 +284,8 @@ final class MariaDbUndoLog implements UndoLog {
     }
 
     /**
-     * @param toBegin whether a branch is to begin: then tables that are new count too, for what it writes there could
-     * not be undone
+     * @param toBegin whether a branch is to begin: then new tables count too, unless the statements that could write
+     *     there can be told from the others
      */
     String damage(Connection connection, boolean toBegin) throws SQLException {
         try (PreparedStatement call = connection.prepareStatement("CALL " + place + "nemcon_damage()");
@@ -291,7 +298,16 @@ final class MariaDbUndoLog implements UndoLog {
                 return "not as they were when the undo log was installed: " + changed + "; " + MEND
                         + ", and nemcon undo verify says what is different";
             }
-            return toBegin && unknown != null
+            String written = row.getMetaData().getColumnCount() > 4 ? row.getString(4) : null;
+            if (unknown == null) {
+                noteNewTables(NewTables.NONE);
+                return "";
+            }
+            if (written != null) {
+                noteNewTables(NewTables.of(unknown, written, row.getString(5)));
+                return "";
+            }
+            return toBegin
                     ? "new, and nobody has said whether the undo log is to guard them: " + unknown + "; " + MEND
                     : "";
         } catch (SQLException e) {
@@ -303,6 +319,22 @@ final class MariaDbUndoLog implements UndoLog {
             }
             throw e;
         }
+    }
+
+    private void noteNewTables(NewTables found) {
+        if (!found.tables().isEmpty() && !found.tables().equals(newTables.tables())) {
+            LOG.warn(
+                    "resource {}: transactions can't write to the new tables {} or their parents; {}",
+                    resource,
+                    found.tables(),
+                    MEND);
+        }
+        newTables = found;
+    }
+
+    /** As the last look for damage has found them. */
+    NewTables newTables() {
+        return newTables;
     }
 
     boolean triggersCount() {

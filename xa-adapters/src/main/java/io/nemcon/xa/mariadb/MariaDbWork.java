@@ -2,6 +2,7 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
+import io.nemcon.xa.mariadb.undo.NewTables;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Set;
@@ -38,6 +39,10 @@ final class MariaDbWork implements WorkListener {
     private final @Nullable Runnable beforeDecidedRows;
 
     private final boolean readsMayWrite;
+    private final NewTables newTables;
+
+    /** Whether a query has named a new table, which an updatable result set could then change without any text. */
+    private volatile boolean readsNewTable;
 
     private volatile boolean plain = true;
     private volatile boolean any;
@@ -47,11 +52,12 @@ final class MariaDbWork implements WorkListener {
 
     /** @param readsMayWrite whether even a plain SELECT may write in this database */
     MariaDbWork(boolean readsMayWrite) {
-        this(readsMayWrite, null);
+        this(readsMayWrite, null, NewTables.NONE);
     }
 
     /** @param beforeDecidedRows called before a statement that reads a view of decided rows */
-    MariaDbWork(boolean readsMayWrite, @Nullable Runnable beforeDecidedRows) {
+    MariaDbWork(boolean readsMayWrite, @Nullable Runnable beforeDecidedRows, NewTables newTables) {
+        this.newTables = newTables;
         this.readsMayWrite = readsMayWrite;
         this.beforeDecidedRows = beforeDecidedRows;
     }
@@ -83,12 +89,30 @@ final class MariaDbWork implements WorkListener {
                             + " or UserTransaction.rollback()",
                     "2D000");
         }
+        requireNoNewTable(sql);
         if (!PLAIN.contains(firstWord) || hides(sql)) {
             plain = false;
         }
         if (!sql.isEmpty() && !MariaDbReads.onlyReads(sql)) {
             moreThanReads = true;
         }
+    }
+
+    private void requireNoNewTable(String sql) throws SQLException {
+        boolean named = newTables.isReachedByWriting(sql);
+        if (newTables.isReachedByCall(sql) || named && !MariaDbReads.onlyReads(sql)) {
+            throw newTableRefusal();
+        }
+        if (named) {
+            readsNewTable = true;
+        }
+    }
+
+    private SQLException newTableRefusal() {
+        return new SQLException(
+                "this statement could write to a table that is new and not guarded (" + newTables.tables()
+                        + "), or to its parent, and could not be undone then; run nemcon undo install",
+                "42000");
     }
 
     private static boolean hides(String sql) {
@@ -102,7 +126,10 @@ final class MariaDbWork implements WorkListener {
     }
 
     @Override
-    public void starting(SqlText text) {
+    public void starting(SqlText text) throws SQLException {
+        if (readsNewTable && text.sql().isEmpty() && !text.onlyReads()) {
+            throw newTableRefusal();
+        }
         if (beforeDecidedRows == null) {
             return;
         }

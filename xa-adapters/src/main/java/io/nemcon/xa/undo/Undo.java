@@ -159,6 +159,17 @@ public final class Undo {
     }
 
     /**
+     * Like {@link #update}, but installs an undo log without tables if there is none. A data source can then be built
+     * before migrations have created its tables.
+     */
+    public List<String> installBase() throws SQLException {
+        return with((schema, connection) -> {
+            List<String> captured = namesOfCaptured(schema, connection);
+            return run(connection, schema.install(connection, new Choice(captured, capture, roles, false)));
+        });
+    }
+
+    /**
      * Removes what would keep a migration from altering or dropping captured tables. Until {@link #update} restores it,
      * no transaction in undo mode can begin.
      */
@@ -190,14 +201,17 @@ public final class Undo {
     }
 
     private Script updating(UndoSchema schema, Connection connection) throws SQLException {
-        List<Captured> captured = schema.captured(connection);
-        List<String> tables = captured.stream()
-                .filter(one -> one.capture() == capture)
-                .map(Captured::table)
-                .toList();
+        List<String> tables = namesOfCaptured(schema, connection);
         return tables.isEmpty()
                 ? new Script(List.of(), List.of(), List.of())
                 : schema.install(connection, choice(tables));
+    }
+
+    private List<String> namesOfCaptured(UndoSchema schema, Connection connection) throws SQLException {
+        return schema.captured(connection).stream()
+                .filter(one -> one.capture() == capture)
+                .map(Captured::table)
+                .toList();
     }
 
     /** Returns the differences from the installed state; empty if there are none, or nothing is installed. */

@@ -55,6 +55,68 @@ class MariaDbUndoMigrationTest extends MariaDbUndoBank {
     }
 
     @Test
+    void aNewTableStopsOnlyTheStatementsThatCouldWriteToIt() throws Exception {
+        execute(
+                "create table item (id int primary key)",
+                "create table shelf (id int primary key)",
+                "create table visit (id int primary key)",
+                "create trigger noted after insert on visit for each row call note(new.id)",
+                "insert into shelf values (1)");
+        install();
+        execute(
+                "create table Later (id int primary key, shelf int, foreign key (shelf) references shelf (id) on delete cascade)",
+                "insert into Later values (1, 1)",
+                "create view recent as select id from Later",
+                "create procedure note (n int) insert into recent values (n)",
+                "create procedure anything (text_of text) begin set @s = text_of; prepare s from @s; execute s; end");
+        NemconDataSource orders = open("orders");
+
+        assertThat(undo(voted(orders, "insert into item values (1)", "select * from Later join shelf")))
+                .isEqualTo(State.UNDONE);
+        for (String sql : List.of(
+                "insert into Later values (2, null)",
+                "insert into `undo_bank`.`recent` values (2)",
+                "delete from shelf",
+                "call note(2)",
+                "insert into visit values (2)",
+                "call anything(concat('delete from La', 'ter'))")) {
+            transactions.begin();
+            assertThatThrownBy(() -> execute(orders, sql))
+                    .as(sql)
+                    .hasMessageContainingAll("new and not guarded (Later)", "nemcon undo install");
+            transactions.rollback();
+        }
+        assertThat(ask("select concat((select count(*) from item), ' ', (select group_concat(id) from Later))"))
+                .isEqualTo("0 1");
+    }
+
+    @Test
+    void aNewTableWhoseNameCannotBeSearchedForStopsAllTransactions() throws Exception {
+        install();
+        execute("create table `a b` (id int primary key)");
+
+        try (Connection connection = connect()) {
+            assertThat(log.damage(connection, true)).contains("a b", "nemcon undo install");
+        }
+    }
+
+    @Test
+    void withoutItsProceduresTheGuardsLetWritersPassOnlyWhileNothingIsUndecided() throws Exception {
+        NemconDataSource orders =
+                watched("create table item (id int primary key, n int)", "insert into item values (1, 0), (2, 0)");
+        commit(voted(orders, "update item set n = 1 where id = 1"));
+        Transaction undecided = voted(orders, "update item set n = 1 where id = 2");
+        execute("drop procedure nemcon_await");
+
+        assertThatThrownBy(() -> execute("update item set n = 5 where id = 2"))
+                .hasMessageContaining("nemcon undo install");
+
+        commit(undecided);
+        execute("update item set n = 5");
+        assertThat(ask("select sum(n) from item")).isEqualTo("10");
+    }
+
+    @Test
     void aMigrationUpdatesATableAfterItHasDroppedAColumn() throws Exception {
         NemconDataSource orders = watched(
                 "create table item (id int primary key, price int, note text, code int unique)",

@@ -147,7 +147,9 @@ class MariaDbUndoSchemaTest extends MariaDbUndoBank {
         assertThat(ask("select count(*) from quick")).isEqualTo("1");
 
         execute("create table later (id int primary key)");
-        assertThat(damage()).contains("table later: is new");
+        try (Connection connection = connect()) {
+            assertThat(schema.verify(connection).get(0).sentence()).contains("table later: is new");
+        }
         install("later");
         assertThat(damage()).isEmpty();
         commit(voted(orders, "insert into later values (1)"));

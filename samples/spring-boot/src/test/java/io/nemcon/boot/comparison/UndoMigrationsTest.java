@@ -9,12 +9,8 @@ import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -38,46 +34,61 @@ class UndoMigrationsTest {
         assertThat(rowsAfterRollback(url, tables, key + "=" + second)).containsExactly(Map.of("id", 1, "pieces", 7));
     }
 
-    @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void springBootsOwnMigrationsComeTooLateAndTheLogNamesTheRemedy(CapturedOutput output) {
-        assertThatThrownBy(() -> Applications.start(
-                        JdbcTransactionsTest.Shop.class,
-                        true,
-                        Applications.WITHOUT_JPA,
-                        "spring.datasource.url=" + Applications.newDatabase("too_late"),
-                        "spring.datasource.mode=undo",
-                        "spring.datasource.undo-tables=item",
-                        "spring.flyway.enabled=true",
-                        "spring.flyway.locations=classpath:db/undo/first"))
-                .hasStackTraceContaining("there is no such table");
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "flyway.locations | item | classpath:db/undo/first | classpath:db/undo/first,classpath:db/undo/second",
+                "liquibase.change-log | * | classpath:db/undo/first.sql | classpath:db/undo/second.sql"
+            })
+    void springBootsOwnMigrationsWorkForThePrimaryDatabase(String key, String tables, String first, String second) {
+        String tool = key.substring(0, key.indexOf('.'));
+        String url = Applications.newDatabase("primary_" + tool);
 
-        assertThat(output).contains("Set spring.flyway.enabled=false and spring.datasource.flyway.locations");
+        assertThat(rowsOfPrimary(url, tables, tool, key + "=" + first)).containsExactly(Map.of("id", 1, "junk", 0));
+        assertThat(rowsOfPrimary(url, tables, tool, key + "=" + second)).containsExactly(Map.of("id", 1, "pieces", 7));
     }
 
-    /**
-     * The other database can't prepare, so it commits last, and finds its duplicate when the items are gone already.
-     */
+    private static List<Map<String, Object>> rowsOfPrimary(String url, String tables, String tool, String migrations) {
+        return rollBack(
+                "dataSource",
+                "sales",
+                Applications.WITHOUT_JPA,
+                "spring.datasource.url=" + url,
+                "spring.datasource.mode=undo",
+                "spring.datasource.undo-tables=" + tables,
+                "spring." + tool + ".enabled=true",
+                "spring." + migrations,
+                "nemcon.datasource.sales.url=${first.url}",
+                "nemcon.datasource.sales.mode=local");
+    }
+
     private static List<Map<String, Object>> rowsAfterRollback(String url, String tables, String migrations) {
-        try (ConfigurableApplicationContext shop = Applications.start(
-                JdbcTransactionsTest.Shop.class,
-                true,
+        return rollBack(
+                "stock",
+                "dataSource",
                 Applications.WITHOUT_JPA,
                 "spring.datasource.url=${first.url}",
                 "spring.datasource.mode=local",
                 "nemcon.datasource.stock.url=" + url,
                 "nemcon.datasource.stock.mode=undo",
                 "nemcon.datasource.stock.undo-tables=" + tables,
-                "nemcon.datasource.stock." + migrations)) {
-            JdbcTemplate stock = new JdbcTemplate(shop.getBean("stock", DataSource.class));
-            Run run = new Run(shop);
+                "nemcon.datasource.stock." + migrations);
+    }
 
-            assertThatThrownBy(() -> run.in(PROPAGATION_REQUIRED, status -> {
+    /**
+     * The other database can't prepare, so it commits last, and finds its duplicate when the items are gone already.
+     */
+    private static List<Map<String, Object>> rollBack(String stockBean, String salesBean, String... properties) {
+        try (ConfigurableApplicationContext shop =
+                Applications.start(JdbcTransactionsTest.Shop.class, true, properties)) {
+            JdbcTemplate stock = new JdbcTemplate(shop.getBean(stockBean, DataSource.class));
+            JdbcTemplate sales = new JdbcTemplate(shop.getBean(salesBean, DataSource.class));
+            assertThatThrownBy(() -> new Run(shop).in(PROPAGATION_REQUIRED, status -> {
                         stock.update("delete from item");
-                        run.jdbc().update("insert into sale (id, receipt) values (1, 7), (2, 7)");
+                        sales.update("insert into sale (id, receipt) values (1, 7), (2, 7)");
                     }))
                     .isInstanceOf(DuplicateKeyException.class);
-
             return stock.queryForList("select * from item");
         }
     }

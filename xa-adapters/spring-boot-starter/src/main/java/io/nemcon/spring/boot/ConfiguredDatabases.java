@@ -37,6 +37,7 @@ final class ConfiguredDatabases {
     private final Nemcon nemcon;
     private final Binder binder;
     private final Migrations migrations;
+    private final BootMigrations bootMigrations;
     private final Recoverables recoverables;
     private final ClosedLast closedLast;
 
@@ -44,11 +45,13 @@ final class ConfiguredDatabases {
             Nemcon nemcon,
             Environment environment,
             Migrations migrations,
+            BootMigrations bootMigrations,
             Recoverables recoverables,
             ClosedLast closedLast) {
         this.nemcon = nemcon;
         this.binder = Binder.get(environment);
         this.migrations = migrations;
+        this.bootMigrations = bootMigrations;
         this.recoverables = recoverables;
         this.closedLast = closedLast;
     }
@@ -75,23 +78,33 @@ final class ConfiguredDatabases {
 
     /**
      * A data source in undo mode needs an undo log that fits the tables, so a plain pool does the migrations first. It
-     * stays open until then, because a database in memory may end with its last connection.
+     * stays open until then, because a database in memory may end with its last connection. Spring Boot's own
+     * migrations need the data source, so the tables are added to the undo log when those have run.
      */
     private NemconDataSource migrateAndOpen(String resource, String prefix, DatabaseProperties wanted) {
-        if (!wanted.getUndoTables().isEmpty()) {
-            migrations.warnIfSpringBootMigrates(resource, prefix);
-        }
-        try (HikariDataSource plain = plainPool(resource + "-migrations", prefix, wanted)) {
-            plain.setMinimumIdle(1);
-            plain.setMaximumPoolSize(MIGRATION_CONNECTIONS);
-            plain.setAutoCommit(true);
+        boolean bootMigrates = !wanted.getUndoTables().isEmpty() && bootMigrations.willMigrate(resource, prefix);
+        try (HikariDataSource plain = migrationPool(resource, prefix, wanted)) {
             GuardedTables tables = new GuardedTables(plain, wanted.getUndoTables());
             migrations.run(resource, wanted, plain, tables::makeWay);
-            tables.install();
+            if (bootMigrates) {
+                tables.installBase();
+                bootMigrations.guard(
+                        resource, prefix, () -> migrationPool(resource, prefix, wanted), wanted.getUndoTables());
+            } else {
+                tables.install();
+            }
             return create(resource, prefix, wanted, pool -> configure(pool, prefix, wanted));
         } catch (SQLException refused) {
             throw new DatabaseRefusedException(resource, prefix, refused);
         }
+    }
+
+    private HikariDataSource migrationPool(String resource, String prefix, DatabaseProperties wanted) {
+        HikariDataSource pool = plainPool(resource + "-migrations", prefix, wanted);
+        pool.setMinimumIdle(1);
+        pool.setMaximumPoolSize(MIGRATION_CONNECTIONS);
+        pool.setAutoCommit(true);
+        return pool;
     }
 
     /** Opens a pool that takes no part in transactions, such as that of a standby. */

@@ -44,7 +44,7 @@ public class DatabaseProperties {
 
     /**
      * Tables that undo mode guards, or * for all. The undo log is then installed at startup, after the migrations of
-     * this database's flyway or liquibase properties. That takes the rights of the tables' owner.
+     * this database's Flyway or Liquibase. That takes the rights of the tables' owner.
      */
     private List<String> undoTables = new ArrayList<>();
 

@@ -34,6 +34,10 @@ final class GuardedTables {
         }
     }
 
+    void installBase() throws SQLException {
+        undo.installBase().forEach(LOG::debug);
+    }
+
     void install() throws SQLException {
         if (!tables.isEmpty()) {
             List<String> notes = tables.contains("*") ? undo.installAll() : undo.install(tables.toArray(String[]::new));

@@ -2,7 +2,6 @@ package io.nemcon.spring.boot;
 
 import java.sql.Connection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import liquibase.Liquibase;
@@ -13,9 +12,6 @@ import liquibase.database.Database;
 import liquibase.exception.LiquibaseException;
 import liquibase.integration.spring.SpringLiquibase;
 import org.flywaydb.core.Flyway;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.ClassUtils;
 
@@ -25,36 +21,10 @@ import org.springframework.util.ClassUtils;
  */
 final class Migrations {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Migrations.class);
-
     private final ResourceLoader files;
-    private final ConfigurableListableBeanFactory beans;
 
-    Migrations(ResourceLoader files, ConfigurableListableBeanFactory beans) {
+    Migrations(ResourceLoader files) {
         this.files = files;
-        this.beans = beans;
-    }
-
-    /**
-     * Spring Boot's own migrations need the data source, so they run after its undo log was installed. The errors that
-     * follow from that do not name this cause.
-     */
-    void warnIfSpringBootMigrates(String resource, String prefix) {
-        boolean primary = prefix.equals(OnlyDatabase.PREFIX)
-                || (beans.containsBeanDefinition(resource)
-                        && beans.getBeanDefinition(resource).isPrimary());
-        for (List<String> tool : List.of(List.of("flyway", "locations"), List.of("liquibase", "change-log"))) {
-            if (primary && beans.containsBeanDefinition(tool.get(0))) {
-                LOG.warn(
-                        "resource {}: Spring Boot's own migrations run after the undo log was installed, so new tables"
-                                + " are missing from it and changes of columns fail. Set spring.{}.enabled=false and"
-                                + " {}.{}",
-                        resource,
-                        tool.get(0),
-                        prefix,
-                        String.join(".", tool));
-            }
-        }
     }
 
     /** @param beforeChange is called, once or more, before a migration changes anything */

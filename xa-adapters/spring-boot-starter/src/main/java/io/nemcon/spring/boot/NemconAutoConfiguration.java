@@ -111,8 +111,14 @@ public class NemconAutoConfiguration {
             ResourceLoader files,
             Recoverables recoverables,
             ClosedLast closedLast,
-            ConfigurableListableBeanFactory beans) {
-        return new ConfiguredDatabases(nemcon, environment, new Migrations(files, beans), recoverables, closedLast);
+            BootMigrations bootMigrations) {
+        return new ConfiguredDatabases(
+                nemcon, environment, new Migrations(files), bootMigrations, recoverables, closedLast);
+    }
+
+    @Bean
+    static BootMigrations nemconBootMigrations(ConfigurableListableBeanFactory beans) {
+        return new BootMigrations(beans);
     }
 
     @Bean

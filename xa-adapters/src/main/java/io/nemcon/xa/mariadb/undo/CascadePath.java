@@ -3,6 +3,7 @@ package io.nemcon.xa.mariadb.undo;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * The rows that a cascade reaches along one chain of foreign keys, as parts of a query.
@@ -15,22 +16,33 @@ import java.util.List;
  */
 record CascadePath(String from, String where, int depth, Reference last, WatchedTable table, boolean deleted) {
 
-    /** Returns the path to the children of the trigger's old row. */
-    static CascadePath start(Reference reference, boolean parentDeleted, List<WatchedTable> all) {
+    /**
+     * Returns the path to the children of the old row.
+     *
+     * @param old gives the expression for a column of that row, by its name
+     */
+    static CascadePath start(
+            Reference reference, boolean parentDeleted, List<WatchedTable> all, UnaryOperator<String> old) {
         WatchedTable child = WatchedTable.named(reference.child(), all);
-        String where = joined(reference, "c1", "OLD");
+        String where = joined(reference, "c1", old);
         if (parentDeleted && reference.child().equals(reference.parent())) { // a row may be its own parent
-            where += " AND NOT (" + child.rowKey().same("c1", "OLD") + ")";
+            where += " AND NOT ("
+                    + SqlPieces.join(
+                            child.rowKey().parts(),
+                            " AND ",
+                            part -> "c1." + part.column().quoted() + " = "
+                                    + old.apply(part.column().name()))
+                    + ")";
         }
         return new CascadePath(
                 child.quoted() + " c1", where, 1, reference, child, parentDeleted && reference.deletesChildren());
     }
 
-    private static String joined(Reference reference, String child, String parent) {
+    private static String joined(Reference reference, String child, UnaryOperator<String> parent) {
         List<String> conditions = new ArrayList<>();
         for (int i = 0; i < reference.childColumns().size(); i++) {
-            conditions.add(child + "." + SqlPieces.name(reference.childColumns().get(i)) + " = " + parent + "."
-                    + SqlPieces.name(reference.parentColumns().get(i)));
+            conditions.add(child + "." + SqlPieces.name(reference.childColumns().get(i)) + " = "
+                    + parent.apply(reference.parentColumns().get(i)));
         }
         return String.join(" AND ", conditions);
     }
@@ -53,7 +65,7 @@ record CascadePath(String from, String where, int depth, Reference last, Watched
                 String alias = "c" + (depth + 1);
                 paths.add(new CascadePath(
                         from + " STRAIGHT_JOIN " + child.quoted() + " " + alias + " ON "
-                                + joined(reference, alias, alias()),
+                                + joined(reference, alias, column -> alias() + "." + SqlPieces.name(column)),
                         where,
                         depth + 1,
                         reference,

@@ -1,10 +1,13 @@
 package io.nemcon.xa.mariadb.undo;
 
+import io.nemcon.xa.undo.install.UndoSchema.Step;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * SQL by which the triggers of a parent table guard its foreign keys with CASCADE or SET NULL. The server fires no
@@ -23,23 +26,19 @@ final class Cascades {
 
     private static final int DEPTH_MAX = 8;
 
-    private final Dialect words;
     private final WatchedTable table;
     private final List<WatchedTable> all;
-    private final String isolation;
 
-    Cascades(Dialect words, WatchedTable table, List<WatchedTable> all, String isolation) {
-        this.words = words;
+    Cascades(WatchedTable table, List<WatchedTable> all) {
         this.table = table;
         this.all = all;
-        this.isolation = isolation;
     }
 
     String beforeDelete() {
         return SqlPieces.join(
                 table.toChildren().stream().filter(Reference::actsOnDelete).toList(),
                 "",
-                reference -> guard(CascadePath.start(reference, true, all), ""));
+                reference -> guard(reference, true, ""));
     }
 
     /** The server cascades whenever the bytes of a key change, also if the collation takes both values for equal. */
@@ -52,13 +51,13 @@ final class Cascades {
                                     .toList(),
                             " AND ",
                             column -> Column.same(column, "NEW." + column.quoted(), "OLD." + column.quoted()));
-                    return guard(CascadePath.start(reference, false, all), " AND NOT (" + same + ")");
+                    return guard(reference, false, " AND NOT (" + same + ")");
                 });
     }
 
     /** Nothing cascades while foreign keys are not checked, as in an undo. */
-    private String guard(CascadePath children, String when) {
-        Reference reference = children.last();
+    private String guard(Reference reference, boolean deleted, String when) {
+        CascadePath children = CascadePath.start(reference, deleted, all, column -> "OLD." + SqlPieces.name(column));
         return """
                 IF @@foreign_key_checks%1$s THEN
                   %2$s
@@ -72,7 +71,49 @@ final class Cascades {
                         when,
                         children.count("@nemcon_children"),
                         SqlPieces.message(refusal(reference)),
-                        SqlPieces.indented(4, awaitBranches(children)));
+                        "    CALL " + procedureName(reference, deleted) + "("
+                                + SqlPieces.join(parameters(reference), ", ", column -> "OLD." + column.quoted())
+                                + ");");
+    }
+
+    /** Returns the procedures that wait for the branches which a cascade reaches: one for each foreign key and event. */
+    List<Step> procedures() {
+        List<Step> steps = new ArrayList<>();
+        for (Reference reference : table.toChildren()) {
+            if (reference.actsOnDelete()) {
+                steps.add(procedure(reference, true));
+            }
+            if (reference.actsOnUpdate()) {
+                steps.add(procedure(reference, false));
+            }
+        }
+        return steps;
+    }
+
+    private Step procedure(Reference reference, boolean deleted) {
+        List<Column> columns = parameters(reference);
+        UnaryOperator<String> old = column -> "nemcon_old_" + columns.indexOf(table.column(column));
+        return new Step(
+                "",
+                "CREATE OR REPLACE PROCEDURE " + procedureName(reference, deleted) + " ("
+                        + SqlPieces.join(
+                                columns, ", ", column -> "IN " + old.apply(column.name()) + " " + column.bareType())
+                        + ") MODIFIES SQL DATA SQL SECURITY DEFINER\n"
+                        + awaitBranches(CascadePath.start(reference, deleted, all, old)));
+    }
+
+    private String procedureName(Reference reference, boolean deleted) {
+        return Names.cascade(table, deleted, reference);
+    }
+
+    /** The columns of the old row by which its children are found. A row may be its own child. */
+    private List<Column> parameters(Reference reference) {
+        Set<Column> columns = new LinkedHashSet<>();
+        reference.parentColumns().forEach(name -> columns.add(table.column(name)));
+        if (reference.child().equals(reference.parent())) {
+            table.rowKey().parts().forEach(part -> columns.add(part.column()));
+        }
+        return List.copyOf(columns);
     }
 
     /** Names the foreign key only if the whole text fits into a message. */
@@ -122,17 +163,14 @@ final class Cascades {
                 %5$s
                     END IF;
                   END WHILE;
-                END;""".formatted(
-                        cursors,
-                        opens,
-                        number,
-                        fetches,
-                        SqlPieces.indented(
-                                6,
-                                GuardCheck.sql(
-                                        words,
-                                        isolation,
-                                        SqlPieces.text("a row that the cascade from " + table.name() + " reaches"))));
+                END""".formatted(
+                cursors,
+                opens,
+                number,
+                fetches,
+                SqlPieces.indented(
+                        6,
+                        GuardCheck.call(SqlPieces.text("a row that the cascade from " + table.name() + " reaches"))));
     }
 
     /** Returns a path for all rows of each table that these paths reach or lead to. */

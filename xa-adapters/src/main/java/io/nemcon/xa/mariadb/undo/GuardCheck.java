@@ -1,5 +1,7 @@
 package io.nemcon.xa.mariadb.undo;
 
+import io.nemcon.xa.undo.install.UndoSchema.Step;
+
 /**
  * SQL by which a trigger respects the mark of another branch ({@code nemcon_guard}). While that branch is undecided the
  * write waits, as for a lock, and is refused if that takes too long.
@@ -23,15 +25,32 @@ final class GuardCheck {
     private GuardCheck() {}
 
     /**
-     * The first read of the branch's state may be as old as the transaction, and is skipped under SERIALIZABLE, where
-     * it would lock. A branch without news never voted, or ended long ago. The SQL has no comments: the client that
-     * loads a dump removes them, and the trigger would then differ from the manifest.
+     * Returns the statement by which a trigger makes the check.
+     *
+     * @param what an expression that says in words what belongs to the other: {@code row id=5 of accounts}
+     */
+    static String call(String what) {
+        return "CALL nemcon_await(" + what + ");";
+    }
+
+    /**
+     * The check is a procedure because the server parses a table's triggers for each open instance of that table, and
+     * a procedure only once for each session.
+     *
+     * <p>The first read of the branch's state may be as old as the transaction, and is skipped under SERIALIZABLE, where
+     * it would lock. A branch without news never voted, or ended long ago.
      *
      * @param words the server's SQL
      * @param isolation the server's variable that tells the isolation level
-     * @param what an expression that says in words what belongs to the other: {@code row id=5 of accounts}
      */
-    static String sql(Dialect words, String isolation, String what) {
+    static Step procedure(Dialect words, String isolation) {
+        return new Step(
+                "waits until the branch @nemcon_guard is committed, or fails",
+                "CREATE OR REPLACE PROCEDURE nemcon_await (IN what TEXT CHARACTER SET utf8mb4) MODIFIES SQL DATA SQL SECURITY DEFINER\nBEGIN\n"
+                        + SqlPieces.indented(2, body(words, isolation)) + "\nEND");
+    }
+
+    private static String body(Dialect words, String isolation) {
         return """
             SET @nemcon_state = NULL;
             IF %1$s <> 'SERIALIZABLE' THEN
@@ -57,7 +76,7 @@ final class GuardCheck {
                         isolation,
                         WAIT_FOR_EVER_S,
                         WAIT_DEFAULT_S,
-                        words.refusal(what),
+                        words.refusal("what"),
                         STATE,
                         ERROR,
                         SqlPieces.indented(4, News.look(words)),

@@ -43,6 +43,6 @@ final class KeptWork {
     }
 
     static List<Step> triggers(Dialect words, WatchedTable table, List<WatchedTable> tables) {
-        return new TableTriggers(words, table, tables, "").imagesAlone();
+        return new TableTriggers(words, table, tables).imagesAlone();
     }
 }

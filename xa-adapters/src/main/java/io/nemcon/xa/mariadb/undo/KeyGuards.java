@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class KeyGuards {
 
     /**
-     * Variable with the number of the session's branch; null if it has none. Set before each change of a row, so that
-     * nothing of the application runs until it is used.
+     * Variable with the number of the session's branch; null if it has none. A branch sets it before each change of a
+     * row, so that nothing of the application runs until it is used.
      */
     static final String ME = "@nemcon_me";
 
@@ -23,18 +23,14 @@ final class KeyGuards {
     }
 
     /** The same, or zero for whoever is no branch. */
-    private static final String MINE = "IFNULL(" + ME + ", 0)";
+    private static final String MINE = "IF(@nemcon_capture IS NULL, 0, IFNULL(" + ME + ", 0))";
 
     private final WatchedTable table;
     private final List<WatchedTable> all;
-    private final Dialect words;
-    private final String isolation;
 
-    KeyGuards(Dialect words, WatchedTable table, List<WatchedTable> all, String isolation) {
-        this.words = words;
+    KeyGuards(WatchedTable table, List<WatchedTable> all) {
         this.table = table;
         this.all = all;
-        this.isolation = isolation;
     }
 
     String afterInsert() {
@@ -80,9 +76,10 @@ final class KeyGuards {
         return changes.isEmpty() ? "" : onlyIf(String.join(" OR ", changes), notes(notes) + looks(looks));
     }
 
-    String afterDelete() {
+    /** @param first statements that a branch runs before it notes the keys */
+    String afterDelete(String first) {
         List<String> looks = new ArrayList<>();
-        StringBuilder notes = new StringBuilder();
+        StringBuilder notes = new StringBuilder(first);
         table.keys().forEach(key -> notes.append(giveUp(key, null)));
         table.toParents().forEach(reference -> notes.append(leave(reference, null)));
         table.childrenName().forEach(columns -> looks.add(childGone(columns, null)));
@@ -140,51 +137,37 @@ final class KeyGuards {
                 : "IF " + condition + " THEN\n" + SqlPieces.indented(2, statements) + "\nEND IF;\n";
     }
 
-    // ---- looks, each of which sets guard to the branch that may be in the way
+    // ---- looks, each of which waits for the branch that may be in the way
 
-    private String looks(List<String> looks) {
-        if (looks.isEmpty()) {
-            return "";
-        }
-        StringBuilder choice = new StringBuilder();
-        for (int i = 0; i < looks.size(); i++) {
-            choice.append("WHEN ")
-                    .append(i + 1)
-                    .append(" THEN\n")
-                    .append(SqlPieces.indented(2, looks.get(i)))
-                    .append('\n');
-        }
-        return "SET @nemcon_look = 0, @nemcon_below = NULL;\nWHILE @nemcon_look < " + looks.size()
-                + " DO\n  SET @nemcon_look = @nemcon_look + 1, @nemcon_guard = NULL;\n  CASE @nemcon_look\n"
-                + SqlPieces.indented(2, choice.toString()) + "\n  END CASE;\n  IF @nemcon_guard <> " + MINE + " THEN\n"
-                + SqlPieces.indented(4, GuardCheck.sql(words, isolation, "@nemcon_what")) + "\n  END IF;\nEND WHILE;\n";
+    private static String looks(List<String> looks) {
+        return String.join("", looks);
+    }
+
+    /** Waits for the branch in {@code @nemcon_guard}, unless that is null or the session's own. */
+    private static String await(String what) {
+        return "IF @nemcon_guard <> " + MINE + " THEN " + GuardCheck.call(what) + " END IF;\n";
     }
 
     /**
      * Has another branch given up this key? A row is written and removed again: that waits for others, and locks no
-     * gap.
+     * gap. The wait is outside of the handler, so that the trigger's own handler sees its errors.
      */
     private String keyTaken(UniqueKey key, @Nullable String when) {
         String gone = Names.gone(table, key);
-        String condition = both(when, key.counts("NEW"));
-        return """
-                %1$sBEGIN
-                  DECLARE EXIT HANDLER FOR 1062
-                    SELECT nemcon_tx, %2$s INTO @nemcon_guard, @nemcon_what FROM %3$s WHERE %4$s FOR UPDATE;
-                  INSERT INTO %3$s VALUES (%5$s, 0);
-                  DELETE FROM %3$s WHERE %4$s;
-                END;%6$s
-                """.formatted(
-                        condition.isEmpty() ? "" : "IF " + condition + " THEN ",
-                        "CONCAT('key ', LEFT(CONCAT_WS(', ', "
-                                + SqlPieces.join(key.parts(), ", ", part -> part.column()
-                                        .shown("NEW." + part.column().quoted()))
-                                + "), 60), "
-                                + SqlPieces.text(" of " + table.name()) + ")",
-                        gone,
-                        key.where(gone, "NEW"),
-                        key.values("NEW"),
-                        condition.isEmpty() ? "" : " ELSE BEGIN END; END IF;");
+        String shown = SqlPieces.join(key.parts(), ", ", part -> part.column()
+                .shown("NEW." + part.column().quoted()));
+        String what = "CONCAT('key ', LEFT(CONCAT_WS(', ', " + shown + "), 60), "
+                + SqlPieces.text(" of " + table.name()) + ")";
+        return onlyIf(
+                both(when, key.counts("NEW")),
+                """
+                SET @nemcon_guard = NULL;
+                BEGIN
+                  DECLARE EXIT HANDLER FOR 1062 SELECT nemcon_tx INTO @nemcon_guard FROM %1$s WHERE %2$s FOR UPDATE;
+                  INSERT INTO %1$s VALUES (%3$s, 0);
+                  DELETE FROM %1$s WHERE %2$s;
+                END;
+                """.formatted(gone, key.where(gone, "NEW"), key.values("NEW")) + await(what));
     }
 
     /** Has another branch made the parent that this row names? The foreign key has it locked already. */
@@ -199,12 +182,11 @@ final class KeyGuards {
                     .append(SqlPieces.name(reference.childColumns().get(i)))
                     .append(" AND ");
         }
-        String look = "SELECT MAX(-" + parent.quoted() + "." + Names.MARK + "), "
-                + SqlPieces.text("the parent in " + parent.name())
-                + " INTO @nemcon_guard, @nemcon_what FROM " + parent.quoted() + " WHERE " + where + parent.quoted()
-                + "." + Names.MARK
-                + " < 0 LOCK IN SHARE MODE;";
-        return when == null ? look : "IF " + when + " THEN\n" + SqlPieces.indented(2, look) + "\nEND IF;";
+        String mark = parent.quoted() + "." + Names.MARK;
+        return onlyIf(
+                both(when, ""),
+                "SELECT MAX(-" + mark + ") INTO @nemcon_guard FROM " + parent.quoted() + " WHERE " + where + mark
+                        + " < 0 LOCK IN SHARE MODE;\n" + await(SqlPieces.text("the parent in " + parent.name())));
     }
 
     /**
@@ -212,14 +194,18 @@ final class KeyGuards {
      * there is none left.
      */
     private String childGone(List<Column> columns, @Nullable String when) {
-        String look = "SELECT MAX(k.nemcon_tx), " + SqlPieces.text("a child of a row of " + table.name())
-                + " INTO @nemcon_guard, @nemcon_what FROM "
-                + Names.left(table, columns) + " k WHERE "
-                + SqlPieces.join(columns, " AND ", column -> "k." + column.quoted() + " = OLD." + column.quoted())
-                + " AND k.nemcon_tx <> " + MINE
-                + " AND k.nemcon_tx < IFNULL(@nemcon_below, 9223372036854775807) LOCK IN SHARE MODE;\n"
-                + "SET @nemcon_below = @nemcon_guard, @nemcon_look = IF(@nemcon_guard IS NULL, @nemcon_look, @nemcon_look - 1);";
-        return when == null ? look : "IF " + when + " THEN\n" + SqlPieces.indented(2, look) + "\nEND IF;";
+        return onlyIf(both(when, ""), """
+                SET @nemcon_below = 9223372036854775807;
+                REPEAT
+                  SELECT MAX(k.nemcon_tx) INTO @nemcon_guard FROM %1$s k WHERE %2$s AND k.nemcon_tx <> %3$s AND k.nemcon_tx < @nemcon_below LOCK IN SHARE MODE;
+                  %4$s
+                  SET @nemcon_below = @nemcon_guard;
+                UNTIL @nemcon_guard IS NULL END REPEAT;
+                """.formatted(
+                Names.left(table, columns),
+                SqlPieces.join(columns, " AND ", column -> "k." + column.quoted() + " = OLD." + column.quoted()),
+                MINE,
+                await(SqlPieces.text("a child of a row of " + table.name())).strip()));
     }
 
     // ---- foreign keys

@@ -71,12 +71,18 @@ final class Manifest {
         return new Step(
                 "why no branch can be undone for sure, and why none may begin besides; nothing if all is as it was installed",
                 """
-            CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '%s' MODIFIES SQL DATA SQL SECURITY DEFINER
+            CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '%1$s' MODIFIES SQL DATA SQL SECURITY DEFINER
             BEGIN
+              DECLARE new_tables, written, called MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+              SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR ', ') INTO new_tables FROM (%3$s) d;
+              IF new_tables IS NOT NULL THEN
+                CALL nemcon_reaching(written, called);
+              END IF;
               SELECT IFNULL((SELECT GROUP_CONCAT(g.name COLLATE utf8mb4_bin SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
-                  (%s)),
-                (SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR ', ') FROM (%s) d),
-                %s;
+                  IF(EXISTS (SELECT 1 FROM nemcon_left_out), (%2$s), NULL)),
+                new_tables,
+                %4$s,
+                written, called;
               COMMIT;
               SAVEPOINT nemcon;
             END""".formatted(

@@ -47,7 +47,7 @@ public final class MariaDbUndoSchema implements UndoSchema {
         Map<String, Integer> numbers = new LinkedHashMap<>(before);
         numbers.keySet().retainAll(there);
         int next = before.values().stream().mapToInt(Integer::intValue).max().orElse(0);
-        for (String wanted : choice.tables().isEmpty() ? there : choice.tables()) {
+        for (String wanted : choice.all() ? there : choice.tables()) {
             String name = wanted.substring(wanted.lastIndexOf('.') + 1);
             if (!there.contains(name)) {
                 refusals.add(new Difference(wanted, "is not in this database", "name its database in the URL"));
@@ -58,7 +58,7 @@ public final class MariaDbUndoSchema implements UndoSchema {
         List<WatchedTable> tables = new ArrayList<>(catalog.tables(numbers));
         List<String> notes = new ArrayList<>();
         for (WatchedTable table : List.copyOf(tables)) {
-            if (choice.tables().isEmpty() && !before.containsKey(table.name()) && mayBeLeftOut(table)) {
+            if (choice.all() && !before.containsKey(table.name()) && mayBeLeftOut(table)) {
                 tables.remove(table);
                 numbers.remove(table.name());
                 notes.add(Notes.leftOut(table, kept));
@@ -94,7 +94,7 @@ public final class MariaDbUndoSchema implements UndoSchema {
         steps.addAll(0, outdated);
         notes.addAll(Notes.of(catalog, tables));
         if (!kept) {
-            TriggerMemory.warning(catalog.dialect(), tables, isolation(catalog)).ifPresent(notes::add);
+            TriggerMemory.warning(catalog.dialect(), tables).ifPresent(notes::add);
         }
         return new Script(steps, List.of(), notes);
     }
@@ -148,8 +148,10 @@ public final class MariaDbUndoSchema implements UndoSchema {
         for (WatchedTable table : tables) {
             steps.addAll(new TableParts(table).steps(words));
         }
+        steps.add(GuardCheck.procedure(words, isolation));
         for (WatchedTable table : tables) {
-            steps.addAll(words.triggers(table, new TableTriggers(words, table, tables, isolation).steps()));
+            steps.addAll(new Cascades(table, tables).procedures());
+            steps.addAll(words.triggers(table, new TableTriggers(words, table, tables).steps()));
             steps.add(new TableUndo(words, table).step());
             steps.add(SkippedChanges.step(table));
         }
@@ -164,6 +166,7 @@ public final class MariaDbUndoSchema implements UndoSchema {
         steps.addAll(BranchProcedures.steps(words, tables));
         steps.add(Cleaning.procedure(words, tables, true));
         steps.add(Cleaning.backlog(tables));
+        steps.add(NewTables.PROCEDURE);
         steps.add(Manifest.function(words));
         steps.add(Manifest.damage(tables, Manifest.release(steps)));
         return steps;
@@ -259,7 +262,6 @@ public final class MariaDbUndoSchema implements UndoSchema {
                 row -> row.getString(1));
         List<WatchedTable> tables = catalog.tables(catalog.watched());
         boolean kept = isKept(catalog);
-        String isolation = isolation(catalog);
         List<Difference> differences = new ArrayList<>(Refusals.of(
                 tables.stream().filter(table -> !table.columns().isEmpty()).toList(), !kept));
         if (!kept) {
@@ -272,7 +274,7 @@ public final class MariaDbUndoSchema implements UndoSchema {
                 differences.addAll(new Differences(catalog, table)
                         .find(() -> kept
                                 ? KeptWork.triggers(catalog.dialect(), table, tables)
-                                : new TableTriggers(catalog.dialect(), table, tables, isolation).steps()));
+                                : new TableTriggers(catalog.dialect(), table, tables).steps()));
             }
         }
         return differences;

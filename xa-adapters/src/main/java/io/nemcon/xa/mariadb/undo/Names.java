@@ -44,6 +44,11 @@ final class Names {
         return "@nemcon_changed_" + table.number();
     }
 
+    /** Procedure that waits for the branches which the cascade of one of the parent's foreign keys reaches. */
+    static String cascade(WatchedTable parent, boolean onDelete, Reference reference) {
+        return numbered(onDelete ? "on_delete" : "on_update", parent, reference.name() + reference.parentColumns());
+    }
+
     /** A child without rows. */
     static String pin(WatchedTable table) {
         return SqlPieces.name(PREFIX + "pin_" + table.number());

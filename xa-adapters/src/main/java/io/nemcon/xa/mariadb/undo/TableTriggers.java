@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The triggers of one watched table. Their bodies call no routine, for a dump leaves those out, and declare no
- * variables where every row comes by: those cost more than all else.
+ * The triggers of one watched table. They are kept short, because the server parses them for each open instance of the
+ * table, and call procedures only where a branch may be in the way. They declare no variables where every row comes
+ * by, which costs more than all else, and have no comments, which the client that loads a dump would remove.
  *
  * <pre>
  * before    refuses to touch a row that belongs to an undecided branch, and marks the new one
@@ -26,25 +27,21 @@ import java.util.Locale;
 final class TableTriggers {
 
     private static final int UNKNOWN_COLUMN = 1054;
+    private static final int UNKNOWN_ROUTINE = 1305;
 
     private final WatchedTable table;
     private final List<WatchedTable> all;
     private final KeyGuards keys;
     private final Cascades cascades;
     private final Dialect words;
-    private final String isolation;
 
-    /**
-     * @param words the server's SQL
-     * @param isolation the server's variable that tells the isolation level
-     */
-    TableTriggers(Dialect words, WatchedTable table, List<WatchedTable> all, String isolation) {
+    /** @param words the server's SQL */
+    TableTriggers(Dialect words, WatchedTable table, List<WatchedTable> all) {
         this.words = words;
         this.table = table;
         this.all = all;
-        this.keys = new KeyGuards(words, table, all, isolation);
-        this.cascades = new Cascades(words, table, all, isolation);
-        this.isolation = isolation;
+        this.keys = new KeyGuards(table, all);
+        this.cascades = new Cascades(table, all);
     }
 
     List<Step> steps() {
@@ -55,7 +52,7 @@ final class TableTriggers {
         return List.of(
                 trigger("BEFORE", "INSERT", beforeInsert()),
                 guard("BEFORE", "UPDATE", beforeUpdate()),
-                guard("BEFORE", "DELETE", guardRow() + cascades.beforeDelete()),
+                guard("BEFORE", "DELETE", ifInvolved(guardRow()) + cascades.beforeDelete()),
                 guard("AFTER", "INSERT", afterInsert()),
                 afterUpdate.isEmpty()
                         ? new Step("", "DROP TRIGGER IF EXISTS " + name("AFTER", "UPDATE"))
@@ -69,15 +66,16 @@ final class TableTriggers {
     }
 
     /**
-     * A migration may drop or rename a column that the trigger names, and then write to the table. That is allowed as
-     * long as no branch is undecided, because then there is nothing to guard. A branch's own write is refused.
+     * A migration may drop or rename a column that the trigger names, and then write to the table; and a dump may have
+     * left the procedures out. Writes are allowed then as long as no branch is undecided, because there is nothing to
+     * guard. A branch's own write is refused.
      */
     private Step guard(String timing, String event, String body) {
         return trigger(
                 timing,
                 event,
                 """
-                DECLARE EXIT HANDLER FOR %1$d
+                DECLARE EXIT HANDLER FOR %1$d, %3$d
                 BEGIN
                   IF @nemcon_capture IS NULL THEN
                     SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
@@ -89,7 +87,8 @@ final class TableTriggers {
                 """.formatted(
                                 UNKNOWN_COLUMN,
                                 SqlPieces.message("run nemcon undo install: a column was dropped or renamed in table "
-                                        + table.name() + " or a related one"))
+                                        + table.name() + " or a related one, or routines are missing"),
+                                UNKNOWN_ROUTINE)
                         + body);
     }
 
@@ -121,12 +120,17 @@ final class TableTriggers {
                         + ")");
         String mark = "SET NEW." + Names.MARK + " = IF(@nemcon_capture = 1, IF(OLD." + Names.MARK + " = -"
                 + KeyGuards.ME + moved + ", -" + KeyGuards.ME + ", " + KeyGuards.ME + "), NULL);\n";
-        return guardRow()
-                + unlessSame(mark + keepStamps())
-                + asItWas("UPDATE")
-                + cascades.beforeUpdate()
-                + (hasLateImage() ? "" : changed())
+        String ofRow = guardRow() + unlessSame(mark + keepStamps()) + asItWas("UPDATE");
+        String ofChildren = cascades.beforeUpdate();
+        String image = hasLateImage() ? "" : changed();
+        return (ofChildren.isEmpty() ? ifInvolved(ofRow + image) : ifInvolved(ofRow) + ofChildren + image)
                 + (hasLateKey() ? "" : keys.update());
+    }
+
+    /** Lets other writers skip the statements for a row that no branch has marked: each one costs microseconds. */
+    private static String ifInvolved(String statements) {
+        return "IF @nemcon_capture IS NOT NULL OR OLD." + Names.MARK + " IS NOT NULL THEN\n"
+                + SqlPieces.indented(2, statements) + "\nEND IF;\n";
     }
 
     private String changed() {
@@ -213,16 +217,13 @@ final class TableTriggers {
                 table.written().stream().filter(column -> !column.stamped()).toList();
         String changed = "NOT (" + same(others) + ")";
         return """
-                IF @nemcon_capture IS NOT NULL OR OLD.%1$s IS NOT NULL THEN
-                  BEGIN
-                    DECLARE EXIT HANDLER FOR %2$d IF @nemcon_capture IS NOT NULL THEN RESIGNAL; END IF;
-                    IF %3$s THEN
-                      %4$s
-                    END IF;
-                  END;
-                END IF;
+                BEGIN
+                  DECLARE EXIT HANDLER FOR %1$d IF @nemcon_capture IS NOT NULL THEN RESIGNAL; END IF;
+                  IF %2$s THEN
+                    %3$s
+                  END IF;
+                END;
                 """.formatted(
-                        Names.MARK,
                         UNKNOWN_COLUMN,
                         changed
                                 + (isStamped()
@@ -267,11 +268,8 @@ final class TableTriggers {
                 + KeyGuards.ME + " THEN\n  SET @nemcon_guard = ABS(OLD." + Names.MARK + ");\n"
                 + SqlPieces.indented(
                         2,
-                        GuardCheck.sql(
-                                words,
-                                isolation,
-                                "CONCAT('row ', " + table.shownKey("OLD") + ", " + SqlPieces.text(" of " + table.name())
-                                        + ")"))
+                        GuardCheck.call("CONCAT('row ', " + table.shownKey("OLD") + ", "
+                                + SqlPieces.text(" of " + table.name()) + ")"))
                 + "\nEND IF;\n";
     }
 
@@ -282,7 +280,7 @@ final class TableTriggers {
     }
 
     private String afterDelete() {
-        return image("D", true, false) + keys.afterDelete();
+        return keys.afterDelete(image("D", true, false));
     }
 
     /** The write by which an undo restores a row needs no image, unlike those that triggers add to it. */

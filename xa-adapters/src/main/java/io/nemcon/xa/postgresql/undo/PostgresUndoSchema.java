@@ -52,12 +52,12 @@ public final class PostgresUndoSchema implements UndoSchema {
             runAll(sql, steps);
             List<Difference> refusals = new ArrayList<>();
             String capture = literal(choice.capture() == Capture.UNDO ? "undo" : "redo");
-            for (String table : tables(sql, choice.tables(), refusals)) {
+            for (String table : tables(sql, choice, refusals)) {
                 List<Step> entry = sql.steps("select why, sql from nemcon.entry_sql(" + table + ", " + capture + ")");
                 runAll(sql, entry);
                 steps.addAll(entry);
             }
-            if (choice.tables().isEmpty()) {
+            if (choice.all()) {
                 steps.addAll(sql.steps("select '', 'update nemcon.choice set all_tables = true'"
                         + " from nemcon.choice where not all_tables"));
             }
@@ -110,15 +110,15 @@ public final class PostgresUndoSchema implements UndoSchema {
     }
 
     /**
-     * Returns the OIDs of the named tables, and adds a refusal for each that can't be guarded. If none is named,
-     * returns all tables that can be guarded.
+     * Returns the OIDs of the named tables, and adds a refusal for each that can't be guarded. If all are chosen,
+     * returns those that can be guarded.
      */
-    private static List<String> tables(Sql sql, List<String> names, List<Difference> refusals) throws SQLException {
-        if (names.isEmpty()) {
+    private static List<String> tables(Sql sql, Choice choice, List<Difference> refusals) throws SQLException {
+        if (choice.all()) {
             return sql.texts("select l.relation::text from nemcon.left_out() l where l.is_fit");
         }
         List<String> found = new ArrayList<>();
-        for (String name : names) {
+        for (String name : choice.tables()) {
             String table = sql.text(TABLE_NAMED.formatted(literal(name)));
             List<Difference> unfit = table == null
                     ? List.of(new Difference(

@@ -49,12 +49,19 @@ public interface UndoSchema {
     /**
      * Which tables to capture, and for which roles.
      *
-     * @param tables names as users write them, with or without schema; empty for all
+     * @param tables names as users write them, with or without schema
      * @param capture what to record of each change
      * @param roles roles that the application connects as, which are granted the rights that they need; empty if that
      *     is done by hand
+     * @param all whether to capture all tables; then none is named
      */
-    record Choice(List<String> tables, Capture capture, List<String> roles) {
+    record Choice(List<String> tables, Capture capture, List<String> roles, boolean all) {
+
+        /** Chooses all tables if none is named. */
+        public Choice(List<String> tables, Capture capture, List<String> roles) {
+            this(tables, capture, roles, tables.isEmpty());
+        }
+
         public Choice {
             tables = List.copyOf(tables);
             roles = List.copyOf(roles);

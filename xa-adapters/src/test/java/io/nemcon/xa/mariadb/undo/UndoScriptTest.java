@@ -76,7 +76,7 @@ class UndoScriptTest {
         List<WatchedTable> family = new ArrayList<>();
         List<Reference> toChildren = new ArrayList<>();
         List<UniqueKey> keys = List.of(key("PRIMARY", 1, ID));
-        for (int number = 2; number <= 60; number++) {
+        for (int number = 2; number <= 400; number++) {
             String name = "pet" + number;
             Reference owned = new Reference(name, name, List.of("owner"), "person", List.of("id"), "ON DELETE CASCADE");
             toChildren.add(owned);
@@ -84,10 +84,9 @@ class UndoScriptTest {
         }
         family.add(table("person", 1, List.of(ID), keys, List.of(), toChildren, List.of()));
 
-        assertThat(TriggerMemory.warning(new MariaDbDialect(), family, "@@transaction_isolation"))
+        assertThat(TriggerMemory.warning(new MariaDbDialect(), family))
                 .hasValueSatisfying(warning -> assertThat(warning).contains("a write to person", "MB of memory"));
-        assertThat(TriggerMemory.warning(new MariaDbDialect(), TABLES, "@@transaction_isolation"))
-                .isEmpty();
+        assertThat(TriggerMemory.warning(new MariaDbDialect(), TABLES)).isEmpty();
     }
 
     private static String stored() throws Exception {

@@ -97,6 +97,39 @@ CREATE TABLE IF NOT EXISTS `nemcon_gone_2_8d99534b` (`id` int(11) NOT NULL, nemc
 ;;
 CREATE TABLE IF NOT EXISTS `nemcon_pin_2` (`id` int(11), FOREIGN KEY (`id`) REFERENCES `pet` (`id`)) ENGINE=InnoDB
 ;;
+CREATE OR REPLACE PROCEDURE nemcon_await (IN what TEXT CHARACTER SET utf8mb4) MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  SET @nemcon_state = NULL;
+  IF @@transaction_isolation <> 'SERIALIZABLE' THEN
+    SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
+  END IF;
+  IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
+    SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
+    SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
+    look: WHILE @nemcon_behind IS NOT NULL DO
+      SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
+      SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
+      WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
+        SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
+            IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
+          INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
+        SET @nemcon_at = @nemcon_at - 1;
+      END WHILE;
+      SET @nemcon_known = @nemcon_told;
+      IF @nemcon_state = 'C' THEN LEAVE look; END IF;
+      IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > 3600, 50, @@innodb_lock_wait_timeout) THEN
+        SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
+          INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
+        SET @nemcon_whose = LEFT(CONCAT(what, ' belongs to ', IFNULL(@nemcon_whose, 'a transaction younger than this one'),
+          IF(@nemcon_state = 'U', ', which is being undone', ', which is not decided yet'), '; try again'), 300);
+        SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
+      END IF;
+      SET @nemcon_waited = 1;
+      DO SLEEP(0.002);
+    END WHILE;
+  END IF;
+END
+;;
 CREATE OR REPLACE TRIGGER `nemcon_bi_person` BEFORE INSERT ON `person` FOR EACH ROW
 BEGIN
   SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
@@ -105,60 +138,32 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_bu_person` BEFORE UPDATE ON `person` FOR EACH ROW
 BEGIN
-  DECLARE EXIT HANDLER FOR 1054
+  DECLARE EXIT HANDLER FOR 1054, 1305
   BEGIN
     IF @nemcon_capture IS NULL THEN
       SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
     END IF;
     IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
-      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one';
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one, or routines are missing';
     END IF;
   END;
-  SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
-  IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
-    SET @nemcon_guard = ABS(OLD.nemcon_tx);
-    SET @nemcon_state = NULL;
-    IF @@transaction_isolation <> 'SERIALIZABLE' THEN
-      SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-    END IF;
-    IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
-      SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
-      SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-      look: WHILE @nemcon_behind IS NOT NULL DO
-        SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
-        SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
-        WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
-          SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
-              IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
-            INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
-          SET @nemcon_at = @nemcon_at - 1;
-        END WHILE;
-        SET @nemcon_known = @nemcon_told;
-        IF @nemcon_state = 'C' THEN LEAVE look; END IF;
-        IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > 3600, 50, @@innodb_lock_wait_timeout) THEN
-          SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
-            INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-          SET @nemcon_whose = LEFT(CONCAT(CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of person'), ' belongs to ', IFNULL(@nemcon_whose, 'a transaction younger than this one'),
-            IF(@nemcon_state = 'U', ', which is being undone', ', which is not decided yet'), '; try again'), 300);
-          SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
-        END IF;
-        SET @nemcon_waited = 1;
-        DO SLEEP(0.002);
-      END WHILE;
-    END IF;
-  END IF;
   IF @nemcon_capture IS NOT NULL OR OLD.nemcon_tx IS NOT NULL THEN
+    SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
+    IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
+      SET @nemcon_guard = ABS(OLD.nemcon_tx);
+      CALL nemcon_await(CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of person'));
+    END IF;
     BEGIN
       DECLARE EXIT HANDLER FOR 1054 IF @nemcon_capture IS NOT NULL THEN RESIGNAL; END IF;
       IF NOT (NEW.`id` <=> OLD.`id` AND BINARY NEW.`mail` <=> BINARY OLD.`mail`) THEN
         SET NEW.nemcon_tx = IF(@nemcon_capture = 1, IF(OLD.nemcon_tx = -@nemcon_me OR NOT (NEW.`id` <=> OLD.`id`), -@nemcon_me, @nemcon_me), NULL);
       END IF;
     END;
-  END IF;
-  IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) AND (@nemcon_capture = 2 OR ABS(NEW.nemcon_tx) = @nemcon_me) THEN
-    INSERT INTO `nemcon_image_person` (tx, seq, op, `old_id`, `old_mail`, `new_id`, `new_mail`)
-      VALUES (@nemcon_me, UUID_SHORT(), 'U', OLD.`id`, OLD.`mail`, NEW.`id`, NEW.`mail`);
-    SET @nemcon_changed_1 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
+    IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) AND (@nemcon_capture = 2 OR ABS(NEW.nemcon_tx) = @nemcon_me) THEN
+      INSERT INTO `nemcon_image_person` (tx, seq, op, `old_id`, `old_mail`, `new_id`, `new_mail`)
+        VALUES (@nemcon_me, UUID_SHORT(), 'U', OLD.`id`, OLD.`mail`, NEW.`id`, NEW.`mail`);
+      SET @nemcon_changed_1 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
+    END IF;
   END IF;
   IF NOT (OLD.`id` <=> NEW.`id`) OR NOT (OLD.`mail` <=> NEW.`mail`) THEN
     IF @nemcon_capture IS NOT NULL THEN
@@ -169,115 +174,56 @@ BEGIN
         INSERT INTO `nemcon_gone_1_12614ef5` VALUES (OLD.`mail`, @nemcon_me) ON DUPLICATE KEY UPDATE nemcon_tx = @nemcon_me;
       END IF;
     END IF;
-    SET @nemcon_look = 0, @nemcon_below = NULL;
-    WHILE @nemcon_look < 2 DO
-      SET @nemcon_look = @nemcon_look + 1, @nemcon_guard = NULL;
-      CASE @nemcon_look
-      WHEN 1 THEN
-        IF NOT (OLD.`id` <=> NEW.`id`) THEN BEGIN
-          DECLARE EXIT HANDLER FOR 1062
-            SELECT nemcon_tx, CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(NEW.`id`, 60)), 60), ' of person') INTO @nemcon_guard, @nemcon_what FROM `nemcon_gone_1_8d99534b` WHERE `nemcon_gone_1_8d99534b`.`id` = NEW.`id` FOR UPDATE;
-          INSERT INTO `nemcon_gone_1_8d99534b` VALUES (NEW.`id`, 0);
-          DELETE FROM `nemcon_gone_1_8d99534b` WHERE `nemcon_gone_1_8d99534b`.`id` = NEW.`id`;
-        END; ELSE BEGIN END; END IF;
-      WHEN 2 THEN
-        IF NOT (OLD.`mail` <=> NEW.`mail`) AND NEW.`mail` IS NOT NULL THEN BEGIN
-          DECLARE EXIT HANDLER FOR 1062
-            SELECT nemcon_tx, CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(CONVERT(NEW.`mail` USING utf8mb4), 60)), 60), ' of person') INTO @nemcon_guard, @nemcon_what FROM `nemcon_gone_1_12614ef5` WHERE `nemcon_gone_1_12614ef5`.`mail` = NEW.`mail` FOR UPDATE;
-          INSERT INTO `nemcon_gone_1_12614ef5` VALUES (NEW.`mail`, 0);
-          DELETE FROM `nemcon_gone_1_12614ef5` WHERE `nemcon_gone_1_12614ef5`.`mail` = NEW.`mail`;
-        END; ELSE BEGIN END; END IF;
-      END CASE;
-      IF @nemcon_guard <> IFNULL(@nemcon_me, 0) THEN
-        SET @nemcon_state = NULL;
-        IF @@transaction_isolation <> 'SERIALIZABLE' THEN
-          SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-        END IF;
-        IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
-          SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
-          SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-          look: WHILE @nemcon_behind IS NOT NULL DO
-            SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
-            SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
-            WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
-              SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
-                  IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
-                INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
-              SET @nemcon_at = @nemcon_at - 1;
-            END WHILE;
-            SET @nemcon_known = @nemcon_told;
-            IF @nemcon_state = 'C' THEN LEAVE look; END IF;
-            IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > 3600, 50, @@innodb_lock_wait_timeout) THEN
-              SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
-                INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-              SET @nemcon_whose = LEFT(CONCAT(@nemcon_what, ' belongs to ', IFNULL(@nemcon_whose, 'a transaction younger than this one'),
-                IF(@nemcon_state = 'U', ', which is being undone', ', which is not decided yet'), '; try again'), 300);
-              SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
-            END IF;
-            SET @nemcon_waited = 1;
-            DO SLEEP(0.002);
-          END WHILE;
-        END IF;
-      END IF;
-    END WHILE;
+    IF NOT (OLD.`id` <=> NEW.`id`) THEN
+      SET @nemcon_guard = NULL;
+      BEGIN
+        DECLARE EXIT HANDLER FOR 1062 SELECT nemcon_tx INTO @nemcon_guard FROM `nemcon_gone_1_8d99534b` WHERE `nemcon_gone_1_8d99534b`.`id` = NEW.`id` FOR UPDATE;
+        INSERT INTO `nemcon_gone_1_8d99534b` VALUES (NEW.`id`, 0);
+        DELETE FROM `nemcon_gone_1_8d99534b` WHERE `nemcon_gone_1_8d99534b`.`id` = NEW.`id`;
+      END;
+      IF @nemcon_guard <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) THEN CALL nemcon_await(CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(NEW.`id`, 60)), 60), ' of person')); END IF;
+    END IF;
+    IF NOT (OLD.`mail` <=> NEW.`mail`) AND NEW.`mail` IS NOT NULL THEN
+      SET @nemcon_guard = NULL;
+      BEGIN
+        DECLARE EXIT HANDLER FOR 1062 SELECT nemcon_tx INTO @nemcon_guard FROM `nemcon_gone_1_12614ef5` WHERE `nemcon_gone_1_12614ef5`.`mail` = NEW.`mail` FOR UPDATE;
+        INSERT INTO `nemcon_gone_1_12614ef5` VALUES (NEW.`mail`, 0);
+        DELETE FROM `nemcon_gone_1_12614ef5` WHERE `nemcon_gone_1_12614ef5`.`mail` = NEW.`mail`;
+      END;
+      IF @nemcon_guard <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) THEN CALL nemcon_await(CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(CONVERT(NEW.`mail` USING utf8mb4), 60)), 60), ' of person')); END IF;
+    END IF;
   END IF;
 END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_bd_person` BEFORE DELETE ON `person` FOR EACH ROW
 BEGIN
-  DECLARE EXIT HANDLER FOR 1054
+  DECLARE EXIT HANDLER FOR 1054, 1305
   BEGIN
     IF @nemcon_capture IS NULL THEN
       SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
     END IF;
     IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
-      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one';
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one, or routines are missing';
     END IF;
   END;
-  SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
-  IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
-    SET @nemcon_guard = ABS(OLD.nemcon_tx);
-    SET @nemcon_state = NULL;
-    IF @@transaction_isolation <> 'SERIALIZABLE' THEN
-      SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-    END IF;
-    IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
-      SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
-      SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-      look: WHILE @nemcon_behind IS NOT NULL DO
-        SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
-        SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
-        WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
-          SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
-              IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
-            INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
-          SET @nemcon_at = @nemcon_at - 1;
-        END WHILE;
-        SET @nemcon_known = @nemcon_told;
-        IF @nemcon_state = 'C' THEN LEAVE look; END IF;
-        IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > 3600, 50, @@innodb_lock_wait_timeout) THEN
-          SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
-            INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-          SET @nemcon_whose = LEFT(CONCAT(CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of person'), ' belongs to ', IFNULL(@nemcon_whose, 'a transaction younger than this one'),
-            IF(@nemcon_state = 'U', ', which is being undone', ', which is not decided yet'), '; try again'), 300);
-          SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
-        END IF;
-        SET @nemcon_waited = 1;
-        DO SLEEP(0.002);
-      END WHILE;
+  IF @nemcon_capture IS NOT NULL OR OLD.nemcon_tx IS NOT NULL THEN
+    SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
+    IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
+      SET @nemcon_guard = ABS(OLD.nemcon_tx);
+      CALL nemcon_await(CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of person'));
     END IF;
   END IF;
 END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_ai_person` AFTER INSERT ON `person` FOR EACH ROW
 BEGIN
-  DECLARE EXIT HANDLER FOR 1054
+  DECLARE EXIT HANDLER FOR 1054, 1305
   BEGIN
     IF @nemcon_capture IS NULL THEN
       SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
     END IF;
     IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
-      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one';
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one, or routines are missing';
     END IF;
   END;
   IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) THEN
@@ -285,178 +231,75 @@ BEGIN
       VALUES (@nemcon_me, UUID_SHORT(), 'I', NEW.`id`, NEW.`mail`);
     SET @nemcon_changed_1 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
   END IF;
-  SET @nemcon_look = 0, @nemcon_below = NULL;
-  WHILE @nemcon_look < 2 DO
-    SET @nemcon_look = @nemcon_look + 1, @nemcon_guard = NULL;
-    CASE @nemcon_look
-    WHEN 1 THEN
-      BEGIN
-        DECLARE EXIT HANDLER FOR 1062
-          SELECT nemcon_tx, CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(NEW.`id`, 60)), 60), ' of person') INTO @nemcon_guard, @nemcon_what FROM `nemcon_gone_1_8d99534b` WHERE `nemcon_gone_1_8d99534b`.`id` = NEW.`id` FOR UPDATE;
-        INSERT INTO `nemcon_gone_1_8d99534b` VALUES (NEW.`id`, 0);
-        DELETE FROM `nemcon_gone_1_8d99534b` WHERE `nemcon_gone_1_8d99534b`.`id` = NEW.`id`;
-      END;
-    WHEN 2 THEN
-      IF NEW.`mail` IS NOT NULL THEN BEGIN
-        DECLARE EXIT HANDLER FOR 1062
-          SELECT nemcon_tx, CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(CONVERT(NEW.`mail` USING utf8mb4), 60)), 60), ' of person') INTO @nemcon_guard, @nemcon_what FROM `nemcon_gone_1_12614ef5` WHERE `nemcon_gone_1_12614ef5`.`mail` = NEW.`mail` FOR UPDATE;
-        INSERT INTO `nemcon_gone_1_12614ef5` VALUES (NEW.`mail`, 0);
-        DELETE FROM `nemcon_gone_1_12614ef5` WHERE `nemcon_gone_1_12614ef5`.`mail` = NEW.`mail`;
-      END; ELSE BEGIN END; END IF;
-    END CASE;
-    IF @nemcon_guard <> IFNULL(@nemcon_me, 0) THEN
-      SET @nemcon_state = NULL;
-      IF @@transaction_isolation <> 'SERIALIZABLE' THEN
-        SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-      END IF;
-      IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
-        SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
-        SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-        look: WHILE @nemcon_behind IS NOT NULL DO
-          SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
-          SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
-          WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
-            SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
-                IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
-              INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
-            SET @nemcon_at = @nemcon_at - 1;
-          END WHILE;
-          SET @nemcon_known = @nemcon_told;
-          IF @nemcon_state = 'C' THEN LEAVE look; END IF;
-          IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > 3600, 50, @@innodb_lock_wait_timeout) THEN
-            SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
-              INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-            SET @nemcon_whose = LEFT(CONCAT(@nemcon_what, ' belongs to ', IFNULL(@nemcon_whose, 'a transaction younger than this one'),
-              IF(@nemcon_state = 'U', ', which is being undone', ', which is not decided yet'), '; try again'), 300);
-            SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
-          END IF;
-          SET @nemcon_waited = 1;
-          DO SLEEP(0.002);
-        END WHILE;
-      END IF;
-    END IF;
-  END WHILE;
+  SET @nemcon_guard = NULL;
+  BEGIN
+    DECLARE EXIT HANDLER FOR 1062 SELECT nemcon_tx INTO @nemcon_guard FROM `nemcon_gone_1_8d99534b` WHERE `nemcon_gone_1_8d99534b`.`id` = NEW.`id` FOR UPDATE;
+    INSERT INTO `nemcon_gone_1_8d99534b` VALUES (NEW.`id`, 0);
+    DELETE FROM `nemcon_gone_1_8d99534b` WHERE `nemcon_gone_1_8d99534b`.`id` = NEW.`id`;
+  END;
+  IF @nemcon_guard <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) THEN CALL nemcon_await(CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(NEW.`id`, 60)), 60), ' of person')); END IF;
+  IF NEW.`mail` IS NOT NULL THEN
+    SET @nemcon_guard = NULL;
+    BEGIN
+      DECLARE EXIT HANDLER FOR 1062 SELECT nemcon_tx INTO @nemcon_guard FROM `nemcon_gone_1_12614ef5` WHERE `nemcon_gone_1_12614ef5`.`mail` = NEW.`mail` FOR UPDATE;
+      INSERT INTO `nemcon_gone_1_12614ef5` VALUES (NEW.`mail`, 0);
+      DELETE FROM `nemcon_gone_1_12614ef5` WHERE `nemcon_gone_1_12614ef5`.`mail` = NEW.`mail`;
+    END;
+    IF @nemcon_guard <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) THEN CALL nemcon_await(CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(CONVERT(NEW.`mail` USING utf8mb4), 60)), 60), ' of person')); END IF;
+  END IF;
 END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_au_person` AFTER UPDATE ON `person` FOR EACH ROW
 BEGIN
-  DECLARE EXIT HANDLER FOR 1054
+  DECLARE EXIT HANDLER FOR 1054, 1305
   BEGIN
     IF @nemcon_capture IS NULL THEN
       SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
     END IF;
     IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
-      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one';
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one, or routines are missing';
     END IF;
   END;
   IF NOT (NEW.`id` <=> OLD.`id`) THEN
-    SET @nemcon_look = 0, @nemcon_below = NULL;
-    WHILE @nemcon_look < 1 DO
-      SET @nemcon_look = @nemcon_look + 1, @nemcon_guard = NULL;
-      CASE @nemcon_look
-      WHEN 1 THEN
-        IF NOT (NEW.`id` <=> OLD.`id`) THEN
-          SELECT MAX(k.nemcon_tx), 'a child of a row of person' INTO @nemcon_guard, @nemcon_what FROM `nemcon_left_1_8d99534b` k WHERE k.`id` = OLD.`id` AND k.nemcon_tx <> IFNULL(@nemcon_me, 0) AND k.nemcon_tx < IFNULL(@nemcon_below, 9223372036854775807) LOCK IN SHARE MODE;
-          SET @nemcon_below = @nemcon_guard, @nemcon_look = IF(@nemcon_guard IS NULL, @nemcon_look, @nemcon_look - 1);
-        END IF;
-      END CASE;
-      IF @nemcon_guard <> IFNULL(@nemcon_me, 0) THEN
-        SET @nemcon_state = NULL;
-        IF @@transaction_isolation <> 'SERIALIZABLE' THEN
-          SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-        END IF;
-        IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
-          SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
-          SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-          look: WHILE @nemcon_behind IS NOT NULL DO
-            SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
-            SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
-            WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
-              SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
-                  IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
-                INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
-              SET @nemcon_at = @nemcon_at - 1;
-            END WHILE;
-            SET @nemcon_known = @nemcon_told;
-            IF @nemcon_state = 'C' THEN LEAVE look; END IF;
-            IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > 3600, 50, @@innodb_lock_wait_timeout) THEN
-              SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
-                INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-              SET @nemcon_whose = LEFT(CONCAT(@nemcon_what, ' belongs to ', IFNULL(@nemcon_whose, 'a transaction younger than this one'),
-                IF(@nemcon_state = 'U', ', which is being undone', ', which is not decided yet'), '; try again'), 300);
-              SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
-            END IF;
-            SET @nemcon_waited = 1;
-            DO SLEEP(0.002);
-          END WHILE;
-        END IF;
-      END IF;
-    END WHILE;
+    IF NOT (NEW.`id` <=> OLD.`id`) THEN
+      SET @nemcon_below = 9223372036854775807;
+      REPEAT
+        SELECT MAX(k.nemcon_tx) INTO @nemcon_guard FROM `nemcon_left_1_8d99534b` k WHERE k.`id` = OLD.`id` AND k.nemcon_tx <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) AND k.nemcon_tx < @nemcon_below LOCK IN SHARE MODE;
+        IF @nemcon_guard <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) THEN CALL nemcon_await('a child of a row of person'); END IF;
+        SET @nemcon_below = @nemcon_guard;
+      UNTIL @nemcon_guard IS NULL END REPEAT;
+    END IF;
   END IF;
 END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_ad_person` AFTER DELETE ON `person` FOR EACH ROW
 BEGIN
-  DECLARE EXIT HANDLER FOR 1054
+  DECLARE EXIT HANDLER FOR 1054, 1305
   BEGIN
     IF @nemcon_capture IS NULL THEN
       SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
     END IF;
     IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
-      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one';
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one, or routines are missing';
     END IF;
   END;
-  IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) THEN
-    INSERT INTO `nemcon_image_person` (tx, seq, op, `old_id`, `old_mail`)
-      VALUES (@nemcon_me, UUID_SHORT(), 'D', OLD.`id`, OLD.`mail`);
-    SET @nemcon_changed_1 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
-  END IF;
   IF @nemcon_capture IS NOT NULL THEN
+    IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) THEN
+      INSERT INTO `nemcon_image_person` (tx, seq, op, `old_id`, `old_mail`)
+        VALUES (@nemcon_me, UUID_SHORT(), 'D', OLD.`id`, OLD.`mail`);
+      SET @nemcon_changed_1 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
+    END IF;
     INSERT INTO `nemcon_gone_1_8d99534b` VALUES (OLD.`id`, @nemcon_me) ON DUPLICATE KEY UPDATE nemcon_tx = @nemcon_me;
     IF OLD.`mail` IS NOT NULL THEN
       INSERT INTO `nemcon_gone_1_12614ef5` VALUES (OLD.`mail`, @nemcon_me) ON DUPLICATE KEY UPDATE nemcon_tx = @nemcon_me;
     END IF;
   END IF;
-  SET @nemcon_look = 0, @nemcon_below = NULL;
-  WHILE @nemcon_look < 1 DO
-    SET @nemcon_look = @nemcon_look + 1, @nemcon_guard = NULL;
-    CASE @nemcon_look
-    WHEN 1 THEN
-      SELECT MAX(k.nemcon_tx), 'a child of a row of person' INTO @nemcon_guard, @nemcon_what FROM `nemcon_left_1_8d99534b` k WHERE k.`id` = OLD.`id` AND k.nemcon_tx <> IFNULL(@nemcon_me, 0) AND k.nemcon_tx < IFNULL(@nemcon_below, 9223372036854775807) LOCK IN SHARE MODE;
-      SET @nemcon_below = @nemcon_guard, @nemcon_look = IF(@nemcon_guard IS NULL, @nemcon_look, @nemcon_look - 1);
-    END CASE;
-    IF @nemcon_guard <> IFNULL(@nemcon_me, 0) THEN
-      SET @nemcon_state = NULL;
-      IF @@transaction_isolation <> 'SERIALIZABLE' THEN
-        SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-      END IF;
-      IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
-        SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
-        SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-        look: WHILE @nemcon_behind IS NOT NULL DO
-          SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
-          SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
-          WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
-            SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
-                IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
-              INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
-            SET @nemcon_at = @nemcon_at - 1;
-          END WHILE;
-          SET @nemcon_known = @nemcon_told;
-          IF @nemcon_state = 'C' THEN LEAVE look; END IF;
-          IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > 3600, 50, @@innodb_lock_wait_timeout) THEN
-            SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
-              INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-            SET @nemcon_whose = LEFT(CONCAT(@nemcon_what, ' belongs to ', IFNULL(@nemcon_whose, 'a transaction younger than this one'),
-              IF(@nemcon_state = 'U', ', which is being undone', ', which is not decided yet'), '; try again'), 300);
-            SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
-          END IF;
-          SET @nemcon_waited = 1;
-          DO SLEEP(0.002);
-        END WHILE;
-      END IF;
-    END IF;
-  END WHILE;
+  SET @nemcon_below = 9223372036854775807;
+  REPEAT
+    SELECT MAX(k.nemcon_tx) INTO @nemcon_guard FROM `nemcon_left_1_8d99534b` k WHERE k.`id` = OLD.`id` AND k.nemcon_tx <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) AND k.nemcon_tx < @nemcon_below LOCK IN SHARE MODE;
+    IF @nemcon_guard <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) THEN CALL nemcon_await('a child of a row of person'); END IF;
+    SET @nemcon_below = @nemcon_guard;
+  UNTIL @nemcon_guard IS NULL END REPEAT;
 END
 ;;
 CREATE OR REPLACE PROCEDURE `nemcon_undo_person` (IN of_tx BIGINT, IN of_seq BIGINT UNSIGNED, OUT problem TEXT CHARACTER SET utf8mb4)
@@ -530,72 +373,44 @@ END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_bu_pet` BEFORE UPDATE ON `pet` FOR EACH ROW
 BEGIN
-  DECLARE EXIT HANDLER FOR 1054
+  DECLARE EXIT HANDLER FOR 1054, 1305
   BEGIN
     IF @nemcon_capture IS NULL THEN
       SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
     END IF;
     IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
-      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one';
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one, or routines are missing';
     END IF;
   END;
-  SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
-  IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
-    SET @nemcon_guard = ABS(OLD.nemcon_tx);
-    SET @nemcon_state = NULL;
-    IF @@transaction_isolation <> 'SERIALIZABLE' THEN
-      SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-    END IF;
-    IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
-      SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
-      SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-      look: WHILE @nemcon_behind IS NOT NULL DO
-        SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
-        SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
-        WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
-          SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
-              IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
-            INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
-          SET @nemcon_at = @nemcon_at - 1;
-        END WHILE;
-        SET @nemcon_known = @nemcon_told;
-        IF @nemcon_state = 'C' THEN LEAVE look; END IF;
-        IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > 3600, 50, @@innodb_lock_wait_timeout) THEN
-          SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
-            INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-          SET @nemcon_whose = LEFT(CONCAT(CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of pet'), ' belongs to ', IFNULL(@nemcon_whose, 'a transaction younger than this one'),
-            IF(@nemcon_state = 'U', ', which is being undone', ', which is not decided yet'), '; try again'), 300);
-          SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
-        END IF;
-        SET @nemcon_waited = 1;
-        DO SLEEP(0.002);
-      END WHILE;
-    END IF;
-  END IF;
   IF @nemcon_capture IS NOT NULL OR OLD.nemcon_tx IS NOT NULL THEN
+    SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
+    IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
+      SET @nemcon_guard = ABS(OLD.nemcon_tx);
+      CALL nemcon_await(CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of pet'));
+    END IF;
     BEGIN
       DECLARE EXIT HANDLER FOR 1054 IF @nemcon_capture IS NOT NULL THEN RESIGNAL; END IF;
       IF NOT (NEW.`id` <=> OLD.`id` AND NEW.`owner` <=> OLD.`owner`) OR @nemcon_capture IS NOT NULL AND NOT (NEW.`id` <=> OLD.`id` AND NEW.`owner` <=> OLD.`owner` AND NEW.`changed` <=> OLD.`changed`) THEN
         SET NEW.nemcon_tx = IF(@nemcon_capture = 1, IF(OLD.nemcon_tx = -@nemcon_me, -@nemcon_me, @nemcon_me), NULL);
-  IF @nemcon_capture = 1 THEN SET NEW.`changed` = NEW.`changed`; END IF;
+    IF @nemcon_capture = 1 THEN SET NEW.`changed` = NEW.`changed`; END IF;
       END IF;
     END;
-  END IF;
-  IF @nemcon_restores = 2 THEN
-    SELECT COUNT(*) INTO @nemcon_may FROM nemcon_branch b WHERE b.tx = @nemcon_of AND b.state = 'U' AND b.worker = CONNECTION_ID();
-    IF @nemcon_may > 0 OR @nemcon_of = @nemcon_me THEN
-      BEGIN
-        DECLARE nemcon_image ROW TYPE OF `nemcon_image_pet`;
-        SELECT * INTO nemcon_image FROM `nemcon_image_pet` i WHERE i.tx = @nemcon_of AND i.seq = @nemcon_seq;
-        SET NEW.`id` = nemcon_image.`old_id`, NEW.`owner` = nemcon_image.`old_owner`, NEW.`changed` = nemcon_image.`old_changed`;
-      END;
+    IF @nemcon_restores = 2 THEN
+      SELECT COUNT(*) INTO @nemcon_may FROM nemcon_branch b WHERE b.tx = @nemcon_of AND b.state = 'U' AND b.worker = CONNECTION_ID();
+      IF @nemcon_may > 0 OR @nemcon_of = @nemcon_me THEN
+        BEGIN
+          DECLARE nemcon_image ROW TYPE OF `nemcon_image_pet`;
+          SELECT * INTO nemcon_image FROM `nemcon_image_pet` i WHERE i.tx = @nemcon_of AND i.seq = @nemcon_seq;
+          SET NEW.`id` = nemcon_image.`old_id`, NEW.`owner` = nemcon_image.`old_owner`, NEW.`changed` = nemcon_image.`old_changed`;
+        END;
+      END IF;
     END IF;
-  END IF;
-  IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 2)) AND (@nemcon_capture = 2 OR ABS(NEW.nemcon_tx) = @nemcon_me) THEN
-    INSERT INTO `nemcon_image_pet` (tx, seq, op, `old_id`, `old_owner`, `old_changed`, `new_id`, `new_owner`, `new_changed`)
-      VALUES (@nemcon_me, UUID_SHORT(), 'U', OLD.`id`, OLD.`owner`, OLD.`changed`, NEW.`id`, NEW.`owner`, NEW.`changed`);
-    SET @nemcon_changed_2 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
-    IF @nemcon_capture = 1 THEN SET @nemcon_rehearse = 1; END IF;
+    IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 2)) AND (@nemcon_capture = 2 OR ABS(NEW.nemcon_tx) = @nemcon_me) THEN
+      INSERT INTO `nemcon_image_pet` (tx, seq, op, `old_id`, `old_owner`, `old_changed`, `new_id`, `new_owner`, `new_changed`)
+        VALUES (@nemcon_me, UUID_SHORT(), 'U', OLD.`id`, OLD.`owner`, OLD.`changed`, NEW.`id`, NEW.`owner`, NEW.`changed`);
+      SET @nemcon_changed_2 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
+      IF @nemcon_capture = 1 THEN SET @nemcon_rehearse = 1; END IF;
+    END IF;
   END IF;
   IF NOT (OLD.`id` <=> NEW.`id`) THEN
     IF @nemcon_capture IS NOT NULL THEN
@@ -603,108 +418,47 @@ BEGIN
         INSERT INTO `nemcon_gone_2_8d99534b` VALUES (OLD.`id`, @nemcon_me) ON DUPLICATE KEY UPDATE nemcon_tx = @nemcon_me;
       END IF;
     END IF;
-    SET @nemcon_look = 0, @nemcon_below = NULL;
-    WHILE @nemcon_look < 1 DO
-      SET @nemcon_look = @nemcon_look + 1, @nemcon_guard = NULL;
-      CASE @nemcon_look
-      WHEN 1 THEN
-        IF NOT (OLD.`id` <=> NEW.`id`) THEN BEGIN
-          DECLARE EXIT HANDLER FOR 1062
-            SELECT nemcon_tx, CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(NEW.`id`, 60)), 60), ' of pet') INTO @nemcon_guard, @nemcon_what FROM `nemcon_gone_2_8d99534b` WHERE `nemcon_gone_2_8d99534b`.`id` = NEW.`id` FOR UPDATE;
-          INSERT INTO `nemcon_gone_2_8d99534b` VALUES (NEW.`id`, 0);
-          DELETE FROM `nemcon_gone_2_8d99534b` WHERE `nemcon_gone_2_8d99534b`.`id` = NEW.`id`;
-        END; ELSE BEGIN END; END IF;
-      END CASE;
-      IF @nemcon_guard <> IFNULL(@nemcon_me, 0) THEN
-        SET @nemcon_state = NULL;
-        IF @@transaction_isolation <> 'SERIALIZABLE' THEN
-          SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-        END IF;
-        IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
-          SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
-          SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-          look: WHILE @nemcon_behind IS NOT NULL DO
-            SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
-            SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
-            WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
-              SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
-                  IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
-                INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
-              SET @nemcon_at = @nemcon_at - 1;
-            END WHILE;
-            SET @nemcon_known = @nemcon_told;
-            IF @nemcon_state = 'C' THEN LEAVE look; END IF;
-            IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > 3600, 50, @@innodb_lock_wait_timeout) THEN
-              SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
-                INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-              SET @nemcon_whose = LEFT(CONCAT(@nemcon_what, ' belongs to ', IFNULL(@nemcon_whose, 'a transaction younger than this one'),
-                IF(@nemcon_state = 'U', ', which is being undone', ', which is not decided yet'), '; try again'), 300);
-              SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
-            END IF;
-            SET @nemcon_waited = 1;
-            DO SLEEP(0.002);
-          END WHILE;
-        END IF;
-      END IF;
-    END WHILE;
+    IF NOT (OLD.`id` <=> NEW.`id`) THEN
+      SET @nemcon_guard = NULL;
+      BEGIN
+        DECLARE EXIT HANDLER FOR 1062 SELECT nemcon_tx INTO @nemcon_guard FROM `nemcon_gone_2_8d99534b` WHERE `nemcon_gone_2_8d99534b`.`id` = NEW.`id` FOR UPDATE;
+        INSERT INTO `nemcon_gone_2_8d99534b` VALUES (NEW.`id`, 0);
+        DELETE FROM `nemcon_gone_2_8d99534b` WHERE `nemcon_gone_2_8d99534b`.`id` = NEW.`id`;
+      END;
+      IF @nemcon_guard <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) THEN CALL nemcon_await(CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(NEW.`id`, 60)), 60), ' of pet')); END IF;
+    END IF;
   END IF;
 END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_bd_pet` BEFORE DELETE ON `pet` FOR EACH ROW
 BEGIN
-  DECLARE EXIT HANDLER FOR 1054
+  DECLARE EXIT HANDLER FOR 1054, 1305
   BEGIN
     IF @nemcon_capture IS NULL THEN
       SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
     END IF;
     IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
-      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one';
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one, or routines are missing';
     END IF;
   END;
-  SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
-  IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
-    SET @nemcon_guard = ABS(OLD.nemcon_tx);
-    SET @nemcon_state = NULL;
-    IF @@transaction_isolation <> 'SERIALIZABLE' THEN
-      SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-    END IF;
-    IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
-      SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
-      SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-      look: WHILE @nemcon_behind IS NOT NULL DO
-        SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
-        SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
-        WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
-          SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
-              IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
-            INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
-          SET @nemcon_at = @nemcon_at - 1;
-        END WHILE;
-        SET @nemcon_known = @nemcon_told;
-        IF @nemcon_state = 'C' THEN LEAVE look; END IF;
-        IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > 3600, 50, @@innodb_lock_wait_timeout) THEN
-          SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
-            INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-          SET @nemcon_whose = LEFT(CONCAT(CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of pet'), ' belongs to ', IFNULL(@nemcon_whose, 'a transaction younger than this one'),
-            IF(@nemcon_state = 'U', ', which is being undone', ', which is not decided yet'), '; try again'), 300);
-          SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
-        END IF;
-        SET @nemcon_waited = 1;
-        DO SLEEP(0.002);
-      END WHILE;
+  IF @nemcon_capture IS NOT NULL OR OLD.nemcon_tx IS NOT NULL THEN
+    SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
+    IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
+      SET @nemcon_guard = ABS(OLD.nemcon_tx);
+      CALL nemcon_await(CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of pet'));
     END IF;
   END IF;
 END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_ai_pet` AFTER INSERT ON `pet` FOR EACH ROW
 BEGIN
-  DECLARE EXIT HANDLER FOR 1054
+  DECLARE EXIT HANDLER FOR 1054, 1305
   BEGIN
     IF @nemcon_capture IS NULL THEN
       SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
     END IF;
     IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
-      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one';
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one, or routines are missing';
     END IF;
   END;
   IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 2)) THEN
@@ -712,63 +466,26 @@ BEGIN
       VALUES (@nemcon_me, UUID_SHORT(), 'I', NEW.`id`, NEW.`owner`, NEW.`changed`);
     SET @nemcon_changed_2 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
   END IF;
-  SET @nemcon_look = 0, @nemcon_below = NULL;
-  WHILE @nemcon_look < 2 DO
-    SET @nemcon_look = @nemcon_look + 1, @nemcon_guard = NULL;
-    CASE @nemcon_look
-    WHEN 1 THEN
-      BEGIN
-        DECLARE EXIT HANDLER FOR 1062
-          SELECT nemcon_tx, CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(NEW.`id`, 60)), 60), ' of pet') INTO @nemcon_guard, @nemcon_what FROM `nemcon_gone_2_8d99534b` WHERE `nemcon_gone_2_8d99534b`.`id` = NEW.`id` FOR UPDATE;
-        INSERT INTO `nemcon_gone_2_8d99534b` VALUES (NEW.`id`, 0);
-        DELETE FROM `nemcon_gone_2_8d99534b` WHERE `nemcon_gone_2_8d99534b`.`id` = NEW.`id`;
-      END;
-    WHEN 2 THEN
-      SELECT MAX(-`person`.nemcon_tx), 'the parent in person' INTO @nemcon_guard, @nemcon_what FROM `person` WHERE `person`.`id` = NEW.`owner` AND `person`.nemcon_tx < 0 LOCK IN SHARE MODE;
-    END CASE;
-    IF @nemcon_guard <> IFNULL(@nemcon_me, 0) THEN
-      SET @nemcon_state = NULL;
-      IF @@transaction_isolation <> 'SERIALIZABLE' THEN
-        SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-      END IF;
-      IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
-        SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
-        SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-        look: WHILE @nemcon_behind IS NOT NULL DO
-          SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
-          SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
-          WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
-            SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
-                IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
-              INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
-            SET @nemcon_at = @nemcon_at - 1;
-          END WHILE;
-          SET @nemcon_known = @nemcon_told;
-          IF @nemcon_state = 'C' THEN LEAVE look; END IF;
-          IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > 3600, 50, @@innodb_lock_wait_timeout) THEN
-            SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
-              INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-            SET @nemcon_whose = LEFT(CONCAT(@nemcon_what, ' belongs to ', IFNULL(@nemcon_whose, 'a transaction younger than this one'),
-              IF(@nemcon_state = 'U', ', which is being undone', ', which is not decided yet'), '; try again'), 300);
-            SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
-          END IF;
-          SET @nemcon_waited = 1;
-          DO SLEEP(0.002);
-        END WHILE;
-      END IF;
-    END IF;
-  END WHILE;
+  SET @nemcon_guard = NULL;
+  BEGIN
+    DECLARE EXIT HANDLER FOR 1062 SELECT nemcon_tx INTO @nemcon_guard FROM `nemcon_gone_2_8d99534b` WHERE `nemcon_gone_2_8d99534b`.`id` = NEW.`id` FOR UPDATE;
+    INSERT INTO `nemcon_gone_2_8d99534b` VALUES (NEW.`id`, 0);
+    DELETE FROM `nemcon_gone_2_8d99534b` WHERE `nemcon_gone_2_8d99534b`.`id` = NEW.`id`;
+  END;
+  IF @nemcon_guard <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) THEN CALL nemcon_await(CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(NEW.`id`, 60)), 60), ' of pet')); END IF;
+  SELECT MAX(-`person`.nemcon_tx) INTO @nemcon_guard FROM `person` WHERE `person`.`id` = NEW.`owner` AND `person`.nemcon_tx < 0 LOCK IN SHARE MODE;
+  IF @nemcon_guard <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) THEN CALL nemcon_await('the parent in person'); END IF;
 END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_au_pet` AFTER UPDATE ON `pet` FOR EACH ROW
 BEGIN
-  DECLARE EXIT HANDLER FOR 1054
+  DECLARE EXIT HANDLER FOR 1054, 1305
   BEGIN
     IF @nemcon_capture IS NULL THEN
       SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
     END IF;
     IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
-      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one';
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one, or routines are missing';
     END IF;
   END;
   IF NOT (NEW.`owner` <=> OLD.`owner`) THEN
@@ -777,67 +494,30 @@ BEGIN
         INSERT IGNORE INTO `nemcon_left_1_8d99534b` VALUES (OLD.`owner`, @nemcon_me);
       END IF;
     END IF;
-    SET @nemcon_look = 0, @nemcon_below = NULL;
-    WHILE @nemcon_look < 1 DO
-      SET @nemcon_look = @nemcon_look + 1, @nemcon_guard = NULL;
-      CASE @nemcon_look
-      WHEN 1 THEN
-        IF NOT (NEW.`owner` <=> OLD.`owner`) THEN
-          SELECT MAX(-`person`.nemcon_tx), 'the parent in person' INTO @nemcon_guard, @nemcon_what FROM `person` WHERE `person`.`id` = NEW.`owner` AND `person`.nemcon_tx < 0 LOCK IN SHARE MODE;
-        END IF;
-      END CASE;
-      IF @nemcon_guard <> IFNULL(@nemcon_me, 0) THEN
-        SET @nemcon_state = NULL;
-        IF @@transaction_isolation <> 'SERIALIZABLE' THEN
-          SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-        END IF;
-        IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
-          SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
-          SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
-          look: WHILE @nemcon_behind IS NOT NULL DO
-            SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
-            SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
-            WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
-              SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
-                  IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
-                INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
-              SET @nemcon_at = @nemcon_at - 1;
-            END WHILE;
-            SET @nemcon_known = @nemcon_told;
-            IF @nemcon_state = 'C' THEN LEAVE look; END IF;
-            IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > 3600, 50, @@innodb_lock_wait_timeout) THEN
-              SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
-                INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-              SET @nemcon_whose = LEFT(CONCAT(@nemcon_what, ' belongs to ', IFNULL(@nemcon_whose, 'a transaction younger than this one'),
-                IF(@nemcon_state = 'U', ', which is being undone', ', which is not decided yet'), '; try again'), 300);
-              SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
-            END IF;
-            SET @nemcon_waited = 1;
-            DO SLEEP(0.002);
-          END WHILE;
-        END IF;
-      END IF;
-    END WHILE;
+    IF NOT (NEW.`owner` <=> OLD.`owner`) THEN
+      SELECT MAX(-`person`.nemcon_tx) INTO @nemcon_guard FROM `person` WHERE `person`.`id` = NEW.`owner` AND `person`.nemcon_tx < 0 LOCK IN SHARE MODE;
+      IF @nemcon_guard <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) THEN CALL nemcon_await('the parent in person'); END IF;
+    END IF;
   END IF;
 END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_ad_pet` AFTER DELETE ON `pet` FOR EACH ROW
 BEGIN
-  DECLARE EXIT HANDLER FOR 1054
+  DECLARE EXIT HANDLER FOR 1054, 1305
   BEGIN
     IF @nemcon_capture IS NULL THEN
       SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
     END IF;
     IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
-      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one';
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one, or routines are missing';
     END IF;
   END;
-  IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 2)) THEN
-    INSERT INTO `nemcon_image_pet` (tx, seq, op, `old_id`, `old_owner`, `old_changed`)
-      VALUES (@nemcon_me, UUID_SHORT(), 'D', OLD.`id`, OLD.`owner`, OLD.`changed`);
-    SET @nemcon_changed_2 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
-  END IF;
   IF @nemcon_capture IS NOT NULL THEN
+    IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 2)) THEN
+      INSERT INTO `nemcon_image_pet` (tx, seq, op, `old_id`, `old_owner`, `old_changed`)
+        VALUES (@nemcon_me, UUID_SHORT(), 'D', OLD.`id`, OLD.`owner`, OLD.`changed`);
+      SET @nemcon_changed_2 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
+    END IF;
     INSERT INTO `nemcon_gone_2_8d99534b` VALUES (OLD.`id`, @nemcon_me) ON DUPLICATE KEY UPDATE nemcon_tx = @nemcon_me;
     IF OLD.`owner` IS NOT NULL THEN
       INSERT IGNORE INTO `nemcon_left_1_8d99534b` VALUES (OLD.`owner`, @nemcon_me);
@@ -1304,6 +984,38 @@ CREATE OR REPLACE PROCEDURE nemcon_backlog () READS SQL DATA SQL SECURITY DEFINE
   SELECT COUNT(*), IFNULL(UNIX_TIMESTAMP(SYSDATE(3)) * 1000 - MIN(since), 0), (SELECT COUNT(DISTINCT nemcon_tx) FROM `nemcon_gone_1_8d99534b`) + (SELECT COUNT(DISTINCT nemcon_tx) FROM `nemcon_gone_1_12614ef5`) + (SELECT COUNT(DISTINCT nemcon_tx) FROM `nemcon_left_1_8d99534b`) + (SELECT COUNT(DISTINCT nemcon_tx) FROM `nemcon_gone_2_8d99534b`)
     FROM nemcon_branch WHERE state IN ('V', 'U')
 ;;
+CREATE OR REPLACE PROCEDURE nemcon_reaching (OUT written MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin, OUT called MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin)
+  READS SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE new_ones, earlier, any_name, called_name MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+  DECLARE length_before BIGINT DEFAULT @@group_concat_max_len;
+  DECLARE EXIT HANDLER FOR SQLEXCEPTION, SQLWARNING SET written = NULL, called = NULL, SESSION group_concat_max_len = length_before;
+  SET SESSION group_concat_max_len = 16000000;
+  SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR '|') INTO new_ones FROM (SELECT t.TABLE_NAME FROM information_schema.TABLES t WHERE t.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')
+  AND (t.TABLE_NAME NOT LIKE 'nemcon\\_%' OR t.TABLE_NAME = 'nemcon_outbox')
+  AND NOT EXISTS (SELECT 1 FROM nemcon_guarded_table g WHERE g.name = t.TABLE_NAME)
+  AND NOT EXISTS (SELECT 1 FROM nemcon_left_out l WHERE l.name = t.TABLE_NAME)) d;
+  SELECT CONCAT_WS('|', new_ones, GROUP_CONCAT(DISTINCT r.REFERENCED_TABLE_NAME SEPARATOR '|')) INTO new_ones FROM information_schema.REFERENTIAL_CONSTRAINTS r
+    WHERE r.CONSTRAINT_SCHEMA = DATABASE() AND LOCATE(CONCAT('|', r.TABLE_NAME, '|'), CONCAT('|', new_ones, '|')) > 0;
+  SET written = new_ones, called = 'execute';
+  REPEAT
+    SET earlier = CONCAT(written, '|', called);
+    IF earlier NOT REGEXP '^[A-Za-z0-9_]+([|][A-Za-z0-9_]+)*$' THEN SIGNAL SQLSTATE '45000'; END IF;
+    SET any_name = CONCAT('(?i)(?<![a-z_])(', earlier, ')(?![a-z0-9_])'), called_name = CONCAT('(?i)(?<![a-z_])(', called, ')(?![a-z0-9_])');
+    SET called = CONCAT_WS('|', 'execute',
+      (SELECT GROUP_CONCAT(ROUTINE_NAME ORDER BY ROUTINE_NAME SEPARATOR '|') FROM information_schema.ROUTINES
+        WHERE ROUTINE_SCHEMA NOT IN ('sys', 'mysql') AND ROUTINE_NAME NOT LIKE 'nemcon\\_%' AND (IFNULL(ROUTINE_DEFINITION, '') = '' OR CONVERT(ROUTINE_DEFINITION USING utf8mb4) COLLATE utf8mb4_bin REGEXP any_name)),
+      (SELECT GROUP_CONCAT(TABLE_NAME ORDER BY TABLE_NAME SEPARATOR '|') FROM information_schema.VIEWS
+        WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME NOT LIKE 'nemcon\\_%' AND (IFNULL(VIEW_DEFINITION, '') = '' OR CONVERT(VIEW_DEFINITION USING utf8mb4) COLLATE utf8mb4_bin REGEXP called_name)));
+    SET written = CONCAT_WS('|', new_ones,
+      (SELECT GROUP_CONCAT(TABLE_NAME ORDER BY TABLE_NAME SEPARATOR '|') FROM information_schema.VIEWS
+        WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME NOT LIKE 'nemcon\\_%' AND (IFNULL(VIEW_DEFINITION, '') = '' OR CONVERT(VIEW_DEFINITION USING utf8mb4) COLLATE utf8mb4_bin REGEXP any_name)),
+      (SELECT GROUP_CONCAT(EVENT_OBJECT_TABLE ORDER BY EVENT_OBJECT_TABLE SEPARATOR '|') FROM information_schema.TRIGGERS
+        WHERE EVENT_OBJECT_SCHEMA = DATABASE() AND TRIGGER_NAME NOT LIKE 'nemcon\\_%' AND (IFNULL(ACTION_STATEMENT, '') = '' OR CONVERT(ACTION_STATEMENT USING utf8mb4) COLLATE utf8mb4_bin REGEXP any_name)));
+  UNTIL LENGTH(earlier) >= LENGTH(CONCAT(written, '|', called)) END REPEAT;
+  SET SESSION group_concat_max_len = length_before;
+END
+;;
 CREATE OR REPLACE FUNCTION nemcon_manifest (the_table VARCHAR(64) CHARACTER SET utf8mb3 COLLATE utf8mb3_bin) RETURNS CHAR(32) READS SQL DATA SQL SECURITY DEFINER
 BEGIN
   DECLARE columns_now, keys_now, parents_now, triggers_now CHAR(32);
@@ -1322,18 +1034,24 @@ BEGIN
   RETURN MD5(CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now));
 END
 ;;
-CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT 'c02ffa1c' MODIFIES SQL DATA SQL SECURITY DEFINER
+CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '6ff10cfc' MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
-  SELECT IFNULL((SELECT GROUP_CONCAT(g.name COLLATE utf8mb4_bin SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
-      (SELECT GROUP_CONCAT(DISTINCT l.name SEPARATOR ', ') FROM information_schema.REFERENTIAL_CONSTRAINTS r
-  JOIN nemcon_left_out l ON BINARY l.name = BINARY r.TABLE_NAME
-  JOIN nemcon_guarded_table g ON BINARY g.name = BINARY r.REFERENCED_TABLE_NAME
-  WHERE r.CONSTRAINT_SCHEMA = DATABASE() AND r.UNIQUE_CONSTRAINT_SCHEMA = DATABASE())),
-    (SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR ', ') FROM (SELECT t.TABLE_NAME FROM information_schema.TABLES t WHERE t.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')
+  DECLARE new_tables, written, called MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+  SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR ', ') INTO new_tables FROM (SELECT t.TABLE_NAME FROM information_schema.TABLES t WHERE t.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')
   AND (t.TABLE_NAME NOT LIKE 'nemcon\\_%' OR t.TABLE_NAME = 'nemcon_outbox')
   AND NOT EXISTS (SELECT 1 FROM nemcon_guarded_table g WHERE g.name = t.TABLE_NAME)
-  AND NOT EXISTS (SELECT 1 FROM nemcon_left_out l WHERE l.name = t.TABLE_NAME)) d),
-    FALSE;
+  AND NOT EXISTS (SELECT 1 FROM nemcon_left_out l WHERE l.name = t.TABLE_NAME)) d;
+  IF new_tables IS NOT NULL THEN
+    CALL nemcon_reaching(written, called);
+  END IF;
+  SELECT IFNULL((SELECT GROUP_CONCAT(g.name COLLATE utf8mb4_bin SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
+      IF(EXISTS (SELECT 1 FROM nemcon_left_out), (SELECT GROUP_CONCAT(DISTINCT l.name SEPARATOR ', ') FROM information_schema.REFERENTIAL_CONSTRAINTS r
+  JOIN nemcon_left_out l ON BINARY l.name = BINARY r.TABLE_NAME
+  JOIN nemcon_guarded_table g ON BINARY g.name = BINARY r.REFERENCED_TABLE_NAME
+  WHERE r.CONSTRAINT_SCHEMA = DATABASE() AND r.UNIQUE_CONSTRAINT_SCHEMA = DATABASE()), NULL)),
+    new_tables,
+    FALSE,
+    written, called;
   COMMIT;
   SAVEPOINT nemcon;
 END
