@@ -35,7 +35,7 @@
     <module>tm/server</module>
     <module>tm/rocksdb-takeover</module>
     <module>participant-agent</module>
-    <module>xa-adapters</module>
+    <module>xa-adapters/jdbc</module>
     <module>xa-adapters/messages</module>
     <module>xa-adapters/servlet</module>
     <module>xa-adapters/services</module>
@@ -125,6 +125,8 @@
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-xa-adapters</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-kafka</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-admin</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-daemon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-servlet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-services</artifactId><version>${project.version}</version></dependency>
@@ -335,16 +337,20 @@
       <id>everything</id>
       <activation><property><name>!skipTests</name></property></activation>
       <modules>
-        <module>tm/simulation</module>
+        <module>tm/testing/simulation</module>
+        <module>tm/admin</module>
+        <module>tm/daemon</module>
         <module>tm/cli</module>
+        <module>tm/testing/harness</module>
         <module>samples</module>
-        <module>samples/torture</module>
+        <module>tm/testing/acceptance/product</module>
+        <module>tm/testing/torture</module>
         <module>tm/distribution</module>
-        <module>samples/benchmarks</module>
+        <module>tm/testing/benchmarks</module>
         <module>samples/frameworks</module>
-        <module>samples/services</module>
-        <module>samples/spring-boot</module>
-        <module>samples/spring-boot-4</module>
+        <module>tm/testing/acceptance/services</module>
+        <module>tm/testing/acceptance/spring-boot</module>
+        <module>tm/testing/acceptance/spring-boot-4</module>
       </modules>
     </profile>
     <profile>
@@ -409,7 +415,7 @@
     <profile>
       <id>long</id>
       <modules>
-        <module>samples/services-boot-4</module>
+        <module>tm/testing/acceptance/services-boot-4</module>
       </modules>
       <properties>
         <groups>long</groups>

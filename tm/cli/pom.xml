@@ -11,30 +11,11 @@
   </parent>
   <artifactId>nemcon-cli</artifactId>
   <name>Nemcon: command line</name>
-  <description>What an installation runs: node, agent, operators' commands.</description>
+  <description>The commands of an installation.</description>
   <properties><module.name>io.nemcon.cli</module.name></properties>
 
   <dependencies>
-    <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-xa-adapters</artifactId></dependency>
-    <dependency>
-      <groupId>io.nemcon</groupId><artifactId>nemcon-messages</artifactId>
-      <!-- The pool of connections, which only applications need. -->
-      <exclusions><exclusion><groupId>org.messaginghub</groupId><artifactId>pooled-jms</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-server</artifactId></dependency>
-    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>1.17.2</version>
-      <!-- Only for Prometheus' binary format, with a Protobuf of its own. -->
-      <exclusions><exclusion><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-formats</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>1.7.0</version></dependency>
-    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.5</version><scope>test</scope></dependency>
+    <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-daemon</artifactId></dependency>
   </dependencies>
 
   <build>
@@ -54,5 +35,19 @@
         <targetPath>META-INF</targetPath>
       </resource>
     </resources>
+    <plugins>
+      <plugin>
+        <!-- OperatedNode, against which the tests of the HTTP API and of the commands run. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>generate-test-sources</phase>
+            <goals><goal>add-test-source</goal></goals>
+            <configuration><sources><source>../daemon/src/fixtures/java</source></sources></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 </project>

@@ -37,6 +37,10 @@
       <groupId>io.nemcon</groupId><artifactId>nemcon-samples</artifactId><version>${project.version}</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.nemcon</groupId><artifactId>nemcon-harness</artifactId><version>${project.version}</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <!-- Compares the API with that of releases. Its other dependencies are for reports. -->
     <dependency>

@@ -11,6 +11,7 @@
       <fileMode>0644</fileMode>
       <excludes>
         <exclude>io.nemcon:nemcon-samples</exclude>
+        <exclude>io.nemcon:nemcon-harness</exclude>
         <exclude>io.nemcon:nemcon-log-takeover</exclude>
         <exclude>org.rocksdb:rocksdbjni</exclude>
       </excludes>
@@ -20,7 +21,7 @@
       <outputDirectory>demo</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
       <fileMode>0644</fileMode>
-      <includes><include>io.nemcon:nemcon-samples</include></includes>
+      <includes><include>io.nemcon:nemcon-samples</include><include>io.nemcon:nemcon-harness</include></includes>
     </dependencySet>
   </dependencySets>
   <fileSets>

@@ -2,7 +2,7 @@ package io.nemcon.samples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nemcon.samples.harness.CommandRun;
+import io.nemcon.harness.CommandRun;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 

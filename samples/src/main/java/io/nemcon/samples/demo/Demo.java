@@ -1,18 +1,18 @@
 package io.nemcon.samples.demo;
 
 import io.nemcon.client.DecidedBy;
+import io.nemcon.harness.Screen;
+import io.nemcon.harness.Teardown;
+import io.nemcon.harness.database.BankDatabase;
+import io.nemcon.harness.database.BankDatabases;
+import io.nemcon.harness.database.BankLogin;
+import io.nemcon.harness.database.DatabaseKind;
+import io.nemcon.harness.database.H2Databases;
+import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.samples.demo.app.TransferConfig;
 import io.nemcon.samples.demo.bank.AppNotes;
 import io.nemcon.samples.demo.bank.BankVerdict;
 import io.nemcon.samples.demo.bank.Verifier;
-import io.nemcon.samples.harness.Screen;
-import io.nemcon.samples.harness.Teardown;
-import io.nemcon.samples.harness.database.BankDatabase;
-import io.nemcon.samples.harness.database.BankDatabases;
-import io.nemcon.samples.harness.database.BankLogin;
-import io.nemcon.samples.harness.database.DatabaseKind;
-import io.nemcon.samples.harness.database.H2Databases;
-import io.nemcon.samples.harness.database.ServerDatabases;
 import io.nemcon.xa.spi.Mode;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package io.nemcon.samples.demo;
 
 import io.nemcon.cli.context.SecurityOptions;
 import io.nemcon.client.DecidedBy;
+import io.nemcon.harness.FolderRun;
+import io.nemcon.harness.ModeFlags;
+import io.nemcon.harness.QuietLogs;
+import io.nemcon.harness.Screen;
 import io.nemcon.samples.demo.DemoOptions.Db;
 import io.nemcon.samples.demo.DemoOptions.Kill;
-import io.nemcon.samples.harness.FolderRun;
-import io.nemcon.samples.harness.ModeFlags;
-import io.nemcon.samples.harness.QuietLogs;
-import io.nemcon.samples.harness.Screen;
 import io.nemcon.wire.WireEndpoint;
 import java.io.PrintWriter;
 import java.util.List;

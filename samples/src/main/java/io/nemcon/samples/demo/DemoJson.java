@@ -1,8 +1,8 @@
 package io.nemcon.samples.demo;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.nemcon.harness.OneLineJson;
 import io.nemcon.samples.demo.bank.BankVerdict;
-import io.nemcon.samples.harness.OneLineJson;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

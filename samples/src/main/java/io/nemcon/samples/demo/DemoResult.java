@@ -1,9 +1,9 @@
 package io.nemcon.samples.demo;
 
+import io.nemcon.harness.ToldOutcome;
 import io.nemcon.samples.demo.bank.AppNotes;
 import io.nemcon.samples.demo.bank.BankVerdict;
 import io.nemcon.samples.demo.bank.Note;
-import io.nemcon.samples.harness.ToldOutcome;
 import io.nemcon.xa.spi.Mode;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.nemcon.samples.demo;
 
-import io.nemcon.samples.harness.group.GroupLogin;
-import io.nemcon.samples.harness.group.WireEndpoints;
+import io.nemcon.harness.group.GroupLogin;
+import io.nemcon.harness.group.WireEndpoints;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireSecurity;
 import java.nio.file.Path;

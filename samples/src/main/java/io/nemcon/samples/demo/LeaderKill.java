@@ -1,8 +1,8 @@
 package io.nemcon.samples.demo;
 
+import io.nemcon.harness.ToldOutcome;
 import io.nemcon.samples.demo.bank.AppNotes;
 import io.nemcon.samples.demo.bank.Note;
-import io.nemcon.samples.harness.ToldOutcome;
 import java.util.List;
 import java.util.OptionalLong;
 

@@ -1,7 +1,7 @@
 package io.nemcon.samples.demo;
 
-import io.nemcon.samples.harness.Screen;
-import io.nemcon.samples.harness.database.BankDatabases;
+import io.nemcon.harness.Screen;
+import io.nemcon.harness.database.BankDatabases;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

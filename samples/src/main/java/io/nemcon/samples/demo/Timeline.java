@@ -1,10 +1,10 @@
 package io.nemcon.samples.demo;
 
+import io.nemcon.harness.Screen;
+import io.nemcon.harness.database.BankDatabases;
+import io.nemcon.harness.group.TmNodeProcess;
+import io.nemcon.harness.process.ChildProcess;
 import io.nemcon.samples.demo.bank.AppNotes;
-import io.nemcon.samples.harness.Screen;
-import io.nemcon.samples.harness.database.BankDatabases;
-import io.nemcon.samples.harness.group.TmNodeProcess;
-import io.nemcon.samples.harness.process.ChildProcess;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.nemcon.samples.demo;
 
+import io.nemcon.harness.process.ChildProcess;
+import io.nemcon.harness.process.CountedProcess;
+import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.harness.process.ParentPipe;
 import io.nemcon.samples.demo.app.TransferApp;
 import io.nemcon.samples.demo.app.TransferConfig;
 import io.nemcon.samples.demo.bank.AppNotes;
-import io.nemcon.samples.harness.process.ChildProcess;
-import io.nemcon.samples.harness.process.CountedProcess;
-import io.nemcon.samples.harness.process.JvmLaunch;
-import io.nemcon.samples.harness.process.ParentPipe;
 import java.io.IOException;
 import java.nio.file.Path;
 

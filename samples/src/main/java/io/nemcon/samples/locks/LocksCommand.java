@@ -1,10 +1,10 @@
 package io.nemcon.samples.locks;
 
-import io.nemcon.samples.harness.database.BankServer;
-import io.nemcon.samples.harness.database.DatabaseKind;
-import io.nemcon.samples.harness.group.TmGroup;
-import io.nemcon.samples.harness.process.Signals;
-import io.nemcon.samples.harness.process.TalkingProcess;
+import io.nemcon.harness.database.BankServer;
+import io.nemcon.harness.database.DatabaseKind;
+import io.nemcon.harness.group.TmGroup;
+import io.nemcon.harness.process.Signals;
+import io.nemcon.harness.process.TalkingProcess;
 import io.nemcon.samples.stage.SampleProcess;
 import io.nemcon.samples.stage.SampleStage;
 import io.nemcon.samples.stage.SampleTask;

@@ -4,7 +4,7 @@ import com.sun.net.httpserver.Filter;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.nemcon.client.Nemcon;
-import io.nemcon.samples.harness.database.BankLogin;
+import io.nemcon.harness.database.BankLogin;
 import io.nemcon.xa.NemconDataSource;
 import java.io.IOException;
 import java.net.InetAddress;

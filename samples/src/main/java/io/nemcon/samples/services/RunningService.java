@@ -1,9 +1,9 @@
 package io.nemcon.samples.services;
 
-import io.nemcon.samples.harness.process.ChildProcess;
-import io.nemcon.samples.harness.process.JvmLaunch;
-import io.nemcon.samples.harness.process.RecordFile;
-import io.nemcon.samples.harness.process.TalkingProcess;
+import io.nemcon.harness.process.ChildProcess;
+import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.harness.process.RecordFile;
+import io.nemcon.harness.process.TalkingProcess;
 import io.nemcon.samples.stage.SampleConfig;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.nemcon.samples.services;
 
-import io.nemcon.samples.harness.Teardown;
-import io.nemcon.samples.harness.database.BankLogin;
-import io.nemcon.samples.harness.database.BankServer;
-import io.nemcon.samples.harness.database.DatabaseKind;
-import io.nemcon.samples.harness.database.PlainSql;
-import io.nemcon.samples.harness.group.AgentProcess;
-import io.nemcon.samples.harness.group.TmGroup;
-import io.nemcon.samples.harness.process.JvmLaunch;
+import io.nemcon.harness.Teardown;
+import io.nemcon.harness.database.BankLogin;
+import io.nemcon.harness.database.BankServer;
+import io.nemcon.harness.database.DatabaseKind;
+import io.nemcon.harness.database.PlainSql;
+import io.nemcon.harness.group.AgentProcess;
+import io.nemcon.harness.group.TmGroup;
+import io.nemcon.harness.process.JvmLaunch;
 import io.nemcon.samples.stage.SampleConfig;
 import java.io.IOException;
 import java.net.URI;

@@ -2,7 +2,7 @@ package io.nemcon.samples.stage;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
-import io.nemcon.samples.harness.database.BankLogin;
+import io.nemcon.harness.database.BankLogin;
 import java.time.Duration;
 
 /**

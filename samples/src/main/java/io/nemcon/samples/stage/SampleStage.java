@@ -1,12 +1,12 @@
 package io.nemcon.samples.stage;
 
-import io.nemcon.samples.harness.Screen;
-import io.nemcon.samples.harness.Teardown;
-import io.nemcon.samples.harness.database.BankServer;
-import io.nemcon.samples.harness.group.TmGroup;
-import io.nemcon.samples.harness.process.ChildProcess;
-import io.nemcon.samples.harness.process.JvmLaunch;
-import io.nemcon.samples.harness.process.TalkingProcess;
+import io.nemcon.harness.Screen;
+import io.nemcon.harness.Teardown;
+import io.nemcon.harness.database.BankServer;
+import io.nemcon.harness.group.TmGroup;
+import io.nemcon.harness.process.ChildProcess;
+import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.harness.process.TalkingProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,8 +1,8 @@
 package io.nemcon.samples.stage;
 
-import io.nemcon.samples.harness.FolderRun;
-import io.nemcon.samples.harness.QuietLogs;
-import io.nemcon.samples.harness.Screen;
+import io.nemcon.harness.FolderRun;
+import io.nemcon.harness.QuietLogs;
+import io.nemcon.harness.Screen;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package io.nemcon.samples.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nemcon.samples.harness.CommandRun;
+import io.nemcon.harness.CommandRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,11 +3,11 @@ package io.nemcon.samples.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.harness.CommandRun;
+import io.nemcon.harness.Screen;
+import io.nemcon.harness.group.TmGroup;
+import io.nemcon.harness.group.WireEndpoints;
 import io.nemcon.samples.NemconCommand;
-import io.nemcon.samples.harness.CommandRun;
-import io.nemcon.samples.harness.Screen;
-import io.nemcon.samples.harness.group.TmGroup;
-import io.nemcon.samples.harness.group.WireEndpoints;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireSecurity;
 import java.io.IOException;

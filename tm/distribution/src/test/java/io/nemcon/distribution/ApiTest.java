@@ -151,6 +151,7 @@ class ApiTest {
                 .map(module -> CHECKOUT.resolve(module.group(1)))
                 .filter(folder -> Files.isDirectory(folder.resolve("src/main/java")))
                 .filter(folder -> !folder.startsWith(CHECKOUT.resolve("samples")))
+                .filter(folder -> !folder.startsWith(CHECKOUT.resolve("tm/testing")))
                 .toList();
     }
 

@@ -75,7 +75,7 @@ class ArchiveTest {
                         .contains(name.replaceFirst("^(nemcon|netty|logback)-.*", "$1")
                                 .replaceFirst("-\\d.*", "")
                                 .replace("nemcon", "Nemcon")));
-        assertThat(files("demo")).singleElement().asString().startsWith("nemcon-samples");
+        assertThat(files("demo")).hasSize(2).allMatch(name -> name.matches("nemcon-(samples|harness).*"));
     }
 
     private static List<String> files(String of) throws IOException {

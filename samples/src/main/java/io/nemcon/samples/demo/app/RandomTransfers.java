@@ -1,11 +1,11 @@
 package io.nemcon.samples.demo.app;
 
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.TransactionCalls;
+import io.nemcon.harness.database.BankDatabase;
 import io.nemcon.samples.demo.bank.Note;
 import io.nemcon.samples.demo.bank.TellFile;
-import io.nemcon.samples.harness.ToldOutcome;
-import io.nemcon.samples.harness.TransactionCalls;
-import io.nemcon.samples.harness.database.BankDatabase;
 import jakarta.transaction.NotSupportedException;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionSynchronizationRegistry;

@@ -1,13 +1,13 @@
 package io.nemcon.samples.demo.app;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.harness.Counts;
+import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.database.BankLogin;
+import io.nemcon.harness.process.ChildMain;
+import io.nemcon.harness.process.CountedProcess;
+import io.nemcon.harness.process.ParentPipe;
 import io.nemcon.samples.demo.bank.TellFile;
-import io.nemcon.samples.harness.Counts;
-import io.nemcon.samples.harness.ToldOutcome;
-import io.nemcon.samples.harness.database.BankLogin;
-import io.nemcon.samples.harness.process.ChildMain;
-import io.nemcon.samples.harness.process.CountedProcess;
-import io.nemcon.samples.harness.process.ParentPipe;
 import io.nemcon.xa.NemconDataSource;
 import jakarta.transaction.NotSupportedException;
 import jakarta.transaction.SystemException;

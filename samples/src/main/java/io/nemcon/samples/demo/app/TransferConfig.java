@@ -1,8 +1,8 @@
 package io.nemcon.samples.demo.app;
 
 import io.nemcon.client.DecidedBy;
-import io.nemcon.samples.harness.database.BankLogin;
-import io.nemcon.samples.harness.group.GroupLogin;
+import io.nemcon.harness.database.BankLogin;
+import io.nemcon.harness.group.GroupLogin;
 import java.nio.file.Path;
 
 /**

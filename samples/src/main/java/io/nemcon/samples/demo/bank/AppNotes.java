@@ -1,8 +1,8 @@
 package io.nemcon.samples.demo.bank;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.samples.harness.LineFile;
-import io.nemcon.samples.harness.ToldOutcome;
+import io.nemcon.harness.LineFile;
+import io.nemcon.harness.ToldOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.nemcon.samples.demo.bank;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.samples.harness.ToldOutcome;
+import io.nemcon.harness.ToldOutcome;
 
 /**
  * One line of an app's notes: the outcome of a transfer, and when the app was told it. Immutable.

@@ -1,7 +1,7 @@
 package io.nemcon.samples.demo.bank;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.samples.harness.LineFile;
+import io.nemcon.harness.LineFile;
 import java.io.IOException;
 import java.nio.file.Path;
 

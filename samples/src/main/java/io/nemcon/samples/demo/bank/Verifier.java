@@ -1,8 +1,8 @@
 package io.nemcon.samples.demo.bank;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.samples.harness.ToldOutcome;
-import io.nemcon.samples.harness.database.BankDatabase;
+import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.database.BankDatabase;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;

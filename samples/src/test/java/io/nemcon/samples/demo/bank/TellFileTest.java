@@ -5,7 +5,7 @@ import static io.nemcon.samples.demo.bank.BankFixture.note;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nemcon.samples.harness.ToldOutcome;
+import io.nemcon.harness.ToldOutcome;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

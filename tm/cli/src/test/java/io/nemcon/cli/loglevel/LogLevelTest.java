@@ -7,8 +7,10 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.nemcon.cli.group.LevelRequest;
 import io.nemcon.cli.http.HttpAnswer;
 import io.nemcon.cli.http.HttpAsk;
+import io.nemcon.cli.operator.LogLevelCommand;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.wire.WireCall;
 import io.nemcon.wire.WireLimits;
@@ -64,7 +66,7 @@ class LogLevelTest {
 
     @BeforeEach
     void start() {
-        loggers.getLogger(LogLevels.OURS).setLevel(Level.INFO);
+        loggers.getLogger(LevelRequest.OURS).setLevel(Level.INFO);
         node.start();
     }
 
@@ -116,7 +118,7 @@ class LogLevelTest {
 
         assertThat(run(node, "reset", "--logger", PART)).isZero();
         assertThat(level(PART)).isEqualTo(Level.INFO);
-        loggers.getLogger(LogLevels.OURS).setLevel(Level.WARN);
+        loggers.getLogger(LevelRequest.OURS).setLevel(Level.WARN);
         assertThat(level(PART)).as("it follows the logger above it again").isEqualTo(Level.WARN);
     }
 

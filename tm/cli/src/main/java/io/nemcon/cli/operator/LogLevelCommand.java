@@ -1,0 +1,197 @@
+package io.nemcon.cli.operator;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.nemcon.cli.context.GroupFlags;
+import io.nemcon.cli.group.AskFailedException;
+import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.LevelRequest;
+import io.nemcon.cli.group.LevelRow;
+import io.nemcon.cli.group.NodeStatusClient;
+import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.cli.loglevel.LogLevelService;
+import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.OperatorCommand;
+import io.nemcon.wire.WireEndpoint;
+import io.nemcon.wire.WireException;
+import io.nemcon.wire.WireStatus;
+import io.nemcon.wire.config.DurationText;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code nemcon log-level}: shows or changes what running nodes log. */
+@CommandLine.Command(
+        name = "log-level",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Shows what nodes log, or changes it for a while without a restart.",
+            "Each node in --nodes is asked by itself, with or without a leader. Its log and the group's audit"
+                    + " name who changed it, and it goes back to the level before by itself."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {"0:every node did it", "1:a node refused", "2:wrong usage", "3:a node did not answer"},
+        footer = {
+            "",
+            "Example:",
+            "  nemcon log-level debug --for 5m --nodes tm2:7650",
+            "  nemcon log-level reset --nodes tm2:7650"
+        })
+public class LogLevelCommand implements Callable<Integer> {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    enum Change {
+        trace,
+        debug,
+        info,
+        warn,
+        error,
+        reset
+    }
+
+    @Parameters(
+            paramLabel = "LEVEL",
+            arity = "0..1",
+            description = "${COMPLETION-CANDIDATES}: the new level, or back to the one before (default: only show it).")
+    private @Nullable Change change;
+
+    @Option(
+            names = "--logger",
+            paramLabel = "NAME",
+            defaultValue = LevelRequest.OURS,
+            description = "Logger to change, with all below it (default ${DEFAULT-VALUE}).")
+    private String logger = LevelRequest.OURS;
+
+    @Option(
+            names = "--for",
+            paramLabel = "TIME",
+            defaultValue = "15m",
+            description = "After this time the level goes back, 24h at most (default ${DEFAULT-VALUE}).")
+    private String length = "15m";
+
+    @Mixin
+    private AnyPerson person = new AnyPerson();
+
+    @Mixin
+    private GroupFlags group = new GroupFlags();
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Override
+    public Integer call() throws InterruptedException, IOException {
+        CommandSpec command = Objects.requireNonNull(spec);
+        Map<WireEndpoint, CompletableFuture<byte[]>> asked = new LinkedHashMap<>();
+        Map<WireEndpoint, List<LevelRow>> answers = new LinkedHashMap<>();
+        int code = CommandAnswer.DONE;
+        boolean json;
+        try (NodeStatusClient nodes = new NodeStatusClient(group.security())) {
+            json = group.isJson();
+            byte[] request = request().toBytes();
+            Duration timeout = group.timeout(PATIENCE);
+            group.endpoints()
+                    .forEach(node -> asked.put(
+                            node, nodes.call(node, LogLevelService.SERVICE, LogLevelService.LEVELS, request, timeout)));
+            for (Map.Entry<WireEndpoint, CompletableFuture<byte[]>> one : asked.entrySet()) {
+                try {
+                    answers.put(one.getKey(), LevelRow.fromBytes(one.getValue().get()));
+                } catch (ExecutionException failed) {
+                    code = Math.max(code, tell(one.getKey(), failed));
+                }
+            }
+        } catch (IllegalArgumentException | WireException bad) {
+            throw new ParameterException(command.commandLine(), String.valueOf(bad.getMessage()));
+        }
+        if (change != null && !answers.isEmpty()) {
+            note(answers.keySet(), change);
+        }
+        PrintWriter out = command.commandLine().getOut();
+        if (json) {
+            out.println(CommandAnswer.json(to -> write(to, answers)));
+        } else {
+            answers.forEach((node, rows) -> rows.forEach(row -> out.println(words(node, row))));
+        }
+        out.flush();
+        return code;
+    }
+
+    /** @throws IllegalArgumentException if an option's value can't be used */
+    private LevelRequest request() {
+        if (change == null) {
+            return LevelRequest.show();
+        }
+        Duration time = DurationText.parse(length);
+        if (time.isZero() || time.compareTo(LevelRequest.LONGEST) > 0) {
+            throw new IllegalArgumentException("--for " + length + ": up to " + LevelRequest.LONGEST.toHours() + "h");
+        }
+        return new LevelRequest(person.operator().who(), logger, change.name(), time.toMillis());
+    }
+
+    /** Notes the change in the group's audit. It is made all the same if the group can't take the note. */
+    private void note(Set<WireEndpoint> nodes, Change made) throws InterruptedException {
+        String subject = nodes.stream().map(WireEndpoint::toString).collect(Collectors.joining(","));
+        String outcome = logger + (made == Change.reset ? " is as before" : " for " + length);
+        String why;
+        try (GroupClient client = new GroupClient(group.endpoints(), group.security(), group.timeout(PATIENCE))) {
+            Command.FromOperator note =
+                    person.operator().asks(OperatorCommand.Note.of("log-level " + made, subject, true, outcome));
+            why = client.refusalOf(note, false, "the note", "nemcon audit list");
+        } catch (AskFailedException failed) {
+            why = String.valueOf(failed.getMessage());
+        }
+        if (!why.isEmpty()) {
+            CommandAnswer.say(spec, "done, but not noted in the group's audit: " + why);
+        }
+    }
+
+    /** Says why a node did not do it. Returns the exit code for that. */
+    private int tell(WireEndpoint node, ExecutionException failed) {
+        Throwable cause = failed;
+        while (cause.getCause() != null && !(cause instanceof WireException)) {
+            cause = cause.getCause();
+        }
+        WireStatus status = cause instanceof WireException wire ? wire.status() : WireStatus.UNAVAILABLE;
+        boolean refused = status == WireStatus.REFUSED || status == WireStatus.UNKNOWN_METHOD;
+        String why = status == WireStatus.UNKNOWN_METHOD
+                ? "it runs an older release, whose log level only a restart changes"
+                : String.valueOf(Objects.requireNonNull(failed.getCause()).getMessage());
+        CommandAnswer.say(spec, node + ": " + why);
+        return refused ? CommandAnswer.FAILED : CommandAnswer.NO_ANSWER;
+    }
+
+    private static String words(WireEndpoint node, LevelRow row) {
+        String level = node + "  " + row.logger() + "  " + row.level();
+        return row.leftMs() == 0
+                ? level
+                : level + " for " + LevelRow.time(row.leftMs()) + ", then "
+                        + (row.usual().isEmpty() ? "as before" : row.usual());
+    }
+
+    private static void write(JsonGenerator json, Map<WireEndpoint, List<LevelRow>> answers) throws IOException {
+        json.writeArrayFieldStart("nodes");
+        for (Map.Entry<WireEndpoint, List<LevelRow>> one : answers.entrySet()) {
+            json.writeStartObject();
+            json.writeStringField("node", one.getKey().toString());
+            LevelRow.write(json, one.getValue());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+}

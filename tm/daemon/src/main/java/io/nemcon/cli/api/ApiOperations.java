@@ -1,0 +1,148 @@
+package io.nemcon.cli.api;
+
+import static io.nemcon.cli.api.ApiOperation.get;
+import static io.nemcon.cli.api.ApiOperation.post;
+
+import io.nemcon.cli.group.AuditPage;
+import io.nemcon.cli.group.JsonText;
+import io.nemcon.cli.group.Listings;
+import io.nemcon.cli.group.LockJson;
+import io.nemcon.cli.group.Lookups;
+import io.nemcon.cli.group.Page;
+import io.nemcon.cli.group.TransactionView;
+import io.nemcon.cli.group.TxId;
+import io.nemcon.cli.http.HttpAnswer;
+import io.nemcon.core.id.LockName;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.ServiceName;
+import io.nemcon.core.protocol.Outcome;
+import io.nemcon.core.protocol.Query;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** The table of all that the API can do, except the description of itself and the stream of events. */
+final class ApiOperations {
+
+    static final String STATUS = "/status";
+
+    private ApiOperations() {}
+
+    static List<ApiOperation> all(GroupStatus status) {
+        return List.of(
+                get(STATUS, (ask, client) -> json(status.ask(client)::fields)),
+                get(
+                        "/transactions",
+                        (ask, client) -> page(Listings.transactions(client, search(ask))),
+                        "state",
+                        "app",
+                        "resource",
+                        "after",
+                        "limit"),
+                get(
+                        "/transactions/{tx}",
+                        (ask, client) -> json(TransactionView.ask(client, TxId.parse(ask.name()))::fields)),
+                get(
+                        "/incidents",
+                        (ask, client) ->
+                                page(Listings.incidents(client, ask.number("after"), ask.limit(), ask.flag("closed"))),
+                        "closed",
+                        "after",
+                        "limit"),
+                get("/incidents/{incident}", (ask, client) -> {
+                    var incident = Lookups.incident(client, ask.nameAsNumber());
+                    return json(json -> JsonText.incidentFields(json, incident));
+                }),
+                get(
+                        "/locks",
+                        (ask, client) ->
+                                page(Listings.locks(client, ask.text("prefix"), ask.text("after"), ask.limit())),
+                        "prefix",
+                        "after",
+                        "limit"),
+                get("/locks/{lock}", (ask, client) -> {
+                    var lock = Lookups.lock(client, new LockName(ask.name()));
+                    return json(json -> LockJson.fields(json, lock));
+                }),
+                get(
+                        "/waits",
+                        (ask, client) ->
+                                page(Listings.awaitedLocks(client, ask.text("prefix"), ask.text("after"), ask.limit())),
+                        "prefix",
+                        "after",
+                        "limit"),
+                get(
+                        "/elections",
+                        (ask, client) -> page(Listings.elections(client, ask.text("after"), ask.limit())),
+                        "after",
+                        "limit"),
+                get(
+                        "/services",
+                        (ask, client) ->
+                                page(Listings.services(client, ask.text("prefix"), ask.text("after"), ask.limit())),
+                        "prefix",
+                        "after",
+                        "limit"),
+                get(
+                        "/services/{service}",
+                        (ask, client) -> json(Listings.instances(
+                                client, new ServiceName(ask.name()), ask.text("after"), ask.limit())::fields),
+                        "after",
+                        "limit"),
+                get(
+                        "/resources",
+                        (ask, client) -> page(Listings.resources(client, ask.text("after"), ask.limit())),
+                        "after",
+                        "limit"),
+                get(
+                        "/resources/{resource}",
+                        (ask, client) -> json(Lookups.resourceView(client, new ResourceName(ask.name()))::fields)),
+                get(
+                        "/audit",
+                        (ask, client) -> json(AuditPage.ask(
+                                client,
+                                ask.text("who"),
+                                ask.text("what"),
+                                ask.moment("since"),
+                                ask.number("after"),
+                                ask.limit())::fields),
+                        "who",
+                        "what",
+                        "since",
+                        "after",
+                        "limit"),
+                post("/transactions/{tx}/resolve", ApiActions::resolve, "decision", "who", "why", "dryRun"),
+                post("/incidents/{incident}/close", ApiActions::close, "who", "why", "dryRun"),
+                post("/locks/{lock}/release", ApiActions::release, "who", "why", "dryRun"),
+                post("/resources/{resource}/remove", ApiActions::remove, "settled", "who", "why", "dryRun"),
+                post("/members", ApiActions::changeMembers, "verb", "node", "who", "why", "dryRun"),
+                post("/leader", ApiActions::transfer, "node", "who", "why", "dryRun"));
+    }
+
+    private static Query.Search search(ApiAsk ask) {
+        return new Query.Search(
+                ask.number("after"), ask.limit(), outcome(ask.text("state")), ask.text("app"), ask.text("resource"));
+    }
+
+    private static @Nullable Outcome outcome(String state) {
+        if (state.isEmpty()) {
+            return null;
+        }
+        try {
+            return Outcome.valueOf(state.toUpperCase(Locale.ROOT));
+        } catch (IllegalArgumentException unknown) {
+            throw new IllegalArgumentException(
+                    "'state' is one of " + Arrays.toString(Outcome.values()) + ", not '" + state + "'", unknown);
+        }
+    }
+
+    private static HttpAnswer page(Page<?> page) throws IOException {
+        return json(page::fields);
+    }
+
+    static HttpAnswer json(JsonText.Fields fields) throws IOException {
+        return HttpAnswer.json(ApiRoute.OK, JsonText.object(fields));
+    }
+}

@@ -1,0 +1,95 @@
+package io.nemcon.cli.loglevel;
+
+import ch.qos.logback.classic.LoggerContext;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import io.nemcon.cli.group.JsonText;
+import io.nemcon.cli.group.LevelRequest;
+import io.nemcon.cli.group.LevelRow;
+import io.nemcon.cli.http.HttpAnswer;
+import io.nemcon.cli.http.HttpAsk;
+import io.nemcon.cli.http.HttpRoute;
+import io.nemcon.wire.config.DurationText;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Shows and changes the log levels of a process that has no port but that for HTTP: a standing agent. A change is a
+ * POST of {@code {"level":"debug","for":"15m"}}, with {@code logger} and {@code who} if they are not the usual ones.
+ */
+public final class LogLevelRoute implements HttpRoute, AutoCloseable {
+
+    public static final String PATH = "/log-level";
+
+    private static final String SOMEBODY = "somebody at the HTTP port";
+
+    private final LogLevels levels;
+
+    public LogLevelRoute() {
+        this(new LogLevels((LoggerContext) LoggerFactory.getILoggerFactory()));
+    }
+
+    LogLevelRoute(LogLevels levels) {
+        this.levels = levels;
+    }
+
+    @Override
+    public HttpAnswer answer(HttpAsk ask) throws IOException {
+        try {
+            LevelRequest request =
+                    switch (ask.method()) {
+                        case "GET" -> LevelRequest.show();
+                        case "POST" -> request(fields(ask.body()), ask.person());
+                        default -> throw new IllegalArgumentException("it takes GET and POST");
+                    };
+            List<LevelRow> rows = levels.answer(request);
+            return HttpAnswer.json(200, JsonText.object(json -> LevelRow.write(json, rows)));
+        } catch (IllegalArgumentException bad) {
+            return HttpAnswer.json(400, JsonText.object(json -> {
+                json.writeStringField("error", bad.getMessage());
+                json.writeNumberField("exitCode", 2);
+            }));
+        }
+    }
+
+    private static LevelRequest request(Map<String, String> fields, String person) {
+        String level = fields.getOrDefault("level", "");
+        if (level.isEmpty()) {
+            throw new IllegalArgumentException("\"level\" is missing: trace, debug, info, warn, error or reset");
+        }
+        return new LevelRequest(
+                person.isEmpty() ? fields.getOrDefault("who", SOMEBODY) : person,
+                fields.getOrDefault("logger", LevelRequest.OURS),
+                level,
+                DurationText.parse(fields.getOrDefault("for", "15m")).toMillis());
+    }
+
+    private static Map<String, String> fields(byte[] body) throws IOException {
+        Map<String, String> fields = new HashMap<>();
+        try (JsonParser json = new JsonFactory().createParser(body)) {
+            if (json.nextToken() != JsonToken.START_OBJECT) {
+                throw new IllegalArgumentException("the body is no JSON object");
+            }
+            while (json.nextToken() == JsonToken.FIELD_NAME) {
+                String name = json.currentName();
+                if (json.nextToken() != JsonToken.VALUE_STRING) {
+                    throw new IllegalArgumentException("\"" + name + "\" is no text");
+                }
+                fields.put(name, json.getText());
+            }
+            return fields;
+        } catch (JsonProcessingException damaged) {
+            throw new IllegalArgumentException("the body is no JSON: " + damaged.getOriginalMessage(), damaged);
+        }
+    }
+
+    @Override
+    public void close() {
+        levels.close();
+    }
+}

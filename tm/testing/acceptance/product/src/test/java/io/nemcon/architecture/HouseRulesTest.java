@@ -1,0 +1,54 @@
+package io.nemcon.architecture;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.GeneralCodingRules.ACCESS_STANDARD_STREAMS;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
+import org.jspecify.annotations.NullMarked;
+
+/** Checks rules that all classes of the project keep. */
+@AnalyzeClasses(packages = "io.nemcon", importOptions = WithoutTests.class)
+class HouseRulesTest {
+
+    /** What protoc writes at each build. */
+    private static final String GENERATED = "io.nemcon.wire.proto";
+
+    @ArchTest
+    static final ArchRule nothingIsReadByJavaDeserialization = noClasses()
+            .should()
+            .dependOnClassesThat()
+            .haveFullyQualifiedName("java.io.ObjectInputStream")
+            .because("whoever can send it bytes can run code in it");
+
+    @ArchTest
+    static final ArchRule librariesDoNotPrint = noClasses()
+            .that()
+            .resideOutsideOfPackages("io.nemcon.samples..", "io.nemcon.harness..", "io.nemcon..cli..")
+            .should(ACCESS_STANDARD_STREAMS)
+            .because("standard output belongs to the application, and what happened belongs in its log");
+
+    @ArchTest
+    static final ArchRule everyPackageIsExplainedAndNullMarked = classes()
+            .that()
+            .resideOutsideOfPackage(GENERATED)
+            .should(liveInAPackageWithNullMarkedPackageInfo())
+            .because("nullness is checked only where it is declared, and a reader starts at package-info.java");
+
+    private static ArchCondition<JavaClass> liveInAPackageWithNullMarkedPackageInfo() {
+        return new ArchCondition<>("live in a package whose package-info.java says @NullMarked") {
+            @Override
+            public void check(JavaClass type, ConditionEvents events) {
+                boolean holds = type.getPackage().isAnnotatedWith(NullMarked.class);
+                events.add(new SimpleConditionEvent(
+                        type, holds, type.getName() + " lives in " + type.getPackageName() + ", which is not marked"));
+            }
+        };
+    }
+}

@@ -1,0 +1,70 @@
+package io.nemcon.architecture;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+
+/**
+ * The arrows between modules and packages.
+ *
+ * <pre>
+ * core &lt;- node &lt;-+- client &lt;- agent &lt;- xa &lt;-+- daemon &lt;- cli &lt;- harness &lt;- samples &lt;- torture &lt;- benchmarks
+ * core &lt;- wire &lt;-+- server &lt;----------- admin &lt;-+
+ * </pre>
+ *
+ * <p>{@link TestEquipmentTest} holds the last two, which are no libraries.
+ */
+@AnalyzeClasses(packages = "io.nemcon", importOptions = WithoutTests.class)
+class ModulesTest {
+
+    @ArchTest
+    static final ArchRule packagesImportEachOtherInNoCircle = slices().matching("io.nemcon.(**)")
+            .should()
+            .beFreeOfCycles()
+            .because("packages in a circle can only be understood, tested and changed all at once");
+
+    @ArchTest
+    static final ArchRule modulesImportAlongTheArrowsOnly = layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .layer("core")
+            .definedBy("io.nemcon.core..")
+            .layer("node")
+            .definedBy("io.nemcon.node..")
+            .layer("wire")
+            .definedBy("io.nemcon.wire..")
+            .layer("client")
+            .definedBy("io.nemcon.client..")
+            .layer("server")
+            .definedBy(resideInAPackage("io.nemcon.server..").and(resideOutsideOfPackage("io.nemcon.server.cli..")))
+            .layer("agent")
+            .definedBy("io.nemcon.agent", "io.nemcon.agent.internal..", "io.nemcon.agent.outbox")
+            .layer("xa")
+            .definedBy("io.nemcon.xa..", "io.nemcon.jms..")
+            .layer("cli")
+            .definedBy("io.nemcon.cli..", "io.nemcon.agent.cli..", "io.nemcon.server.cli..")
+            .layer("samples")
+            .definedBy("io.nemcon.samples..", "io.nemcon.harness..")
+            .whereLayer("core")
+            .mayNotAccessAnyLayer()
+            .whereLayer("node")
+            .mayOnlyAccessLayers("core")
+            .whereLayer("wire")
+            .mayOnlyAccessLayers("core")
+            .whereLayer("client")
+            .mayOnlyAccessLayers("core", "node", "wire")
+            .whereLayer("server")
+            .mayOnlyAccessLayers("core", "node", "wire")
+            .whereLayer("agent")
+            .mayOnlyAccessLayers("core", "node", "wire", "client")
+            .whereLayer("xa")
+            .mayOnlyAccessLayers("core", "node", "client", "agent")
+            .whereLayer("samples")
+            .mayNotBeAccessedByAnyLayer()
+            .ensureAllClassesAreContainedInArchitecture()
+            .because("an application links no server, a server no client, and the core can be tested without either");
+}

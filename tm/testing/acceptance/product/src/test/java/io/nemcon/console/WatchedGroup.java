@@ -1,0 +1,52 @@
+package io.nemcon.console;
+
+import io.nemcon.harness.group.GroupLaunch;
+import io.nemcon.harness.group.TmGroup;
+import io.nemcon.harness.group.TmNodeProcess;
+import io.nemcon.harness.group.WireEndpoints;
+import io.nemcon.wire.WireEndpoint;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** Three nodes, each a process with an HTTP port. */
+record WatchedGroup(TmGroup nodes, List<WireEndpoint> http) implements AutoCloseable {
+
+    private static final int SIZE = 3;
+
+    static WatchedGroup start(Path folder) throws IOException, InterruptedException {
+        List<WireEndpoint> http = WireEndpoints.free(SIZE);
+        GroupLaunch launch = GroupLaunch.of(SIZE)
+                .withSettings(node -> Map.of(
+                        "http.listen", http.get(node).toString(),
+                        "raft.electionTimeout", "1s",
+                        "raft.maxElectionDelay", "500ms"));
+        return new WatchedGroup(TmGroup.start(folder, launch), http);
+    }
+
+    /** Starts the nodes that do not run. */
+    void heal() throws IOException {
+        for (TmNodeProcess node : nodes.nodes()) {
+            node.startAgain();
+        }
+    }
+
+    TmNodeProcess leader() throws IOException, InterruptedException {
+        return nodes.awaitLeader();
+    }
+
+    TmNodeProcess follower() throws IOException, InterruptedException {
+        return nodes.otherThan(leader());
+    }
+
+    /** Returns the address of a node's console. */
+    String console(TmNodeProcess node) {
+        return "http://" + http.get(nodes.nodes().indexOf(node)) + "/";
+    }
+
+    @Override
+    public void close() {
+        nodes.close();
+    }
+}

@@ -1,0 +1,57 @@
+package io.nemcon.benchmarks.crash;
+
+import io.nemcon.benchmarks.load.LoadCrew;
+import io.nemcon.benchmarks.load.TimedLoop;
+import io.nemcon.benchmarks.load.TimedTransactions;
+import io.nemcon.benchmarks.system.Bank;
+import io.nemcon.benchmarks.system.SystemName;
+import io.nemcon.benchmarks.system.SystemUnderTest;
+import io.nemcon.harness.process.ChildMain;
+import io.nemcon.harness.process.ParentPipe;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
+
+/** Main class of an application that works until it is killed. Without threads it only recovers what others left. */
+public final class CrashApp {
+
+    /** Said once it works, or recovers. */
+    static final String READY = "ready";
+
+    /**
+     * Settings of the process, which it reads from a file.
+     *
+     * @param folder for the system's log
+     * @param endpoints of the group, for a system that needs one
+     */
+    record Config(
+            SystemName system,
+            int threads,
+            Path folder,
+            @Nullable String endpoints,
+            Bank bank) {}
+
+    private CrashApp() {}
+
+    /** @param arguments the file of a {@link Config} */
+    public static void main(String[] arguments) {
+        ChildMain.run(arguments, Config.class, CrashApp::run);
+    }
+
+    private static void run(Config config) throws Exception {
+        SystemUnderTest system =
+                config.system().open(config.folder(), config.endpoints(), Math.max(1, config.threads()));
+        if (config.threads() == 0) {
+            system.recover(config.bank());
+        }
+        List<TimedLoop> loops = new ArrayList<>();
+        for (int i = 0; i < config.threads(); i++) {
+            loops.add(new TimedTransactions(system.transfers(config.bank())));
+        }
+        LoadCrew.start(loops);
+        ParentPipe.say(READY);
+        new CountDownLatch(1).await(); // until it is killed, or its parent has gone
+    }
+}

@@ -1,0 +1,94 @@
+package io.nemcon.benchmarks.crash;
+
+import io.nemcon.benchmarks.bank.BankServers;
+import io.nemcon.benchmarks.bank.LeftBranches;
+import io.nemcon.benchmarks.load.MeasuringProcess;
+import io.nemcon.benchmarks.result.CrashRow;
+import io.nemcon.harness.Teardown;
+import io.nemcon.harness.database.DatabaseKind;
+import io.nemcon.harness.group.TmGroup;
+import io.nemcon.harness.process.ChildProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One case, with databases and TM nodes of its own. Used by one thread.
+ *
+ * @param threads of the application that is killed
+ * @param seconds that it works before
+ * @param maxWait how long somebody may take to clean up
+ * @param folder of this case alone
+ */
+public record CrashRun(
+        CrashCase crash,
+        int threads,
+        int seconds,
+        Duration maxWait,
+        Path folder,
+        Teardown teardown,
+        Consumer<String> talk) {
+
+    private static final int NODES = 3;
+    private static final int SPARE_CONNECTIONS = 20;
+    private static final String VICTIM = "victim";
+    private static final String RECOVERING = "recovering";
+    private static final long POLL_MS = 10;
+    private static final Duration GONE_TIMEOUT = Duration.ofSeconds(30);
+
+    public CrashRow run() throws IOException, SQLException, InterruptedException {
+        BankServers servers = BankServers.start(
+                DatabaseKind.POSTGRESQL, folder, threads + SPARE_CONNECTIONS, Duration.ZERO, false, teardown);
+        String endpoints = null;
+        if (crash.system().needsGroup()) {
+            TmGroup group = teardown.add(TmGroup.start(folder, NODES, MeasuringProcess.JVM));
+            endpoints = group.endpoints();
+            // Before the kill: somebody else is there already.
+            start(RECOVERING, 0, servers, endpoints, folder.resolve("other"));
+        }
+        Path log = folder.resolve("log");
+        ChildProcess victim = start(VICTIM, threads, servers, endpoints, log);
+        Thread.sleep(Duration.ofSeconds(seconds).toMillis());
+        long killedNs = System.nanoTime();
+        victim.kill();
+        int inDoubt = inDoubtOnceGone(servers);
+        talk.accept(crash + ": killed, " + inDoubt + " branches in doubt; to recover: " + crash.whoRecovers());
+        if (crash.disk() != CrashCase.Disk.NONE) {
+            Path disk = crash.disk() == CrashCase.Disk.KEPT ? log : folder.resolve("new-disk");
+            start(RECOVERING, 0, servers, null, disk);
+        }
+        Long emptyMs = LeftBranches.awaitNone(servers.databases(), killedNs, maxWait, talk);
+        return new CrashRow(
+                crash.system().toString(),
+                crash.disk().toString(),
+                inDoubt,
+                emptyMs,
+                servers.databases().prepared(),
+                servers.surplus());
+    }
+
+    private ChildProcess start(String name, int working, BankServers servers, @Nullable String endpoints, Path log)
+            throws IOException {
+        CrashApp.Config config = new CrashApp.Config(crash.system(), working, log, endpoints, servers.bank(name));
+        return teardown.add(ChildProcess.start(name, folder, MeasuringProcess.JVM, CrashApp.class, config))
+                .awaitLine(CrashApp.READY);
+    }
+
+    /** Counted when its last connection is closed: until then a PREPARE that it sent may still be carried out. */
+    private static int inDoubtOnceGone(BankServers servers) throws IOException, SQLException, InterruptedException {
+        int most = servers.databases().prepared();
+        long deadline = System.nanoTime() + GONE_TIMEOUT.toNanos();
+        while (!servers.databases().nothingLeftOf(VICTIM, Set.of())) {
+            if (System.nanoTime() > deadline) {
+                throw new IOException("a killed app still has connections after " + GONE_TIMEOUT.toSeconds() + " s");
+            }
+            Thread.sleep(POLL_MS);
+            most = Math.max(most, servers.databases().prepared());
+        }
+        return Math.max(most, servers.databases().prepared());
+    }
+}

@@ -1,0 +1,45 @@
+package io.nemcon.benchmarks.load;
+
+import io.nemcon.benchmarks.result.Json;
+import io.nemcon.harness.process.ChildProcess;
+import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.harness.process.ParentPipe;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** A process of {@link LoadMain}: it has warmed up, and rests until it is asked to measure. Used by one thread. */
+public final class LoadProcess implements AutoCloseable {
+
+    private final ChildProcess process;
+
+    private LoadProcess(ChildProcess process) {
+        this.process = process;
+    }
+
+    /**
+     * Starts it, and returns when its warm-up is over.
+     *
+     * @param folder for its own files, which must be there
+     */
+    public static LoadProcess warmedUp(LoadConfig config, Path folder, JvmLaunch launch) throws IOException {
+        return new LoadProcess(ChildProcess.start("measure-" + config.system(), folder, launch, LoadMain.class, config)
+                .awaitLine(LoadMain.WARM));
+    }
+
+    /** @throws IOException if the process ends instead; the message has its last words */
+    public LoadFigures measure(int threads) throws IOException {
+        process.tell(Integer.toString(threads));
+        return Json.read(process.awaitRestOfLine(MeasuringProcess.MEASURED), LoadFigures.class);
+    }
+
+    /** Lets it close its system and end. */
+    public void finish() throws IOException {
+        process.tell(ParentPipe.STOP);
+        process.awaitLine(MeasuringProcess.DONE);
+    }
+
+    @Override
+    public void close() {
+        process.close();
+    }
+}

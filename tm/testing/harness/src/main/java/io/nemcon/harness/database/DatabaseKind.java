@@ -1,0 +1,56 @@
+package io.nemcon.harness.database;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Database servers whose programs come from Maven's repository. */
+public enum DatabaseKind {
+    POSTGRESQL("PostgreSQL") {
+        @Override
+        public BankServer start(String name, Path folder, int clients, int branches) throws IOException {
+            return PostgresBankServer.start(name, folder, clients, branches);
+        }
+    },
+    MARIADB("MariaDB") {
+        @Override
+        public BankServer start(String name, Path folder, int clients, int branches) throws IOException {
+            return MariaDbBankServer.start(name, folder, clients);
+        }
+    };
+
+    /** The role of apps and agents on PostgreSQL. */
+    public static final String POSTGRESQL_USER = "bank";
+
+    private final String words;
+
+    DatabaseKind(String words) {
+        this.words = words;
+    }
+
+    /** Returns the name for people. */
+    public String words() {
+        return words;
+    }
+
+    /** Describes two servers of these kinds, for people. */
+    public static String describe(DatabaseKind first, DatabaseKind second) {
+        return (first == second
+                        ? "two " + first.words + " servers"
+                        : "a " + first.words + " and a " + second.words + " server")
+                + ", writes forced to disk";
+    }
+
+    /**
+     * Starts a server; tries again if another process has taken its port.
+     *
+     * @param folder for its data and its log
+     * @param clients connections that apps may open
+     * @param branches number that may be prepared at a time, in addition to those of these connections
+     */
+    public abstract BankServer start(String name, Path folder, int clients, int branches) throws IOException;
+
+    /** Starts a server in which a branch is prepared only while a connection waits for it. */
+    public BankServer start(String name, Path folder, int clients) throws IOException {
+        return start(name, folder, clients, 0);
+    }
+}

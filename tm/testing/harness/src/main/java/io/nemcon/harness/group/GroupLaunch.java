@@ -1,0 +1,46 @@
+package io.nemcon.harness.group;
+
+import io.nemcon.harness.process.JvmLaunch;
+import java.util.Map;
+import java.util.function.IntFunction;
+
+/**
+ * Launch options for the nodes of a group.
+ *
+ * @param main name of a class that takes {@code server --config FILE}
+ * @param settings more settings of each node; nodes are numbered from 0
+ */
+public record GroupLaunch(
+        int voters, int observers, JvmLaunch jvm, String main, IntFunction<Map<String, String>> settings) {
+
+    /**
+     * A name and not a class: the command line depends on the demo, and packages depend on each other in one direction
+     * only.
+     */
+    public static final String COMMAND_LINE = "io.nemcon.cli.MainCommand";
+
+    /** Returns the launch of small JVMs. */
+    public static GroupLaunch of(int voters) {
+        return new GroupLaunch(voters, 0, JvmLaunch.SMALL, COMMAND_LINE, node -> Map.of());
+    }
+
+    public GroupLaunch withObservers(int count) {
+        return new GroupLaunch(voters, count, jvm, main, settings);
+    }
+
+    public GroupLaunch with(JvmLaunch other) {
+        return new GroupLaunch(voters, observers, other, main, settings);
+    }
+
+    public GroupLaunch withMain(Class<?> other) {
+        return new GroupLaunch(voters, observers, jvm, other.getName(), settings);
+    }
+
+    public GroupLaunch withSettings(IntFunction<Map<String, String>> ofNode) {
+        return new GroupLaunch(voters, observers, jvm, main, ofNode);
+    }
+
+    int nodes() {
+        return voters + observers;
+    }
+}

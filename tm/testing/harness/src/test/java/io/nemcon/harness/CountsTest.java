@@ -1,0 +1,21 @@
+package io.nemcon.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nemcon.harness.process.CountedProcess;
+import org.junit.jupiter.api.Test;
+
+class CountsTest {
+
+    @Test
+    void whatAnAppSaysIsWhatTheDemoReads() {
+        Counts counts = Counts.NONE
+                .plus(ToldOutcome.COMMITTED)
+                .plus(ToldOutcome.COMMITTED)
+                .plus(ToldOutcome.ROLLED_BACK)
+                .plus(ToldOutcome.UNKNOWN);
+
+        assertThat(Counts.parse(counts.line())).isEqualTo(new Counts(2, 1, 1));
+        assertThat(Counts.parse(CountedProcess.READY)).isNull();
+    }
+}

@@ -1,0 +1,26 @@
+package io.nemcon.torture;
+
+import io.nemcon.harness.database.DatabaseKind;
+
+/** The databases to use; named as typed on the command line. */
+enum Db {
+    postgres(DatabaseKind.POSTGRESQL, DatabaseKind.POSTGRESQL),
+    mixed(DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB),
+    mariadb(DatabaseKind.MARIADB, DatabaseKind.MARIADB);
+
+    private final DatabaseKind first;
+    private final DatabaseKind second;
+
+    Db(DatabaseKind first, DatabaseKind second) {
+        this.first = first;
+        this.second = second;
+    }
+
+    DatabaseKind first() {
+        return first;
+    }
+
+    DatabaseKind second() {
+        return second;
+    }
+}

@@ -1,0 +1,96 @@
+package io.nemcon.torture;
+
+import io.nemcon.client.DecidedBy;
+import io.nemcon.harness.RunFolder;
+import io.nemcon.harness.Screen;
+import io.nemcon.harness.Teardown;
+import io.nemcon.torture.matrix.Cell;
+import io.nemcon.torture.matrix.CellReport;
+import io.nemcon.torture.matrix.Choice;
+import io.nemcon.torture.matrix.Matrix;
+import io.nemcon.torture.matrix.Ways;
+import io.nemcon.torture.point.CrashPoint;
+import io.nemcon.xa.spi.Mode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** {@code nemcon torture --matrix}: runs the chosen cells, and prints the results. */
+final class MatrixRun {
+
+    private static final String AGAIN = "./nemcon torture --matrix";
+
+    private final Choice choice;
+    private final Screen progress;
+    private final Mode mode;
+    private final Set<DecidedBy> decidedBy;
+
+    /**
+     * @param mode how the databases take part
+     * @param decidedBy who may decide the apps' transactions
+     */
+    MatrixRun(Choice choice, Screen progress, Mode mode, Set<DecidedBy> decidedBy) {
+        this.decidedBy = decidedBy;
+        this.mode = mode;
+        this.choice = choice;
+        this.progress = progress;
+    }
+
+    /** Prints the cells, and the combinations that are none, with the reason. */
+    static void list(PrintWriter out, Mode mode, Set<DecidedBy> decidedBy) {
+        List<Cell> cells = Ways.cells(mode, decidedBy);
+        cells.forEach(out::println);
+        Ways.unreachable().forEach((what, why) -> out.println("no cell: " + what + ": " + why));
+        out.printf(Locale.ROOT, "%d points, %d cells%n", CrashPoint.values().length, cells.size());
+        out.flush();
+    }
+
+    /** Whether every cell that was run has passed. */
+    boolean run(boolean json, boolean keep, PrintWriter out) throws InterruptedException {
+        long beganNs = System.nanoTime();
+        List<Cell> cells = choice.cells(mode, decidedBy);
+        progress.say("Seed " + choice.seed() + ": " + cells.size() + " of "
+                + Ways.cells(mode, decidedBy).size() + " cells.");
+        CellReport report = report(cells, keep);
+        if (report == null) {
+            return false;
+        }
+        long seconds = (System.nanoTime() - beganNs) / 1_000_000_000;
+        out.println(json ? report.json(seconds) : report.inWords(seconds));
+        out.flush();
+        return report.ok();
+    }
+
+    private @Nullable CellReport report(List<Cell> cells, boolean keep) throws InterruptedException {
+        try (Teardown teardown = new Teardown()) {
+            RunFolder folder = teardown.add(RunFolder.create("nemcon-torture-", path -> {}));
+            CellReport report = null;
+            BooleanSupplier goOn = choice.untilTimeIsOver();
+            try {
+                report = new Matrix(progress::say, again(), mode).run(cells, folder.path(), goOn);
+            } catch (IOException | SQLException | RuntimeException e) {
+                if (teardown.interrupted()) {
+                    return null;
+                }
+                progress.say("nemcon torture --matrix: " + e);
+            }
+            if (keep || report == null || !report.ok()) {
+                folder.keepIf(true);
+                progress.say("Logs and databases are kept in " + folder.path());
+            }
+            return report;
+        } catch (IOException e) {
+            progress.say("nemcon torture --matrix: " + e.getMessage());
+            return null;
+        }
+    }
+
+    private String again() {
+        return AGAIN + (mode == Mode.UNDO ? " --mode undo" : "") + " --cells";
+    }
+}

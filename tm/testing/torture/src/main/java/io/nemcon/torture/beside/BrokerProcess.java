@@ -1,0 +1,145 @@
+package io.nemcon.torture.beside;
+
+import io.nemcon.harness.database.BankDatabase;
+import io.nemcon.harness.process.ChildProcess;
+import io.nemcon.harness.process.FreePorts;
+import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.harness.process.ParentPipe;
+import io.nemcon.torture.point.Parent;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.QueueBrowser;
+import jakarta.jms.Session;
+import jakarta.jms.XAConnection;
+import jakarta.jms.XASession;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import org.apache.activemq.artemis.core.config.Configuration;
+import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
+import org.apache.activemq.artemis.core.server.JournalType;
+import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.apache.activemq.artemis.jms.client.ActiveMQXAConnectionFactory;
+
+/** ActiveMQ Artemis in a process of its own, with its journal on disk. It can be killed and started again. */
+public final class BrokerProcess implements OtherSide {
+
+    /** The queue to which {@link BesideApp} sends orders. */
+    public static final String QUEUE = "orders";
+
+    private final String url;
+    private final BesideProcess process;
+
+    private BrokerProcess(String url, BesideProcess process) {
+        this.url = url;
+        this.process = process;
+    }
+
+    /** Starts it, and waits until it is ready. */
+    public static BrokerProcess start(Path folder) throws IOException, InterruptedException {
+        BrokerProcess broker = launch(folder);
+        broker.process.awaitReady();
+        return broker;
+    }
+
+    /** Starts it without waiting. */
+    static BrokerProcess launch(Path folder) throws IOException {
+        String url = "tcp://" + FreePorts.address();
+        return new BrokerProcess(
+                url,
+                new BesideProcess(life -> ChildProcess.start(
+                        "broker",
+                        folder,
+                        JvmLaunch.SMALL,
+                        BrokerProcess.class,
+                        url,
+                        folder.resolve("broker").toString())));
+    }
+
+    /** @param arguments URL and folder */
+    public static void main(String[] arguments) throws Exception {
+        Configuration configuration = new ConfigurationImpl()
+                .setSecurityEnabled(false)
+                .setJMXManagementEnabled(false)
+                .setJournalType(JournalType.NIO)
+                .setJournalFileSize(1 << 20)
+                .addAcceptorConfiguration("tcp", arguments[0]);
+        configuration.setBrokerInstance(Path.of(arguments[1]).toFile());
+        EmbeddedActiveMQ server = new EmbeddedActiveMQ();
+        server.setConfiguration(configuration);
+        server.start();
+        ParentPipe.listen(line -> {}, () -> Runtime.getRuntime().halt(1));
+        ParentPipe.say(Parent.READY);
+        Thread.currentThread().join();
+    }
+
+    public String url() {
+        return url;
+    }
+
+    @Override
+    public String address() {
+        return url;
+    }
+
+    @Override
+    public BesideProcess process() {
+        return process;
+    }
+
+    /** Sends SIGKILL. */
+    public void kill() {
+        process.kill();
+    }
+
+    /** Returns the texts of all messages in the queue, and leaves them there. */
+    public List<String> messages() throws JMSException {
+        List<String> texts = new ArrayList<>();
+        try (ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(url);
+                Connection connection = factory.createConnection();
+                Session session = connection.createSession();
+                QueueBrowser browser = session.createBrowser(session.createQueue(QUEUE))) {
+            connection.start();
+            for (Object message : Collections.list(browser.getEnumeration())) {
+                texts.add(((Message) message).getBody(String.class));
+            }
+        }
+        return texts;
+    }
+
+    /** Returns the number of prepared branches. */
+    public int prepared() throws JMSException, XAException {
+        try (ActiveMQXAConnectionFactory factory = new ActiveMQXAConnectionFactory(url);
+                XAConnection connection = factory.createXAConnection();
+                XASession session = connection.createXASession()) {
+            return session.getXAResource().recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN).length;
+        }
+    }
+
+    @Override
+    public int underWay() throws JMSException, XAException {
+        return prepared();
+    }
+
+    /** Each order is a message, or a row that was written when the message was received. */
+    @Override
+    public Map<String, List<Integer>> numbers(BankDatabase first, BankDatabase second)
+            throws JMSException, SQLException {
+        List<Integer> numbers = new ArrayList<>(Rows.of(first.plain(), BesideApp.SHIPPED));
+        messages().forEach(text -> numbers.add(Integer.valueOf(text)));
+        return Map.of("sent or received", numbers);
+    }
+
+    @Override
+    public void close() {
+        process.close();
+    }
+}

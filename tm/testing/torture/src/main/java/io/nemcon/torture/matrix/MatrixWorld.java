@@ -1,0 +1,298 @@
+package io.nemcon.torture.matrix;
+
+import io.nemcon.client.DecidedBy;
+import io.nemcon.harness.Teardown;
+import io.nemcon.harness.database.BankDatabase;
+import io.nemcon.harness.database.BankLogin;
+import io.nemcon.harness.database.DatabaseKind;
+import io.nemcon.harness.database.ServerDatabases;
+import io.nemcon.harness.group.Leaders;
+import io.nemcon.harness.group.NodeFile;
+import io.nemcon.harness.group.WireEndpoints;
+import io.nemcon.harness.process.ChildProcess;
+import io.nemcon.harness.process.FreePorts;
+import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.harness.process.RecordFile;
+import io.nemcon.node.NodeStatus;
+import io.nemcon.torture.point.CrashPoints;
+import io.nemcon.torture.point.PointApp;
+import io.nemcon.torture.point.PointConfig;
+import io.nemcon.torture.point.PointNode;
+import io.nemcon.wire.WireEndpoint;
+import io.nemcon.xa.spi.Mode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The processes of the matrix: two databases, three TM nodes, an agent, an app that runs ordered transactions, and its
+ * mate, which also has an agent and joins the app's transactions. Used for one cell after another, by one thread.
+ */
+final class MatrixWorld {
+
+    static final int ACCOUNTS = 600;
+    private static final long BALANCE_EACH = 1_000;
+    private static final int CLIENTS = 60;
+    private static final Duration LEADER_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration LOOK_EVERY = Duration.ofMillis(50);
+    private final Teardown teardown;
+    private final Path folder;
+    private final Leaders leaders;
+    private final ServerDatabases databases;
+    private final JvmLaunch launch;
+    private final Book book = new Book();
+    private final Map<WireEndpoint, MatrixProcess> nodes = new LinkedHashMap<>();
+
+    /** Port on which the mate accepts requests to join. */
+    private final int joinsAt = FreePorts.find(1).get(0);
+
+    private final MatrixProcess app;
+    private final MatrixProcess mate;
+    private final MatrixProcess agent;
+
+    /** For the next lives of apps and agents. */
+    private DecidedBy decidedBy;
+
+    /**
+     * Starts everything, and waits until it works.
+     *
+     * @param mode how the databases take part
+     * @param decidedBy who decides the apps' transactions
+     */
+    MatrixWorld(Teardown teardown, Path folder, Mode mode, DecidedBy decidedBy)
+            throws IOException, SQLException, InterruptedException {
+        this.decidedBy = decidedBy;
+        this.teardown = teardown;
+        this.folder = folder;
+        this.launch = JvmLaunch.SMALL.with(CrashPoints.jvmOption(folder));
+        this.leaders = teardown.add(new Leaders());
+        this.databases =
+                teardown.add(ServerDatabases.start(folder, CLIENTS, DatabaseKind.POSTGRESQL, DatabaseKind.POSTGRESQL));
+        for (BankDatabase bank : databases.both()) {
+            bank.create(ACCOUNTS, BALANCE_EACH);
+            if (mode == Mode.TWO_PHASE) {
+                createRefused(bank); // in undo mode a deferred constraint would have applications wait for all commits
+            }
+        }
+        if (mode == Mode.UNDO) {
+            databases.useUndoLog("account", "transfer");
+        }
+        startNodes();
+        awaitLeader();
+        this.agent = startClient("agent", true, false);
+        agent.awaitReady(); // the first agent to start, so the active one
+        this.app = startClient("app", false, false);
+        this.mate = startClient("mate", true, true);
+        awaitWhole();
+    }
+
+    /**
+     * Has apps and agents start again if somebody else is to decide their transactions. Then the agent is the active
+     * one. Nothing must be undecided.
+     *
+     * @return whether they were started again
+     */
+    boolean decideBy(DecidedBy who) throws IOException, InterruptedException {
+        if (who == decidedBy) {
+            return false;
+        }
+        decidedBy = who;
+        clients().forEach(MatrixProcess::kill);
+        agent.start();
+        agent.awaitReady();
+        awaitWhole();
+        return true;
+    }
+
+    /** Creates a table that takes no rows, and says so only when their transaction is prepared. */
+    private static void createRefused(BankDatabase bank) throws SQLException {
+        try (Connection connection = bank.plain().getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute(
+                    "CREATE TABLE refused (id INT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, account INT REFERENCES account (id) DEFERRABLE INITIALLY DEFERRED)");
+        }
+    }
+
+    private void startNodes() throws IOException {
+        List<WireEndpoint> group = WireEndpoints.free(3);
+        for (WireEndpoint endpoint : group) {
+            String name = "tm-" + (nodes.size() + 1);
+            Path config = NodeFile.write(
+                    folder,
+                    name,
+                    endpoint,
+                    group,
+                    "group.name=matrix",
+                    "raft.electionTimeout=500ms",
+                    "raft.maxElectionDelay=250ms");
+            MatrixProcess.Launch launch = (life, armed) -> {
+                List<String> arguments = new ArrayList<>(List.of(config.toString()));
+                arguments.addAll(armed);
+                return launch(name, life, PointNode.class, arguments);
+            };
+            nodes.put(endpoint, teardown.add(new MatrixProcess(name, launch, (life, line) -> {})));
+        }
+    }
+
+    private Path dataOf(String node) {
+        return folder.resolve(node);
+    }
+
+    private MatrixProcess startClient(String name, boolean hasAgent, boolean joins) throws IOException {
+        MatrixProcess.Launch launch = (life, armed) -> {
+            List<BankLogin> logins = databases.logins(life);
+            PointConfig config = new PointConfig(
+                    life,
+                    WireEndpoints.join(List.copyOf(nodes.keySet())),
+                    logins.get(0),
+                    logins.get(1),
+                    hasAgent,
+                    joins,
+                    joinsAt,
+                    decidedBy,
+                    folder.resolve(name + "-redo"));
+            Path file = folder.resolve(life + ".properties");
+            RecordFile.write(file, config);
+            List<String> arguments = new ArrayList<>(List.of(file.toString()));
+            arguments.addAll(armed);
+            return launch(name, life, PointApp.class, arguments);
+        };
+        return teardown.add(new MatrixProcess(name, launch, book::hear));
+    }
+
+    private ChildProcess launch(String name, String life, Class<?> main, List<String> arguments) throws IOException {
+        return ChildProcess.start(life, folder.resolve(name + ".log"), launch, main.getName(), arguments);
+    }
+
+    Book book() {
+        return book;
+    }
+
+    MatrixProcess app() {
+        return app;
+    }
+
+    MatrixProcess mate() {
+        return mate;
+    }
+
+    MatrixProcess agent() {
+        return agent;
+    }
+
+    List<BankDatabase> banks() {
+        return databases.both();
+    }
+
+    /** Returns a login for the first database that belongs to none of the apps. */
+    BankLogin login() {
+        return databases.login(banks().get(0), "somebody");
+    }
+
+    long money() throws SQLException {
+        return databases.money();
+    }
+
+    int prepared() throws SQLException {
+        return databases.prepared();
+    }
+
+    private List<MatrixProcess> clients() {
+        return List.of(agent, app, mate);
+    }
+
+    /** Starts dead processes, and waits until all work and one node leads. */
+    void awaitWhole() throws IOException, InterruptedException {
+        List<MatrixProcess> all =
+                Stream.concat(nodes.values().stream(), clients().stream()).toList();
+        for (MatrixProcess seat : all) {
+            seat.startIfDead();
+        }
+        for (MatrixProcess seat : all) {
+            seat.awaitReady();
+        }
+        awaitLeader();
+    }
+
+    /** Disarms all crash points. */
+    void disarmAll() throws InterruptedException {
+        for (MatrixProcess seat :
+                Stream.concat(nodes.values().stream(), clients().stream()).toList()) {
+            if (seat.isAlive()) {
+                seat.child().disarm();
+            }
+        }
+    }
+
+    /** Whether the process that began the transaction is still alive. */
+    boolean lives(MatrixTransaction entry) {
+        return clients().stream()
+                .map(seat -> seat.child().process())
+                .anyMatch(process -> process.name().equals(entry.process()) && process.isAlive());
+    }
+
+    MatrixProcess awaitLeader() throws IOException, InterruptedException {
+        return node(awaitLeaderEndpoint());
+    }
+
+    private WireEndpoint awaitLeaderEndpoint() throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + LEADER_TIMEOUT.toNanos();
+        while (true) {
+            Optional<WireEndpoint> found = leaders.find(nodes.keySet());
+            if (found.isPresent()) {
+                return found.get();
+            }
+            if (System.nanoTime() > deadline) {
+                throw new IOException("no node leads after " + LEADER_TIMEOUT.toSeconds() + " s");
+            }
+            Thread.sleep(LOOK_EVERY.toMillis());
+        }
+    }
+
+    MatrixProcess node(WireEndpoint endpoint) {
+        return Objects.requireNonNull(nodes.get(endpoint));
+    }
+
+    /** Returns the nodes that do not lead now. */
+    List<WireEndpoint> followers() throws IOException, InterruptedException {
+        WireEndpoint leader = awaitLeaderEndpoint();
+        return nodes.keySet().stream().filter(one -> !one.equals(leader)).toList();
+    }
+
+    /** Returns the leader's status of the ledger; empty if no leader answers now. */
+    Optional<NodeStatus> ledger() {
+        return leaders.leader(nodes.keySet());
+    }
+
+    /** Sends a status request to every node. */
+    void askAll() {
+        leaders.statuses(nodes.keySet());
+    }
+
+    /** Whether the node has a snapshot on disk. Recognizes it by the file name that the node uses. */
+    boolean hasSnapshot(MatrixProcess node) throws IOException {
+        try (Stream<Path> files = Files.walk(dataOf(node.name()))) {
+            return files.anyMatch(file -> file.getFileName().toString().matches("snapshot_\\d+"));
+        }
+    }
+
+    /** Describes the ends of processes that nobody had ended. */
+    List<String> obituaries() {
+        return Stream.concat(nodes.values().stream(), clients().stream())
+                .map(seat -> seat.child().process())
+                .filter(ChildProcess::endedByItself)
+                .map(ChildProcess::obituary)
+                .toList();
+    }
+}

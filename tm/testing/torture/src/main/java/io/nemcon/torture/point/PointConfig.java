@@ -1,0 +1,26 @@
+package io.nemcon.torture.point;
+
+import io.nemcon.client.DecidedBy;
+import io.nemcon.harness.database.BankLogin;
+import java.nio.file.Path;
+
+/**
+ * The configuration of a {@link PointApp}. Immutable.
+ *
+ * @param endpoints of the TM nodes, {@code host:port}, comma-separated
+ * @param hasAgent whether it registers as an agent of the two databases
+ * @param joins whether it joins transactions of others
+ * @param joinsAt port of the process that does
+ * @param decidedBy who decides its transactions
+ * @param redoFolder folder in which its agent keeps the redo log of the second database, if that has an undo log
+ */
+public record PointConfig(
+        String name,
+        String endpoints,
+        BankLogin first,
+        BankLogin second,
+        boolean hasAgent,
+        boolean joins,
+        int joinsAt,
+        DecidedBy decidedBy,
+        Path redoFolder) {}

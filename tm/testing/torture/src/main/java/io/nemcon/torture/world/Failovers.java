@@ -1,0 +1,209 @@
+package io.nemcon.torture.world;
+
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.harness.database.BankServer;
+import io.nemcon.harness.database.BaseBackup;
+import io.nemcon.harness.database.Standby;
+import io.nemcon.torture.check.Contents;
+import io.nemcon.torture.check.Loss;
+import io.nemcon.torture.plan.PlannedFault;
+import io.nemcon.torture.plan.PlannedFaultKind;
+import io.nemcon.torture.plan.Setup;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The faults that replace a server by its standby or by a backup, and what an operator does after them. They are in the
+ * lane of the databases, so no other fault strikes the server meanwhile. A round has at most one that loses commits.
+ */
+final class Failovers implements AutoCloseable {
+
+    /** Long, since other faults may keep apps, agents and the group from working. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    /** How long the operator takes for each step, while apps keep trying to work. */
+    private static final Duration OPERATOR_DELAY = Duration.ofSeconds(4);
+
+    private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    private final BankServer server;
+    private final Operator operator;
+    private volatile @Nullable Standby standby;
+    private volatile @Nullable BaseBackup backup;
+    private volatile @Nullable Loss loss;
+
+    Failovers(BankServer server, Operator operator) {
+        this.server = server;
+        this.operator = operator;
+    }
+
+    /** Starts the standby, if the set-up has one. */
+    void prepare(Setup setup) throws IOException, SQLException {
+        if (setup == Setup.SYNC_STANDBY) {
+            standby = Standby.synchronous(server);
+        } else if (setup == Setup.ASYNC_STANDBY) {
+            standby = Standby.asynchronous(server);
+        }
+    }
+
+    private Standby standby() {
+        return Objects.requireNonNull(standby, "this set-up has no standby");
+    }
+
+    /** @param apps those that die together with the server */
+    Blow blow(PlannedFault fault, List<AppSeat> apps) {
+        String victim = fault.victim();
+        return switch (fault.kind()) {
+            case STANDBY_AWAY -> new Blow(victim, this::cutOff, standby()::reconnect);
+            case STANDBY_AWAY_PROMOTED -> new Blow(victim, this::cutOff, () -> promoteSynchronous(apps));
+            case STANDBY_AWAY_CRASH_PROMOTED -> new Blow(victim, this::cutOffAndCrash, () -> promoteSynchronous(apps));
+            case LAGGING_STANDBY_PROMOTED -> new Blow(victim, this::cutOff, () -> promoteLagging(apps));
+            case BACKUP_RESTORED -> new Blow(victim, () -> backup = BaseBackup.take(server), () -> restore(apps));
+            default -> throw new IllegalArgumentException(fault.kind() + " is no failover");
+        };
+    }
+
+    /** Waits for a moment at which apps are working, so that branches are prepared when the standby is cut off. */
+    private void cutOff() throws IOException, SQLException, InterruptedException {
+        awaitNewTransfer(BUSY_TIMEOUT);
+        standby().cutOff();
+    }
+
+    /** After the restart, commits that waited for the standby are visible, although it does not have them. */
+    private void cutOffAndCrash() throws IOException, SQLException, InterruptedException {
+        cutOff();
+        Thread.sleep(PlannedFaultKind.STALL.toMillis());
+        server.lives().crash();
+        server.startAgain();
+    }
+
+    private void promoteSynchronous(List<AppSeat> apps) throws IOException, SQLException {
+        kill(apps);
+        standby().failOver();
+        startAgain(apps);
+        standby = Standby.synchronous(server);
+    }
+
+    private void promoteLagging(List<AppSeat> apps) throws IOException, SQLException, InterruptedException {
+        if (!awaitNewTransfer(TIMEOUT)) {
+            standby().reconnect();
+            return;
+        }
+        long atMs = kill(apps);
+        standby().promote();
+        Set<Gtrid> preparedOnNew = prepared(standby().server());
+        BaseBackup oldFiles = standby().failOver();
+        startAgain(apps);
+        boolean reported = awaitReport();
+        Contents suspended = Banks.contents(server);
+        try (BankServer old = oldFiles.open()) {
+            loss = new Loss(atMs, reported, suspended, Banks.contents(old), prepared(old), preparedOnNew);
+        }
+        await(TIMEOUT, this::closeIncidents);
+    }
+
+    private void restore(List<AppSeat> apps) throws IOException, SQLException, InterruptedException {
+        if (!awaitNewTransfer(TIMEOUT)) {
+            return;
+        }
+        long atMs = kill(apps);
+        BaseBackup newest = Objects.requireNonNull(backup).restore();
+        startAgain(apps);
+        boolean reported = awaitReport();
+        loss = Loss.repaired(atMs, reported, Banks.contents(server));
+        newest.restore();
+        Thread.sleep(OPERATOR_DELAY.toMillis());
+        await(TIMEOUT, this::closeIncidents);
+    }
+
+    /**
+     * Waits until a transfer is committed that was not even prepared before. Its loss has to be noticed, which is not
+     * promised for work in one database alone (docs/incidents.md). Returns false if there is none in time.
+     */
+    private boolean awaitNewTransfer(Duration timeout) throws SQLException, InterruptedException {
+        int before = server.prepared().size() + Banks.transfers(server);
+        return await(timeout, () -> Banks.transfers(server) - server.prepared().size() > before);
+    }
+
+    private static Set<Gtrid> prepared(BankServer on) throws SQLException {
+        return on.prepared().stream()
+                .flatMap(name -> Banks.gtridIn(name).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Kills the server and these apps. Returns a time at which the server was dead. */
+    private long kill(List<AppSeat> apps) {
+        apps.forEach(AppSeat::kill);
+        server.lives().crash();
+        return System.currentTimeMillis();
+    }
+
+    private static void startAgain(List<AppSeat> apps) throws IOException {
+        for (AppSeat app : apps) {
+            app.startAgain();
+        }
+    }
+
+    private boolean awaitReport() throws InterruptedException {
+        boolean reported = await(
+                TIMEOUT, () -> !operator.incidentsOfLoss(server.bank().name()).isEmpty());
+        Thread.sleep(OPERATOR_DELAY.toMillis());
+        return reported;
+    }
+
+    /**
+     * Closes the incidents that report the loss, if there was one. Agents may report further branches later.
+     *
+     * @return whether none was open
+     * @throws IOException if no leader answers
+     */
+    boolean closeIncidents() throws IOException, InterruptedException {
+        List<Long> open = loss == null
+                ? List.of()
+                : operator.incidentsOfLoss(server.bank().name());
+        for (long incident : open) {
+            operator.closeIncident(incident);
+        }
+        return open.isEmpty();
+    }
+
+    Optional<Loss> loss() {
+        return Optional.ofNullable(loss);
+    }
+
+    /** An exception counts as false, since the group or the database may be away. */
+    private interface Condition {
+        boolean holds() throws IOException, SQLException, InterruptedException;
+    }
+
+    private static boolean await(Duration timeout, Condition condition) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (System.nanoTime() < deadline) {
+            try {
+                if (condition.holds()) {
+                    return true;
+                }
+            } catch (IOException | SQLException away) {
+                // It is asked again.
+            }
+            Thread.sleep(POLL.toMillis());
+        }
+        return false;
+    }
+
+    @Override
+    public void close() {
+        Standby last = standby;
+        if (last != null) {
+            last.close();
+        }
+    }
+}

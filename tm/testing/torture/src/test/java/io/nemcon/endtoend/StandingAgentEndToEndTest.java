@@ -1,0 +1,102 @@
+package io.nemcon.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nemcon.client.DecidedBy;
+import io.nemcon.harness.database.BankLogin;
+import io.nemcon.harness.database.ServerDatabases;
+import io.nemcon.harness.group.AgentProcess;
+import io.nemcon.harness.group.TmGroup;
+import io.nemcon.harness.process.Signals;
+import io.nemcon.samples.demo.TransferProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Agents in processes of their own, real databases, and no application that survives. */
+@Tag("long")
+class StandingAgentEndToEndTest extends EndToEnd {
+
+    private static final int ACCOUNTS = 200;
+    private static final long BALANCE_EACH = 1_000;
+    private static final int LIVES_MAX = 10;
+
+    private ServerDatabases databases;
+    private TmGroup group;
+    private int lives;
+
+    // No application is left, the active agent dies too, and the waiting one takes over.
+    @Test
+    void whatKilledAppsLeftIsFinishedByAgentsAloneAlsoAfterTheActiveOneWasKilledOrPaused() throws Exception {
+        databases = startDatabases();
+        databases.create(ACCOUNTS, BALANCE_EACH);
+        group = teardown.add(TmGroup.start(folder, 1));
+        AgentProcess first = teardown.add(agent("agent-1"));
+        awaitSaidOfBoth("agent-1", "active agent of resource ");
+        AgentProcess second = teardown.add(agent("agent-2"));
+        awaitSaidOfBoth("agent-2", "recovers resource ");
+
+        killAppsUntilOneLeavesSomething();
+        awaitQuiet();
+
+        long killedNs = System.nanoTime();
+        first.process().kill();
+        awaitSaidOfBoth("agent-2", "active agent of resource ");
+        System.out.printf(
+                "the next agent is active %.1f s after SIGKILL of the active one%n",
+                (System.nanoTime() - killedNs) / 1e9);
+        killAppsUntilOneLeavesSomething();
+        awaitQuiet();
+
+        // the active agent is paused, the next one takes over, and the old one wakes up while that one works
+        AgentProcess third = teardown.add(agent("agent-3"));
+        awaitSaidOfBoth("agent-3", "recovers resource ");
+        Signals.STOP.send(List.of(second.process().pid()));
+        awaitSaidOfBoth("agent-3", "active agent of resource ");
+        killAppsUntilOneLeavesSomething();
+        Signals.CONT.send(List.of(second.process().pid()));
+        awaitQuiet();
+        killAppsUntilOneLeavesSomething();
+        awaitQuiet();
+        assertThat(second.process().isAlive()).isTrue();
+        assertThat(third.process().isAlive()).isTrue();
+        assertThat(databases.money()).isEqualTo(2L * ACCOUNTS * BALANCE_EACH);
+        new NemconShell("--nodes", group.endpoints())
+                .expect(0, "incident", "list", "--check"); // nobody is called for a person
+    }
+
+    private AgentProcess agent(String name) throws IOException {
+        List<BankLogin> logins = databases.logins(name);
+        return AgentProcess.start(name, group.endpoints(), logins, List.of("session.ttl=2s"), folder);
+    }
+
+    /** Waits until an agent's log has these words of both databases. */
+    private void awaitSaidOfBoth(String agent, String words) {
+        await().pollInterval(Duration.ofMillis(50)).atMost(PATIENCE).untilAsserted(() -> assertThat(
+                        Files.readString(folder.resolve(agent + ".log")))
+                .contains(words + "bank-a", words + "bank-b"));
+    }
+
+    /** A kill may hit a moment at which nothing is prepared. */
+    private void killAppsUntilOneLeavesSomething() throws Exception {
+        for (int i = 0; i < LIVES_MAX; i++) {
+            TransferProcess app = startTransfers("app-" + ++lives, group, databases, ACCOUNTS, DecidedBy.GROUP);
+            await().atMost(PATIENCE).until(() -> app.counts().committed() > 20);
+            app.process().kill();
+            if (databases.prepared() > 0) {
+                return;
+            }
+        }
+        throw new AssertionError("none of " + LIVES_MAX + " killed apps left a prepared branch");
+    }
+
+    private void awaitQuiet() {
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(databases.prepared())
+                .as("branches left prepared")
+                .isZero());
+    }
+}

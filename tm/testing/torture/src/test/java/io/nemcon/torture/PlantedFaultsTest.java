@@ -1,0 +1,98 @@
+package io.nemcon.torture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nemcon.harness.CommandRun;
+import io.nemcon.torture.planted.WovenBug;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
+
+/**
+ * The torture sees what it is there to see. Without flags only what is found soon is planted; more by
+ *
+ * <pre>
+ * mvn -pl tm/testing/torture -am test -Dtest=PlantedBugsTest -Dsurefire.failIfNoSpecifiedTests=false \
+ *     -Dtorture.plants=all -Dtorture.seconds=60 -Dtorture.seeds=5 -Dtorture.firstSeed=1 -Dtorture.db=postgres
+ * </pre>
+ *
+ * or with names of {@link WovenBug}s, separated by commas, in place of {@code all}.
+ *
+ * <p>Bugs that an agent mends seconds later, and a session that ends too early, are not seen here: the simulation finds
+ * them.
+ */
+@Tag("long")
+@Timeout(value = 4, unit = TimeUnit.HOURS)
+class PlantedFaultsTest {
+
+    private static final Set<WovenBug> FOUND_SOON = EnumSet.of(
+            WovenBug.ROLLS_BACK_IN_PHASE_TWO,
+            WovenBug.LOCK_PASSES_AT_THE_DECISION,
+            WovenBug.LOCKS_ARE_NOT_LOOKED_AT,
+            WovenBug.LOCK_IS_GIVEN_AGAIN_BY_A_NEW_LEADER);
+
+    @TempDir
+    private Path folder;
+
+    static Stream<WovenBug> plants() {
+        String names = System.getProperty("torture.plants", "");
+        return switch (names) {
+            case "" -> FOUND_SOON.stream();
+            case "all" -> Stream.of(WovenBug.values());
+            default -> Stream.of(names.split(",", -1)).map(WovenBug::valueOf);
+        };
+    }
+
+    @ParameterizedTest
+    @MethodSource("plants")
+    void aPlantedBugIsFound(WovenBug plant) throws IOException {
+        int seconds = Integer.getInteger("torture.seconds", 12);
+        int seeds = Integer.getInteger("torture.seeds", 8);
+        int firstSeed = Integer.getInteger("torture.firstSeed", 1);
+        List<String> bug = List.of(plant.jvmOption(folder));
+        CommandRun torture = new CommandRun(
+                () -> new CommandLine(new TortureCommand(bug)),
+                "--setup",
+                "plain",
+                "--decided-by",
+                "group",
+                "--db",
+                System.getProperty("torture.db", "postgres"));
+        boolean found = false;
+        for (int seed = firstSeed; seed < firstSeed + seeds && !found; seed++) {
+            long beganNs = System.nanoTime();
+            int exit = torture.run("--seconds", Integer.toString(seconds), "--seed", Integer.toString(seed));
+            found = sees(exit, torture.said());
+            System.out.printf(
+                    "%s with seed %d: %s after %d s%n%s%n",
+                    plant,
+                    seed,
+                    found ? "found" : "not found",
+                    (System.nanoTime() - beganNs) / 1_000_000_000,
+                    torture.said());
+        }
+
+        assertThat(found)
+                .as("%s (%s) within %d runs of %d s", plant, plant.words(), seeds, seconds)
+                .isTrue();
+    }
+
+    /**
+     * A run that could not commit anything, or broke off for any reason but a process that gave up, has seen nothing.
+     */
+    private static boolean sees(int exit, String said) {
+        boolean judged = said.contains("NOT OK") && !said.contains(TortureCommand.NOTHING_CHECKED);
+        boolean gaveUp = said.contains(Torture.ENDED_BY_ITSELF);
+        return exit != 0 && (judged || gaveUp);
+    }
+}
