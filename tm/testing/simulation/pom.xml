@@ -20,7 +20,7 @@
 
   <dependencies>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-server</artifactId></dependency>
-    <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-participant-agent</artifactId></dependency>
+    <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-xa-adapters</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>

@@ -84,7 +84,7 @@ proctype Owner() {
   fi;
 #ifdef XIDS
 #ifndef TOLD
-  atomic { if :: connection && br==WORKING -> knowsXid=1 :: else fi };   /* LostCommit: pg_stat_activity */
+  atomic { if :: connection && br==WORKING -> knowsXid=1 :: else fi };   /* PostgresInspector: pg_stat_activity */
 #endif
   /* a backend as old as the branch: the server has not crashed since; from here on one connection is held */
   atomic { sawCrash = crashes };

@@ -13,7 +13,8 @@ module io.nemcon.node {
     exports io.nemcon.node.host to
             io.nemcon.agent,
             io.nemcon.client,
-            io.nemcon.server;
+            io.nemcon.server,
+            io.nemcon.xa;
     exports io.nemcon.node.log.local to
             io.nemcon.client,
             io.nemcon.server,

@@ -3,6 +3,7 @@ module io.nemcon.xa {
     requires static org.jspecify;
     requires transitive io.nemcon.agent;
     requires transitive com.zaxxer.hikari;
+    requires io.nemcon.node;
     requires java.logging;
     requires org.slf4j;
 

@@ -1,9 +1,9 @@
 package io.nemcon.xa;
 
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.xa.handle.ConnectionMap;
 import io.nemcon.xa.socket.ChangingServer;
 import io.nemcon.xa.spi.AdaptedDatabase;
-import io.nemcon.xa.spi.ConnectionMap;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;

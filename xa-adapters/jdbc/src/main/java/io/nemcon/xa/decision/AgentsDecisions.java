@@ -7,6 +7,7 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.decision.DecisionRows.Row;
+import io.nemcon.xa.engine.SessionRecord;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -46,7 +47,8 @@ public final class AgentsDecisions implements DecisionRecords {
 
     @Override
     public Answer ask(Gtrid gtrid, boolean mayRuleOut) throws ResourceUnreachableException {
-        return runner.run(connection -> DecisionLookup.ask(table, connection, gtrid, mayRuleOut, timeout));
+        return runner.run(connection ->
+                JdbcDecisionStore.lookup(table, connection, timeout).ask(gtrid, mayRuleOut));
     }
 
     @Override
@@ -99,7 +101,10 @@ public final class AgentsDecisions implements DecisionRecords {
                 Gtrid key = Gtrid.parse(row.key());
                 if (key != null) {
                     sessions.add(new ActiveSession(
-                            key, SessionRecord.parse(row.details()).suspicion(now)));
+                            key,
+                            SessionRecord.parse(row.details())
+                                    .suspicion(now.timeline())
+                                    .orElse("")));
                 }
             }
             return sessions;

@@ -1,10 +1,9 @@
 package io.nemcon.xa.decision;
 
-import io.nemcon.agent.DecisionRecords;
-import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.DecidedBranch;
+import io.nemcon.xa.engine.BranchStatus;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -134,21 +133,13 @@ public final class Decision {
     }
 
     /**
-     * Finds out the outcome after a lost answer. A server that was restarted meanwhile may have been restored, and only
-     * agents compare it with what the group knows, so its "not committed" is left to them.
+     * Finds out the outcome after a lost answer.
      *
      * @throws SQLException if the database can't answer now
      */
-    public OnePhaseEnd lookUp(Connection other, Duration timeout) throws SQLException {
-        DecisionTable table = decisions.table();
-        boolean sameRun = table.state(other).run().equals(ready().state().run());
-        DecisionRecords.Answer answer = DecisionLookup.ask(table, other, gtrid, sameRun, timeout);
-        if (answer instanceof DecisionRecords.Unknown unknown) {
-            return OnePhaseEnd.unknown("its commit was not answered; " + unknown.why());
-        }
-        return answer instanceof DecisionRecords.Committed
-                ? OnePhaseEnd.COMMITTED
-                : OnePhaseEnd.rolledBack("the connection was lost before " + gtrid + " was committed");
+    public BranchStatus lookUp(Connection other, Duration timeout) throws SQLException {
+        return JdbcDecisionStore.lookup(decisions.table(), other, timeout)
+                .askAsOwner(gtrid, ready().state().run());
     }
 
     /** Lets the row be removed soon. Called on any thread. */

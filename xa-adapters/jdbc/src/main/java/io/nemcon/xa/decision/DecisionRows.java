@@ -34,7 +34,7 @@ final class DecisionRows {
     /** Timeout of a read, which in some databases waits for rows that are being written. */
     private static final int READ_TIMEOUT_SECONDS = 5;
 
-    /** @param details of a decision the other branches, of a session a {@link SessionRecord}; null if there are none */
+    /** @param details of a decision the other branches, of a session its record; null if there are none */
     record Row(
             String key,
             String outcome,

@@ -5,6 +5,7 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.decision.DecisionRows.Row;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.engine.SessionRecord;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -323,8 +324,9 @@ public final class Decisions implements AutoCloseable {
         Row row = rows.find(key);
         SessionRecord stored = SessionRecord.parse(row == null ? null : row.details());
         AtomicLong highest = highestReady(key);
-        boolean lostRows =
-                row == null ? highest.get() > 0 : !stored.suspicion(state).isEmpty();
+        boolean lostRows = row == null
+                ? highest.get() > 0
+                : stored.suspicion(state.timeline()).isPresent();
         String record = new SessionRecord(
                         Math.max(lostRows ? highest.get() : 0, stored.after()), state.timeline(), state.synchronous())
                 .text();

@@ -57,7 +57,7 @@ final class H2Database implements AdaptedDatabase {
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection connection) throws SQLException {
         try {
-            return new H2Branch(id, context, settings, prepared, connection);
+            return H2Commands.begin(id, context, settings, prepared, connection);
         } catch (SQLException e) {
             connection.discard();
             throw e;

@@ -1,33 +1,28 @@
 package io.nemcon.xa.h2;
 
 import io.nemcon.agent.NumberedPlace;
-import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
+import io.nemcon.xa.engine.DatabaseRecovery;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import javax.transaction.xa.XAException;
 import org.h2.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An H2 database as its agent sees it. H2 tells no age and keeps no witness. One thread at a time; {@link #close} may
- * come from another.
+ * An H2 database as its agent sees it. H2 tells no age and keeps no witness.
  */
-final class H2Recovery implements RecoverableResource {
+final class H2Recovery extends DatabaseRecovery<Connection> {
 
-    private static final String ACKNOWLEDGED = "";
-
-    private final ResourceName name;
     private final H2XaDataSource source;
     private final H2Prepared prepared;
-    private volatile @Nullable Connection connection;
-
     /** Whether the last {@link #place} had a number. */
     private boolean numberTold;
 
@@ -35,25 +30,31 @@ final class H2Recovery implements RecoverableResource {
     private boolean numberLost;
 
     H2Recovery(ResourceName name, H2XaDataSource source, H2Prepared prepared) {
-        this.name = name;
+        super(name);
         this.source = source;
         this.prepared = prepared;
     }
 
     @Override
-    public ResourceName name() {
-        return name;
+    protected Connection connect() throws SQLException {
+        return source.plainConnection();
+    }
+
+    @Override
+    protected String message(SQLException error) {
+        return String.valueOf(error.getMessage());
+    }
+
+    @Override
+    protected boolean refused(SQLException error) {
+        return error.getErrorCode() == ErrorCode.TRANSACTION_NOT_FOUND_1;
     }
 
     @Override
     public List<Listed> prepared() throws ResourceUnreachableException {
-        try {
-            return H2Prepared.names(connection()).stream()
-                    .map(text -> new Listed(H2Names.parse(text), text, 0))
-                    .toList();
-        } catch (SQLException e) {
-            throw unreachable(e);
-        }
+        return ask(H2Prepared::names).stream()
+                .map(text -> new Listed(H2Names.parse(text), text, 0))
+                .toList();
     }
 
     @Override
@@ -71,20 +72,16 @@ final class H2Recovery implements RecoverableResource {
         if (id != null && prepared.isOwned(id)) {
             return "its owner in this process is finishing it";
         }
-        try {
-            if (id != null && prepared.finishParked(id, commit)) {
+        return finish(open -> {
+            try {
+                if (id == null || !prepared.finishParked(id, commit)) {
+                    H2Prepared.finish(open, branch.text(), commit);
+                }
                 return ACKNOWLEDGED;
-            }
-            H2Prepared.finish(connection(), branch.text(), commit);
-            return ACKNOWLEDGED;
-        } catch (XAException e) {
-            return String.valueOf(e.getMessage());
-        } catch (SQLException e) {
-            if (e.getErrorCode() == ErrorCode.TRANSACTION_NOT_FOUND_1) {
+            } catch (XAException e) {
                 return String.valueOf(e.getMessage());
             }
-            throw unreachable(e);
-        }
+        });
     }
 
     /** Always UNKNOWN: H2 keeps no witness. */
@@ -100,30 +97,22 @@ final class H2Recovery implements RecoverableResource {
 
     @Override
     public boolean mayBeSetBack() {
-        return connection == null || numberLost;
+        return connection() == null || numberLost;
     }
 
     @Override
     public @Nullable NumberedPlace place() throws ResourceUnreachableException {
-        try {
-            NumberedPlace place = H2Place.of(connection());
-            numberTold = place != null && place.number() != null;
-            numberLost = false;
-            return place;
-        } catch (SQLException e) {
-            throw unreachable(e);
-        }
+        NumberedPlace place = ask(open -> Optional.ofNullable(H2Place.of(open))).orElse(null);
+        numberTold = place != null && place.number() != null;
+        numberLost = false;
+        return place;
     }
 
     /** Deletes nothing, but notices if somebody has emptied the database. */
     @Override
     public boolean tidy() throws ResourceUnreachableException {
-        try {
-            numberLost = numberTold && !H2Place.isNumbered(connection());
-            return false;
-        } catch (SQLException e) {
-            throw unreachable(e);
-        }
+        numberLost = numberTold && !ask(H2Place::isNumbered);
+        return false;
     }
 
     @Override
@@ -134,33 +123,5 @@ final class H2Recovery implements RecoverableResource {
     @Override
     public boolean hasWitness() {
         return false;
-    }
-
-    private Connection connection() throws SQLException {
-        Connection open = connection;
-        if (open == null) {
-            open = source.plainConnection();
-            connection = open;
-        }
-        return open;
-    }
-
-    private ResourceUnreachableException unreachable(SQLException e) {
-        close();
-        return new ResourceUnreachableException("resource " + name + " did not answer its agent: " + e.getMessage(), e);
-    }
-
-    @Override
-    public void close() {
-        Connection open = connection;
-        connection = null;
-        if (open == null) {
-            return;
-        }
-        try {
-            open.close();
-        } catch (SQLException alreadyBroken) {
-            // nothing is lost with it
-        }
     }
 }

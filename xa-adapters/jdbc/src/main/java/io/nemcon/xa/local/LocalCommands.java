@@ -1,13 +1,15 @@
 package io.nemcon.xa.local;
 
 import io.nemcon.agent.internal.DriverConnections;
-import io.nemcon.client.branch.BranchEnd;
-import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.decision.Decision;
 import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.decision.SharedConnection;
+import io.nemcon.xa.engine.BranchStatus;
+import io.nemcon.xa.engine.Inspector;
+import io.nemcon.xa.engine.LastResourcePort;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.postgresql.PlainPostgresNumbers;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -20,6 +22,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * A branch that is a local transaction and no more. If the commit that decides the transaction is not answered, the
  * decision's row tells the outcome. A one-phase commit leaves no row, and its outcome stays unknown.
  */
-final class LocalCommands implements BranchCommands {
+final class LocalCommands implements BranchCommands, LastResourcePort {
 
     private static final Executor HERE = Runnable::run;
 
@@ -43,7 +46,7 @@ final class LocalCommands implements BranchCommands {
     private final Connection connection;
     private final WorkGate gate;
     private final LocalWork work;
-    private final LocalVerifier verifier;
+    private final SharedConnection other;
     private final Decision decision;
     private final @Nullable PlainPostgresNumbers numbers;
     private Witness decidedBy = Witness.NONE;
@@ -62,7 +65,7 @@ final class LocalCommands implements BranchCommands {
             Connection connection,
             WorkGate gate,
             LocalWork work,
-            LocalVerifier verifier,
+            SharedConnection other,
             Decision decision,
             @Nullable PlainPostgresNumbers numbers) {
         this.numbers = numbers;
@@ -71,8 +74,13 @@ final class LocalCommands implements BranchCommands {
         this.connection = connection;
         this.gate = gate;
         this.work = work;
-        this.verifier = verifier;
+        this.other = other;
         this.decision = decision;
+    }
+
+    @Override
+    public LastResourcePort lastResource() {
+        return this;
     }
 
     @Override
@@ -86,8 +94,8 @@ final class LocalCommands implements BranchCommands {
     }
 
     @Override
-    public @Nullable String trouble() {
-        return work.trouble();
+    public Optional<String> obstacle() {
+        return Optional.ofNullable(work.trouble());
     }
 
     @Override
@@ -96,26 +104,13 @@ final class LocalCommands implements BranchCommands {
     }
 
     @Override
-    public boolean endedReadOnly() throws SQLException {
+    public boolean endIfReadOnly() throws SQLException {
         if (work.mayHaveWritten()) {
             return false;
         }
         commitOnePhase();
         return true;
     }
-
-    @Override
-    public boolean canPrepare() {
-        return false;
-    }
-
-    @Override
-    public Witness prepare() throws SQLException {
-        throw new SQLException(describe() + " can't be prepared", "0A000");
-    }
-
-    @Override
-    public void askForWitness() {}
 
     @Override
     public void commitOnePhase() throws SQLException {
@@ -149,17 +144,17 @@ final class LocalCommands implements BranchCommands {
 
     /** Looks at the table each time, because it lies where tools that empty a schema drop it. */
     @Override
-    public String readyToDecide() {
+    public Optional<String> refusalToDecide() {
         if (gate.isIdle()) {
             limitAnswers();
             decision.probe(connection);
         }
-        return decision.makeReady();
+        return Optional.of(decision.makeReady()).filter(why -> !why.isEmpty());
     }
 
     /** Sends the commit only after the row was accepted, so an error of the insert proves that nothing is committed. */
     @Override
-    public void decide(List<DecidedBranch> prepared) throws SQLException {
+    public Witness decide(List<DecidedBranch> prepared) throws SQLException {
         limitAnswers();
         decision.store(prepared);
         PlainPostgresNumbers.Insert numbered = numbers == null ? null : numbers.insert();
@@ -179,6 +174,7 @@ final class LocalCommands implements BranchCommands {
         if (numbered != null) {
             numbered.committed();
         }
+        return decidedBy;
     }
 
     private void insertDecision(PlainPostgresNumbers.@Nullable Insert numbered) throws SQLException {
@@ -200,17 +196,7 @@ final class LocalCommands implements BranchCommands {
     }
 
     @Override
-    public Witness decisionWitness() {
-        return decidedBy;
-    }
-
-    @Override
-    public OnePhaseEnd decisionVerified() {
-        return verifier.decided(decision);
-    }
-
-    @Override
-    public void decisionCarriedOut() {
+    public void decisionAcknowledged() {
         decision.acknowledged();
     }
 
@@ -238,39 +224,18 @@ final class LocalCommands implements BranchCommands {
         }
     }
 
-    // ---- phase two, which is never reached
-
-    @Override
-    public void commitPrepared() throws SQLException {
-        prepare();
-    }
-
-    @Override
-    public void rollbackPrepared() throws SQLException {
-        prepare();
-    }
-
-    @Override
-    public BranchEnd commitVerified(Witness witness) {
-        return BranchEnd.unsettled(describe() + " was never prepared");
-    }
-
-    @Override
-    public BranchEnd rollbackVerified(Witness witness) {
-        return undoVerified();
-    }
-
     /**
-     * Always rolled back: the commit was never sent, so the database rolls back when it finds the connection broken.
+     * Without a commit, the database rolls back when it finds the connection broken. A commit that decides is looked up
+     * over another connection, and ruled out from then on if it is not there.
      */
     @Override
-    public BranchEnd undoVerified() {
-        return BranchEnd.ROLLED_BACK;
-    }
-
-    @Override
-    public OnePhaseEnd onePhaseVerified() {
-        return OnePhaseEnd.unknown(describe() + ": its commit was not answered, and its outcome can't be determined");
+    public Inspector inspector() {
+        return (doubt, witness, timeoutMs) -> () -> switch (doubt) {
+            case DECISION -> other.run(open -> decision.lookUp(open, settings.verifyTimeout()));
+            case VOTE, ROLLBACK_PREPARED -> BranchStatus.ROLLED_BACK;
+            case ONE_PHASE_COMMIT, COMMIT_PREPARED ->
+                BranchStatus.unknown(describe() + ": its commit was not answered, and its outcome can't be determined");
+        };
     }
 
     // ---- the connection
@@ -305,11 +270,6 @@ final class LocalCommands implements BranchCommands {
         networkTimeoutBefore = -1;
     }
 
-    @Override
-    public boolean freeOncePrepared() {
-        return false;
-    }
-
     /**
      * Whether the connection is still alive. Error codes differ between drivers, so {@link #rollback} finds out what
      * the database did.
@@ -324,17 +284,12 @@ final class LocalCommands implements BranchCommands {
     }
 
     @Override
-    public String words(SQLException error) {
+    public String message(SQLException error) {
         return String.valueOf(error.getMessage()).replace('\n', ' ') + " [SQLState " + error.getSQLState() + "]";
     }
 
     @Override
-    public String moreOnPrepare(SQLException error) {
-        return "";
-    }
-
-    @Override
-    public String moreOnCommit(SQLException error) {
+    public String details() {
         return work.firstFailure();
     }
 

@@ -59,7 +59,6 @@ public final class LocalDatabase implements AdaptedDatabase {
     /** Null if the database has no transaction numbers that show a restore. */
     private final @Nullable PlainPostgresNumbers numbers;
 
-    private final LocalVerifier verifier;
     private final Decisions decisions;
 
     private LocalDatabase(
@@ -77,7 +76,6 @@ public final class LocalDatabase implements AdaptedDatabase {
         this.connection = connection;
         this.table = table;
         this.definitionsCommit = definitionsCommit;
-        this.verifier = new LocalVerifier(settings, connection);
         this.decisions = new Decisions(settings, table, connection, true);
     }
 
@@ -167,7 +165,7 @@ public final class LocalDatabase implements AdaptedDatabase {
                 settings,
                 borrowed,
                 gate,
-                new LocalCommands(id, settings, own, gate, work, verifier, decisions.of(id.gtrid()), numbers));
+                new LocalCommands(id, settings, own, gate, work, this.connection, decisions.of(id.gtrid()), numbers));
     }
 
     @Override

@@ -1,25 +1,30 @@
 package io.nemcon.xa.mariadb;
 
-import io.nemcon.client.branch.BranchEnd;
-import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.protocol.Witness;
+import io.nemcon.xa.engine.BranchStatus;
+import io.nemcon.xa.engine.Inspector;
+import io.nemcon.xa.engine.TwoPhasePort;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Trials;
 import io.nemcon.xa.twophase.BranchCommands;
 import java.sql.SQLException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A branch on one plain connection, from {@code XA START}, which its session has sent, to {@code XA COMMIT}. */
-final class MariaDbCommands implements BranchCommands {
+/**
+ * A branch on one plain connection, from {@code XA START}, which its session has sent, to {@code XA COMMIT}.
+ * A connection with a prepared branch answers as if it were sound and never is, so it stays with its branch.
+ */
+final class MariaDbCommands implements BranchCommands, TwoPhasePort {
 
     private final BranchId id;
     private final AdapterSettings settings;
     private final MariaDbSession session;
     private final MariaDbWork work;
-    private final MariaDbVerifier verifier;
+    private final Departures departures;
     private final WitnessTableMaker tableMaker;
     private final boolean binaryLog;
 
@@ -38,7 +43,7 @@ final class MariaDbCommands implements BranchCommands {
             AdapterSettings settings,
             MariaDbSession session,
             MariaDbWork work,
-            MariaDbVerifier verifier,
+            Departures departures,
             WitnessTableMaker tableMaker,
             boolean binaryLog,
             @Nullable LeftReports reports) {
@@ -48,8 +53,24 @@ final class MariaDbCommands implements BranchCommands {
         this.settings = settings;
         this.session = session;
         this.work = work;
-        this.verifier = verifier;
+        this.departures = departures;
         this.tableMaker = tableMaker;
+    }
+
+    @Override
+    public TwoPhasePort twoPhase() {
+        return this;
+    }
+
+    @Override
+    public Inspector inspector() {
+        return new MariaDbInspector(
+                settings,
+                session.table(),
+                departures,
+                id,
+                session.owner(),
+                () -> new MariaDbInspector.OnePhaseCommit(kind, witnessed, sentNanos));
     }
 
     @Override
@@ -62,10 +83,9 @@ final class MariaDbCommands implements BranchCommands {
         return work.mayHaveWritten();
     }
 
-    /** Always null: the server itself says what is wrong when the branch is ended. */
     @Override
-    public @Nullable String trouble() {
-        return null;
+    public Optional<String> obstacle() {
+        return Optional.empty(); // the server itself says what is wrong when the branch is ended
     }
 
     @Override
@@ -74,7 +94,7 @@ final class MariaDbCommands implements BranchCommands {
     }
 
     @Override
-    public boolean endedReadOnly() throws SQLException {
+    public boolean endIfReadOnly() throws SQLException {
         if (work.mayHaveWritten()) {
             return false;
         }
@@ -88,12 +108,11 @@ final class MariaDbCommands implements BranchCommands {
     }
 
     @Override
-    public Witness prepare() throws SQLException {
-        return prepare(DeciderTag.UNKNOWN);
+    public Optional<Witness> prepare(DeciderTag decider) throws SQLException {
+        return Optional.of(prepareWithWitness(decider));
     }
 
-    @Override
-    public Witness prepare(DeciderTag decider) throws SQLException {
+    private Witness prepareWithWitness(DeciderTag decider) throws SQLException {
         Witness witness = session.prepare(decider);
         if (witness != null) {
             return witness;
@@ -115,7 +134,7 @@ final class MariaDbCommands implements BranchCommands {
      * reasons in {@link RecoveredCommits}, and needs its row like any branch that is prepared.
      */
     @Override
-    public void askForWitness() {
+    public void beforeOnePhaseCommit() {
         if (binaryLog && work.didMoreThanRead() && !Trials.isTrial(id)) {
             kind = CommitKind.PREPARE_AND_COMMIT;
         }
@@ -145,34 +164,28 @@ final class MariaDbCommands implements BranchCommands {
     }
 
     @Override
-    public void commitPrepared() throws SQLException {
+    public BranchStatus commitPrepared() throws SQLException {
         session.commitPrepared();
+        return reports != null && session.isLeftToAgent(reports) ? BranchStatus.LEFT_TO_AGENT : BranchStatus.COMMITTED;
     }
 
     @Override
-    public BranchEnd committed() {
-        return reports != null && session.isLeftToAgent(reports) ? BranchEnd.unsettled("") : BranchEnd.COMMITTED;
-    }
-
-    @Override
-    public void rollbackPrepared() throws SQLException {
+    public BranchStatus rollbackPrepared() throws SQLException {
         session.rollbackPrepared();
+        return BranchStatus.ROLLED_BACK;
     }
 
     @Override
     public void cancel() throws SQLException {
-        verifier.cancel(session.owner());
+        try (MariaDbInspection server =
+                MariaDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
+            server.cancel(session.owner());
+        }
     }
 
     @Override
     public void reset() throws SQLException {
         session.reset();
-    }
-
-    /** Always false: a connection with a prepared branch answers as if it were sound, and never is. */
-    @Override
-    public boolean freeOncePrepared() {
-        return false;
     }
 
     @Override
@@ -181,38 +194,13 @@ final class MariaDbCommands implements BranchCommands {
     }
 
     @Override
-    public String words(SQLException error) {
+    public String message(SQLException error) {
         return MariaDbErrors.words(error);
     }
 
     @Override
-    public String moreOnPrepare(SQLException error) {
+    public String details() {
         return work.firstFailure();
-    }
-
-    @Override
-    public String moreOnCommit(SQLException error) {
-        return work.firstFailure();
-    }
-
-    @Override
-    public BranchEnd undoVerified() {
-        return verifier.undo(id, session.owner());
-    }
-
-    @Override
-    public BranchEnd commitVerified(Witness witness) {
-        return verifier.commit(id, session.owner(), witness);
-    }
-
-    @Override
-    public BranchEnd rollbackVerified(Witness witness) {
-        return verifier.rollback(id, session.owner());
-    }
-
-    @Override
-    public OnePhaseEnd onePhaseVerified() {
-        return verifier.onePhase(id, session.owner(), kind, witnessed, sentNanos);
     }
 
     @Override

@@ -29,7 +29,7 @@ final class MariaDbDatabase implements AdaptedDatabase {
     private final AdapterSettings settings;
     private final WitnessTable table;
     private final boolean readsMayWrite;
-    private final MariaDbVerifier verifier;
+    private final Departures departures = new Departures();
     private final WitnessTableMaker tableMaker;
     private final ConnectionOwners owners = new ConnectionOwners();
     private final MariaDbKeeping keeping;
@@ -43,7 +43,6 @@ final class MariaDbDatabase implements AdaptedDatabase {
         this.table = table;
         this.readsMayWrite = readsMayWrite;
         this.hindrance = hindrance;
-        this.verifier = new MariaDbVerifier(settings, table);
         this.tableMaker = new WitnessTableMaker(settings, table);
         this.keeping = new MariaDbKeeping(settings);
     }
@@ -100,7 +99,7 @@ final class MariaDbDatabase implements AdaptedDatabase {
                     settings,
                     session,
                     work,
-                    verifier,
+                    departures,
                     tableMaker,
                     owners.hasBinaryLog(connection),
                     kept == null ? null : keeping.reports());

@@ -2,18 +2,17 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.NumberedPlace;
-import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
 import io.nemcon.agent.WitnessedBranch;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.GroupId;
-import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
+import io.nemcon.xa.engine.DatabaseRecovery;
 import io.nemcon.xa.mariadb.MariaDbInspection.PreparedRow;
 import io.nemcon.xa.redo.RedoShipping;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -28,21 +27,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * A MariaDB database as its agent sees it, over one connection of its own, which is opened when needed and again after
- * any error. One thread at a time; {@link #close} may come from another.
+ * A MariaDB database as its agent sees it.
  *
  * <p>The server lists the prepared branches of all its databases. Their bqual tells which of them are this resource's;
  * the others are reported and not touched.
  */
-final class MariaDbRecovery implements RecoverableResource {
-
-    private static final Logger LOG = LoggerFactory.getLogger(MariaDbRecovery.class);
-
-    private static final String ACKNOWLEDGED = "";
+final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
 
     private final AdapterSettings settings;
     private final WitnessTable table;
@@ -56,8 +48,6 @@ final class MariaDbRecovery implements RecoverableResource {
     /** When each branch was seen first, because the server does not tell its age. */
     private final Map<String, Long> seenSinceNanos = new HashMap<>();
 
-    private volatile @Nullable MariaDbInspection inspection;
-
     /** Whether the witness table has told its number over this connection. Without a table there is none to tell. */
     private boolean numberTold;
 
@@ -65,6 +55,7 @@ final class MariaDbRecovery implements RecoverableResource {
     private boolean tableSeen;
 
     MariaDbRecovery(AdapterSettings settings, WitnessTable table) {
+        super(settings.name());
         this.settings = settings;
         this.table = table;
         this.keeping = new MariaDbKeeping(settings);
@@ -73,18 +64,19 @@ final class MariaDbRecovery implements RecoverableResource {
                 new MariaDbDecisionTable(table.schema()), this::onConnection, settings.verifyTimeout());
     }
 
-    private interface Question<T> {
-        T ask(MariaDbInspection inspection) throws SQLException;
+    @Override
+    protected MariaDbInspection connect() throws SQLException {
+        return MariaDbInspection.open(settings, settings.verifyTimeout().toMillis());
+    }
+
+    @Override
+    protected String message(SQLException error) {
+        return MariaDbErrors.words(error);
     }
 
     /** A command that ends a prepared branch. */
     private interface Finish {
         void run() throws SQLException;
-    }
-
-    @Override
-    public ResourceName name() {
-        return settings.name();
     }
 
     @Override
@@ -280,7 +272,7 @@ final class MariaDbRecovery implements RecoverableResource {
 
     @Override
     public boolean mayBeSetBack() {
-        return inspection == null || !numberTold && tableSeen;
+        return connection() == null || !numberTold && tableSeen;
     }
 
     @Override
@@ -318,38 +310,5 @@ final class MariaDbRecovery implements RecoverableResource {
             sweep.remove(inspection, group, branches);
             return ACKNOWLEDGED;
         });
-    }
-
-    private <T> T ask(Question<T> question) throws ResourceUnreachableException {
-        try {
-            MariaDbInspection open = inspection;
-            if (open == null) {
-                open = MariaDbInspection.open(settings, settings.verifyTimeout().toMillis());
-                inspection = open;
-            }
-            return question.ask(open);
-        } catch (SQLException e) {
-            close();
-            throw unreachable(e);
-        }
-    }
-
-    private ResourceUnreachableException unreachable(SQLException e) {
-        return new ResourceUnreachableException(
-                "resource " + settings.name() + " did not answer its agent: " + MariaDbErrors.words(e), e);
-    }
-
-    @Override
-    public void close() {
-        MariaDbInspection open = inspection;
-        inspection = null;
-        if (open == null) {
-            return;
-        }
-        try {
-            open.close();
-        } catch (SQLException e) {
-            LOG.debug("resource {}: the agent's connection was broken already", settings.name(), e);
-        }
     }
 }

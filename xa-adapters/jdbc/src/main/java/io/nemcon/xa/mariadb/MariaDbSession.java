@@ -61,6 +61,10 @@ final class MariaDbSession {
         this.answers = new AnswerLimit(connection, answerTimeout);
     }
 
+    WitnessTable table() {
+        return table;
+    }
+
     Owner owner() {
         return owner;
     }

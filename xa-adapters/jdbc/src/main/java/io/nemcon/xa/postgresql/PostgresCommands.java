@@ -1,25 +1,28 @@
 package io.nemcon.xa.postgresql;
 
-import io.nemcon.client.branch.BranchEnd;
-import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.decision.Decision;
+import io.nemcon.xa.engine.BranchStatus;
+import io.nemcon.xa.engine.Inspector;
+import io.nemcon.xa.engine.LastResourcePort;
+import io.nemcon.xa.engine.TwoPhasePort;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Trials;
 import io.nemcon.xa.twophase.BranchCommands;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A branch as a plain transaction on one connection, ended by {@code PREPARE TRANSACTION} and {@code COMMIT PREPARED}.
  * If nothing was done there is no transaction, and nothing is sent.
  */
-final class PostgresCommands implements BranchCommands {
+final class PostgresCommands implements BranchCommands, TwoPhasePort, LastResourcePort, PostgresInspector.Known {
 
     /** Cost compared with other databases: the server forces its log once, as for a commit. */
     private static final int COST_OF_PREPARE = 1;
@@ -32,7 +35,7 @@ final class PostgresCommands implements BranchCommands {
 
     private final PostgresSession session;
     private final PostgresWork work;
-    private final PostgresVerifier verifier;
+    private final Timeline timeline;
 
     /**
      * SQL expression that returns the transaction's id. If changes are kept for a redo log, it also records whose they
@@ -67,8 +70,6 @@ final class PostgresCommands implements BranchCommands {
     /** Whether the commit that decides the transaction was answered by an error that proves nothing. */
     private boolean decisionFailed;
 
-    private Witness decidedBy = Witness.NONE;
-
     private final NewestCommit.OfBranch newest;
 
     /** Where the server's log stood when the branch was prepared; null if that was not read. */
@@ -79,7 +80,7 @@ final class PostgresCommands implements BranchCommands {
             AdapterSettings settings,
             PostgresSession session,
             PostgresWork work,
-            PostgresVerifier verifier,
+            Timeline timeline,
             Decision decision,
             boolean preparable,
             boolean tagged,
@@ -93,7 +94,7 @@ final class PostgresCommands implements BranchCommands {
         this.settings = settings;
         this.session = session;
         this.work = work;
-        this.verifier = verifier;
+        this.timeline = timeline;
         this.reports = Trials.isTrial(id) ? null : reports; // the doctor's leave no rows
         this.number = this.reports == null
                 ? PostgresSession.XID
@@ -101,13 +102,44 @@ final class PostgresCommands implements BranchCommands {
     }
 
     /** The branch's name in {@code PREPARE TRANSACTION}. Made when it is needed: a branch that decides has none. */
-    private String gid() {
+    @Override
+    public String gid() {
         String known = gid;
         if (known == null) {
             known = PostgresGid.of(id);
             gid = known;
         }
         return known;
+    }
+
+    @Override
+    public @Nullable TwoPhasePort twoPhase() {
+        return preparable ? this : null;
+    }
+
+    @Override
+    public LastResourcePort lastResource() {
+        return this;
+    }
+
+    @Override
+    public Inspector inspector() {
+        return new PostgresInspector(settings, timeline, this);
+    }
+
+    @Override
+    public Backend backend() {
+        return session.backend();
+    }
+
+    @Override
+    public @Nullable String xid() {
+        return xidTold;
+    }
+
+    @Override
+    public Decision decision() {
+        return decision;
     }
 
     @Override
@@ -121,8 +153,8 @@ final class PostgresCommands implements BranchCommands {
     }
 
     @Override
-    public @Nullable String trouble() {
-        return work.trouble();
+    public Optional<String> obstacle() {
+        return Optional.ofNullable(work.trouble());
     }
 
     @Override
@@ -136,7 +168,7 @@ final class PostgresCommands implements BranchCommands {
     }
 
     @Override
-    public boolean endedReadOnly() throws SQLException {
+    public boolean endIfReadOnly() throws SQLException {
         if (!work.any()) {
             return true;
         }
@@ -160,12 +192,7 @@ final class PostgresCommands implements BranchCommands {
     }
 
     @Override
-    public Witness prepare() throws SQLException {
-        return prepare(DeciderTag.UNKNOWN);
-    }
-
-    @Override
-    public Witness prepare(DeciderTag decider) throws SQLException {
+    public Optional<Witness> prepare(DeciderTag decider) throws SQLException {
         ending = true;
         boolean records = tagged && !decider.equals(DeciderTag.UNKNOWN);
         try {
@@ -174,7 +201,7 @@ final class PostgresCommands implements BranchCommands {
                     number + ", " + newest.expression() + (records ? ", " + PostgresDeciderTags.record(decider) : ""));
             preparedAt = prepared.position();
             // A synchronous standby has the id, so it proves the same on the timeline that a failover begins.
-            return prepared.replicated() ? new Witness(prepared.xid()) : verifier.witness(prepared.xid());
+            return Optional.of(prepared.replicated() ? new Witness(prepared.xid()) : timeline.witness(prepared.xid()));
         } catch (SQLException e) {
             prepareFailed = !PostgresErrors.is(e, PostgresErrors.DUPLICATE_OBJECT);
             throw e;
@@ -182,7 +209,7 @@ final class PostgresCommands implements BranchCommands {
     }
 
     @Override
-    public void askForWitness() throws SQLException {
+    public void beforeOnePhaseCommit() throws SQLException {
         if (settings.onePhaseWitness() && xidTold == null && work.any()) {
             xidTold = session.xidIfAssigned();
         }
@@ -207,11 +234,6 @@ final class PostgresCommands implements BranchCommands {
     }
 
     @Override
-    public boolean canPrepare() {
-        return preparable;
-    }
-
-    @Override
     public String wayBesideOthers() {
         return decision.wayBesideOthers(
                 id, "to let " + settings.name() + " prepare run " + PostgresErrors.RAISE_PREPARED);
@@ -223,16 +245,17 @@ final class PostgresCommands implements BranchCommands {
     }
 
     @Override
-    public String readyToDecide() {
-        return work.isPlain() ? decision.makeReady(session) : decision.makeReady();
+    public Optional<String> refusalToDecide() {
+        return Optional.of(work.isPlain() ? decision.makeReady(session) : decision.makeReady())
+                .filter(why -> !why.isEmpty());
     }
 
     @Override
-    public void decide(List<DecidedBranch> prepared) throws SQLException {
+    public Witness decide(List<DecidedBranch> prepared) throws SQLException {
         ending = true;
         decision.store(prepared);
         try {
-            decidedBy = verifier.witness(session.decide(decision, number, newest));
+            return timeline.witness(session.decide(decision, number, newest));
         } catch (SQLException e) {
             decisionFailed = !PostgresErrors.refusedByTable(e, decision);
             throw e;
@@ -245,17 +268,7 @@ final class PostgresCommands implements BranchCommands {
     }
 
     @Override
-    public Witness decisionWitness() {
-        return decidedBy;
-    }
-
-    @Override
-    public OnePhaseEnd decisionVerified() {
-        return verifier.decided(session.backend(), decision);
-    }
-
-    @Override
-    public void decisionCarriedOut() {
+    public void decisionAcknowledged() {
         decision.acknowledged();
     }
 
@@ -285,19 +298,26 @@ final class PostgresCommands implements BranchCommands {
     }
 
     @Override
-    public void commitPrepared() throws SQLException {
+    public BranchStatus commitPrepared() throws SQLException {
         newest.committed(preparedAt);
         session.commitPrepared(gid());
+        return reports != null && session.isLeftToAgent(reports) ? BranchStatus.LEFT_TO_AGENT : BranchStatus.COMMITTED;
     }
 
     @Override
-    public BranchEnd committed() {
-        return reports != null && session.isLeftToAgent(reports) ? BranchEnd.unsettled("") : BranchEnd.COMMITTED;
-    }
-
-    @Override
-    public void rollbackPrepared() throws SQLException {
+    public BranchStatus rollbackPrepared() throws SQLException {
         session.rollbackPrepared(gid());
+        return BranchStatus.ROLLED_BACK;
+    }
+
+    @Override
+    public boolean freesConnection() {
+        return true;
+    }
+
+    @Override
+    public String advice(SQLException error) {
+        return PostgresErrors.advice(error);
     }
 
     @Override
@@ -311,48 +331,13 @@ final class PostgresCommands implements BranchCommands {
     }
 
     @Override
-    public boolean freeOncePrepared() {
-        return true;
-    }
-
-    @Override
     public boolean refused(SQLException error) {
         return session.refused(error);
     }
 
     @Override
-    public String words(SQLException error) {
+    public String message(SQLException error) {
         return PostgresErrors.words(error);
-    }
-
-    @Override
-    public String moreOnPrepare(SQLException error) {
-        return PostgresErrors.advice(error);
-    }
-
-    @Override
-    public String moreOnCommit(SQLException error) {
-        return "";
-    }
-
-    @Override
-    public BranchEnd undoVerified() {
-        return verifier.undo(gid(), session.backend());
-    }
-
-    @Override
-    public BranchEnd commitVerified(Witness witness) {
-        return verifier.commit(gid(), witness);
-    }
-
-    @Override
-    public BranchEnd rollbackVerified(Witness witness) {
-        return verifier.rollback(gid(), witness);
-    }
-
-    @Override
-    public OnePhaseEnd onePhaseVerified() {
-        return verifier.onePhase(session.backend(), xidTold);
     }
 
     @Override

@@ -222,7 +222,6 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
             PostgresSession session = session(connection.connection(), "");
             PostgresWork work = new PostgresWork(session);
             long timeline = timelines.of(connection.connection());
-            PostgresVerifier verifier = new PostgresVerifier(settings, timeline, timelinesTaken);
             WorkGate gate = new WorkGate(id, connection.connection(), context, work);
             return new TwoPhaseBranch(
                     id,
@@ -234,7 +233,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
                             settings,
                             session,
                             work,
-                            verifier,
+                            new Timeline(timeline, timelinesTaken),
                             decisions.of(id.gtrid()),
                             preparable,
                             timelines.areTagsAllowed(),

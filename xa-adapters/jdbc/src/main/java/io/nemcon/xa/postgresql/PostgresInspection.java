@@ -327,7 +327,7 @@ final class PostgresInspection implements AutoCloseable {
         return "t".equals(text(query));
     }
 
-    private void closeAfter(SQLException trouble) {
+    void closeAfter(SQLException trouble) {
         try {
             connection.close();
         } catch (SQLException e) {

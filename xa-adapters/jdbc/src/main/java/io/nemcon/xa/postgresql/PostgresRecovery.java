@@ -2,55 +2,57 @@ package io.nemcon.xa.postgresql;
 
 import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.PreparedUse;
-import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
+import io.nemcon.xa.engine.DatabaseRecovery;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.redo.RedoShipping;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * A PostgreSQL database as its agent sees it, over one connection of its own, which is opened when needed and again
- * after any error. One thread at a time; {@link #close} may come from another.
+ * A PostgreSQL database as its agent sees it.
  */
-final class PostgresRecovery implements RecoverableResource {
-
-    private static final Logger LOG = LoggerFactory.getLogger(PostgresRecovery.class);
-
-    private static final String ACKNOWLEDGED = "";
+final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> {
 
     private final AdapterSettings settings;
     private final LeftReports reports;
     private final AgentsDecisions decisions;
-    private volatile @Nullable PostgresInspection inspection;
-
     /** The role whose branches this session could not end; empty if there was none. Agent thread only. */
     private String hinderingRole = "";
 
     PostgresRecovery(AdapterSettings settings) {
+        super(settings.name());
         this.settings = settings;
         this.reports = new LeftReports(settings.url());
         this.decisions = new AgentsDecisions(new PostgresDecisionTable(), this::onConnection, settings.verifyTimeout());
     }
 
-    private interface Question<T> {
-        T ask(PostgresInspection inspection) throws SQLException;
+    @Override
+    protected PostgresInspection connect() throws SQLException {
+        return PostgresInspection.open(settings, settings.verifyTimeout().toMillis());
     }
 
     @Override
-    public ResourceName name() {
-        return settings.name();
+    protected String message(SQLException error) {
+        return PostgresErrors.words(error);
+    }
+
+    @Override
+    protected boolean refused(SQLException error) {
+        return PostgresErrors.isRefusal(error);
+    }
+
+    @Override
+    protected void requireSameServer(PostgresInspection open) throws SQLException {
+        open.requireSameServer();
     }
 
     @Override
@@ -66,7 +68,7 @@ final class PostgresRecovery implements RecoverableResource {
 
     @Override
     public String commit(Listed branch) throws ResourceUnreachableException {
-        return finish(inspection -> {
+        return finishAsOwner(inspection -> {
             inspection.commitPrepared(branch.text());
             return ACKNOWLEDGED;
         });
@@ -74,25 +76,20 @@ final class PostgresRecovery implements RecoverableResource {
 
     @Override
     public String rollback(Listed branch) throws ResourceUnreachableException {
-        return finish(inspection -> {
+        return finishAsOwner(inspection -> {
             inspection.rollbackPrepared(branch.text());
             return ACKNOWLEDGED;
         });
     }
 
-    /** Runs a command that ends a branch. A refusal is returned as text, and not thrown. */
-    private String finish(Question<String> command) throws ResourceUnreachableException {
-        return ask(inspection -> {
+    /** Runs a command that ends a branch, and notes the role that this session can't take for it. */
+    private String finishAsOwner(Question<PostgresInspection, String> command) throws ResourceUnreachableException {
+        return finish(inspection -> {
             try {
                 return command.ask(inspection);
             } catch (PostgresOwner.NotTakenException e) {
                 hinderingRole = e.role;
                 return String.valueOf(e.getMessage());
-            } catch (SQLException e) {
-                if (PostgresErrors.isRefusal(e)) {
-                    return PostgresErrors.words(e);
-                }
-                throw e;
             }
         });
     }
@@ -128,7 +125,7 @@ final class PostgresRecovery implements RecoverableResource {
 
     @Override
     public boolean mayBeSetBack() {
-        PostgresInspection open = inspection;
+        PostgresInspection open = connection();
         return open == null || !open.positionTold();
     }
 
@@ -168,38 +165,5 @@ final class PostgresRecovery implements RecoverableResource {
     @Override
     public boolean hasWitness() {
         return true;
-    }
-
-    private <T> T ask(Question<T> question) throws ResourceUnreachableException {
-        try {
-            PostgresInspection open = inspection;
-            if (open == null) {
-                open = PostgresInspection.open(
-                        settings, settings.verifyTimeout().toMillis());
-                inspection = open;
-            }
-            open.requireSameServer();
-            T answer = question.ask(open);
-            open.requireSameServer();
-            return answer;
-        } catch (SQLException e) {
-            close();
-            throw new ResourceUnreachableException(
-                    "resource " + settings.name() + " did not answer its agent: " + PostgresErrors.words(e), e);
-        }
-    }
-
-    @Override
-    public void close() {
-        PostgresInspection open = inspection;
-        inspection = null;
-        if (open == null) {
-            return;
-        }
-        try {
-            open.close();
-        } catch (SQLException e) {
-            LOG.debug("resource {}: the agent's connection was broken already", settings.name(), e);
-        }
     }
 }

@@ -1,6 +1,6 @@
 package io.nemcon.xa.postgresql;
 
-import io.nemcon.xa.spi.ConnectionMap;
+import io.nemcon.xa.handle.ConnectionMap;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -100,7 +100,6 @@ final class PostgresUndoDatabase implements AdaptedDatabase, ChangingServer {
             PostgresWork work = new PostgresWork(session, settler::settle);
             WorkGate gate = new WorkGate(id, connection.connection(), context, work);
             if (!captured) {
-                PostgresVerifier verifier = new PostgresVerifier(settings, PostgresTimelines.UNKNOWN, false);
                 return new TwoPhaseBranch(
                         id,
                         settings,
@@ -111,7 +110,7 @@ final class PostgresUndoDatabase implements AdaptedDatabase, ChangingServer {
                                 settings,
                                 session,
                                 work,
-                                verifier,
+                                Timeline.UNKNOWN,
                                 decision,
                                 false,
                                 false,

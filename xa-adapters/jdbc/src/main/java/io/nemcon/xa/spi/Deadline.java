@@ -1,8 +1,8 @@
 package io.nemcon.xa.spi;
 
+import io.nemcon.node.host.Host;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** Time limit of one verification, with pauses between its attempts that grow. Not thread-safe. */
 public final class Deadline {
@@ -10,16 +10,24 @@ public final class Deadline {
     private static final long PAUSE_FIRST_MS = 5;
     private static final long PAUSE_MAX_MS = 200;
 
-    private final long startNanos = System.nanoTime();
+    private final Host host;
+    private final long startNanos;
     private final long lengthNanos;
     private long pauseMs = PAUSE_FIRST_MS;
 
     public Deadline(Duration length) {
+        this(length, Host.real());
+    }
+
+    /** @param host has the clock that counts */
+    public Deadline(Duration length, Host host) {
+        this.host = host;
+        this.startNanos = host.nanoTime();
         this.lengthNanos = length.toNanos();
     }
 
     public long millisLeft() {
-        return TimeUnit.NANOSECONDS.toMillis(lengthNanos - (System.nanoTime() - startNanos));
+        return TimeUnit.NANOSECONDS.toMillis(lengthNanos - (host.nanoTime() - startNanos));
     }
 
     /**
@@ -32,7 +40,11 @@ public final class Deadline {
             return false;
         }
         boolean interrupted = Thread.interrupted();
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(pauseMs, left)));
+        try {
+            host.sleep(TimeUnit.MILLISECONDS.toNanos(Math.min(pauseMs, left)));
+        } catch (InterruptedException later) {
+            interrupted = true;
+        }
         if (interrupted) {
             Thread.currentThread().interrupt();
         }

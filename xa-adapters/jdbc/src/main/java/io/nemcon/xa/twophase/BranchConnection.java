@@ -1,5 +1,6 @@
 package io.nemcon.xa.twophase;
 
+import io.nemcon.xa.engine.ConnectionLease;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
@@ -11,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * The one connection of a branch: whether it is still usable, whether work is running on it, and where it goes in the
  * end. Once lost it never goes back to the pool. Threads: as {@link io.nemcon.client.branch.Branch}.
  */
-final class BranchConnection {
+final class BranchConnection implements ConnectionLease {
 
     private static final Logger LOG = LoggerFactory.getLogger(BranchConnection.class);
 
@@ -28,7 +29,8 @@ final class BranchConnection {
         this.database = database;
     }
 
-    boolean isUsable() {
+    @Override
+    public boolean isUsable() {
         return usable;
     }
 
@@ -37,21 +39,29 @@ final class BranchConnection {
         return usable && borrowed.overlaps();
     }
 
-    void lose() {
+    @Override
+    public void lose() {
         usable = false;
         borrowed.discard();
     }
 
-    /** Returns the error as text. Gives the connection up, unless the error is a plain refusal. */
-    String heard(SQLException error) {
-        if (!database.refused(error)) {
-            lose();
-        }
-        return database.words(error);
+    @Override
+    public void seal() {
+        gate.seal();
     }
 
-    /** Cancels a statement that another thread still runs, and waits for its end. */
-    void stopWork() throws SQLException {
+    @Override
+    public boolean isIdle() {
+        return gate.isIdle();
+    }
+
+    @Override
+    public boolean reliesOnLocks() {
+        return gate.reliesOnLocks();
+    }
+
+    @Override
+    public void stopWork() throws SQLException {
         if (gate.isIdle()) {
             return;
         }
@@ -61,24 +71,28 @@ final class BranchConnection {
         }
     }
 
-    /** Cancels a statement that another thread still runs. From any thread. */
-    void cancel() {
+    @Override
+    public void cancel() {
         if (!gate.isBusy()) {
             return;
         }
         try {
             database.cancel();
         } catch (SQLException e) {
-            LOG.warn("{}: its statement could not be cancelled ({})", database.describe(), database.words(e));
+            LOG.warn("{}: its statement could not be cancelled ({})", database.describe(), database.message(e));
         }
     }
 
-    /**
-     * Gives the connection back to the pool if it is sound, or else discards it.
-     *
-     * @param free whether the branch no longer needs the connection
-     */
-    void release(boolean free) {
+    @Override
+    public void release(boolean free) {
+        try {
+            giveBackOrDiscard(free);
+        } finally {
+            database.released();
+        }
+    }
+
+    private void giveBackOrDiscard(boolean free) {
         if (!usable || !free || gate.isBusy() || borrowed.isBroken()) {
             borrowed.discard();
             return;
@@ -88,7 +102,7 @@ final class BranchConnection {
             gate.putSessionBack();
             borrowed.giveBack();
         } catch (SQLException e) {
-            LOG.info("{}: its connection is broken ({}) and leaves the pool", database.describe(), database.words(e));
+            LOG.info("{}: its connection is broken ({}) and leaves the pool", database.describe(), database.message(e));
             borrowed.discard();
         }
     }

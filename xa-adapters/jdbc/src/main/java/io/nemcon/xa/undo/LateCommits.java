@@ -1,9 +1,9 @@
 package io.nemcon.xa.undo;
 
-import static java.util.Objects.requireNonNull;
-
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.protocol.Decision;
+import io.nemcon.xa.engine.BranchStatus;
 import io.nemcon.xa.undo.Settler.Settled;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -245,7 +245,10 @@ final class LateCommits {
      */
     void committed(Riders riders, boolean left) {
         for (Late one : riders.all) {
-            over(one, requireNonNull(UndoVerifier.endOf(one.branch, new Settled(UndoLog.State.COMMITTED, left))));
+            over(
+                    one,
+                    UndoCommands.statusOf(one.branch, new Settled(UndoLog.State.COMMITTED, left))
+                            .asEndOf(one.branch, Decision.COMMIT));
         }
     }
 
@@ -348,11 +351,11 @@ final class LateCommits {
             List<Settled> ends = ask(batch);
             for (int i = 0; i < batch.size(); i++) {
                 Late one = batch.get(i);
-                BranchEnd end = UndoVerifier.endOf(one.branch, ends.get(i));
-                if (end == null) {
+                BranchStatus status = UndoCommands.statusOf(one.branch, ends.get(i));
+                if (status.isPending()) {
                     open.add(one);
                 } else {
-                    over(one, end);
+                    over(one, status.asEndOf(one.branch, Decision.COMMIT));
                 }
             }
         } catch (SQLException e) {

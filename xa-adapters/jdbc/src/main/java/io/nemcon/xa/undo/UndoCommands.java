@@ -3,17 +3,26 @@ package io.nemcon.xa.undo;
 import static java.util.Objects.requireNonNull;
 
 import io.nemcon.client.branch.BranchEnd;
-import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.decision.Decision;
+import io.nemcon.xa.engine.BranchStatus;
+import io.nemcon.xa.engine.Inspector;
+import io.nemcon.xa.engine.LastResourcePort;
+import io.nemcon.xa.engine.UndoInspector;
+import io.nemcon.xa.engine.UndoLogPort;
+import io.nemcon.xa.engine.UndoState;
+import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.DriverCalls;
 import io.nemcon.xa.spi.Trials;
 import io.nemcon.xa.twophase.BranchCommands;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Commands of a branch in undo mode. The commit of its local transaction is its vote. After that its connection is
  * free: phase two uses the {@link Settler}'s connection, and an undo any that is available.
  */
-public final class UndoCommands implements BranchCommands {
+public final class UndoCommands implements BranchCommands, UndoLogPort, LastResourcePort {
 
     /**
      * Higher than that of databases that can prepare. So this one is preferred as the decider, and its work can't be
@@ -29,13 +38,21 @@ public final class UndoCommands implements BranchCommands {
      */
     private static final int COST_OF_PREPARE = 10;
 
+    /** Time to wait for an agent that copies changes; it does so some fifty times a second. */
+    private static final Duration FINISHED_WITHIN = Duration.ofSeconds(1);
+
     private final BranchId id;
     private final AdapterSettings settings;
     private final UndoSession session;
     private final UndoLog log;
     private final Settler settler;
     private final LateCommits late;
-    private final UndoVerifier verifier;
+
+    /** Whether an undo was tried over the branch's own connection, which is done only once. */
+    private boolean ownTried;
+
+    /** Whether that undo was not answered, so that the connection is in an unknown state. */
+    private boolean ownSpoiled;
 
     public UndoCommands(BranchId id, AdapterSettings settings, UndoSession session, UndoLog log, Settler settler) {
         this.id = id;
@@ -44,7 +61,21 @@ public final class UndoCommands implements BranchCommands {
         this.log = log;
         this.settler = settler;
         this.late = settler.late();
-        this.verifier = new UndoVerifier(id, settings, session, log, settler);
+    }
+
+    @Override
+    public UndoLogPort undoLog() {
+        return this;
+    }
+
+    @Override
+    public @Nullable LastResourcePort lastResource() {
+        return session.decision(id) == null ? null : this;
+    }
+
+    @Override
+    public Inspector inspector() {
+        return new UndoInspector(this, log::words);
     }
 
     @Override
@@ -58,8 +89,8 @@ public final class UndoCommands implements BranchCommands {
     }
 
     @Override
-    public @Nullable String trouble() {
-        return session.trouble();
+    public Optional<String> obstacle() {
+        return Optional.ofNullable(session.trouble());
     }
 
     @Override
@@ -73,25 +104,16 @@ public final class UndoCommands implements BranchCommands {
     }
 
     @Override
-    public boolean visibleOncePrepared() {
-        return true;
-    }
-
-    @Override
-    public boolean endedReadOnly() throws SQLException {
+    public boolean endIfReadOnly() throws SQLException {
         return session.endedReadOnly();
     }
 
     /** Votes. The witness is the branch's row, which was committed with the work and is found by the branch's id. */
     @Override
-    public Witness prepare() throws SQLException {
+    public Witness vote() throws SQLException {
         withOthers(others -> session.vote(id, false, others));
         return Witness.undo(session.number());
     }
-
-    /** Does nothing: the witness is part of the commit. */
-    @Override
-    public void askForWitness() {}
 
     @Override
     public void commitOnePhase() throws SQLException {
@@ -138,24 +160,24 @@ public final class UndoCommands implements BranchCommands {
 
     @Override
     public boolean mayFailOverWithLoss() {
-        Decision decision = session.decision(id);
-        return decision != null && decision.mayFailOverWithLoss();
+        return decision().mayFailOverWithLoss();
     }
 
     @Override
     public boolean canDecide() {
-        return session.decision(id) != null && session.canDecide();
+        return session.canDecide();
     }
 
     @Override
-    public String readyToDecide() {
-        return session.readyToDecide();
+    public Optional<String> refusalToDecide() {
+        return Optional.of(session.readyToDecide()).filter(why -> !why.isEmpty());
     }
 
     @Override
-    public void decide(List<DecidedBranch> prepared) throws SQLException {
+    public Witness decide(List<DecidedBranch> prepared) throws SQLException {
         decision().store(prepared);
         withOthers(others -> session.decide(id, others));
+        return Witness.undo(session.number());
     }
 
     private Decision decision() {
@@ -168,17 +190,7 @@ public final class UndoCommands implements BranchCommands {
     }
 
     @Override
-    public Witness decisionWitness() {
-        return Witness.undo(session.number());
-    }
-
-    @Override
-    public OnePhaseEnd decisionVerified() {
-        return verifier.decision(decision());
-    }
-
-    @Override
-    public void decisionCarriedOut() {
+    public void decisionAcknowledged() {
         decision().acknowledged();
     }
 
@@ -188,8 +200,52 @@ public final class UndoCommands implements BranchCommands {
     }
 
     @Override
-    public boolean votedIsApart() {
-        return true;
+    public BranchStatus commit() throws SQLException {
+        return statusOf(id, settler.commit(id));
+    }
+
+    @Override
+    public UndoState undo(boolean endSession) throws SQLException {
+        CheckedUndo undo = new CheckedUndo(log);
+        Connection own = endSession || ownTried ? null : session.idle();
+        if (own == null) {
+            return stateOf(settler.undos().ask(other -> {
+                if (endSession) {
+                    session.end(other);
+                }
+                return undo.undo(other, id);
+            }));
+        }
+        ownTried = true;
+        try {
+            return stateOf(DriverCalls.answer(() -> undo.undo(own, id)));
+        } catch (SQLException e) {
+            ownSpoiled = !log.refused(e) && !needsOperator(e);
+            throw e;
+        }
+    }
+
+    @Override
+    public boolean needsOperator(SQLException error) {
+        return CheckedUndo.needsPerson(error);
+    }
+
+    @Override
+    public BranchStatus lookUpDecision() throws SQLException {
+        return settler.undos().ask(other -> {
+            session.end(other);
+            return decision().lookUp(other, settings.verifyTimeout());
+        });
+    }
+
+    @Override
+    public boolean awaitAgent() {
+        try {
+            LeftReports reports = new LeftReports(settings.url());
+            return settler.undos().ask(other -> reports.awaitFinished(other, id, FINISHED_WITHIN));
+        } catch (SQLException e) {
+            return false; // the agent reports it later
+        }
     }
 
     @Override
@@ -203,31 +259,16 @@ public final class UndoCommands implements BranchCommands {
     }
 
     @Override
-    public void commitPrepared() {
-        throw new IllegalStateException(id + " is committed apart from its connection");
-    }
-
-    @Override
-    public void rollbackPrepared() {
-        throw new IllegalStateException(id + " is undone apart from its connection");
-    }
-
-    @Override
     public void cancel() throws SQLException {
         session.cancel();
     }
 
     @Override
     public void reset() throws SQLException {
-        if (verifier.isOwnSpoiled()) {
+        if (ownSpoiled) {
             throw new SQLException("an undo over it was not answered", "08007");
         }
         session.reset();
-    }
-
-    @Override
-    public boolean freeOncePrepared() {
-        return true;
     }
 
     @Override
@@ -236,47 +277,22 @@ public final class UndoCommands implements BranchCommands {
     }
 
     @Override
-    public String words(SQLException error) {
+    public String message(SQLException error) {
         return log.words(error);
-    }
-
-    @Override
-    public String moreOnPrepare(SQLException error) {
-        return "";
-    }
-
-    @Override
-    public String moreOnCommit(SQLException error) {
-        return "";
-    }
-
-    @Override
-    public BranchEnd undoVerified() {
-        return verifier.undoUnknown();
-    }
-
-    @Override
-    public BranchEnd commitVerified(Witness witness) {
-        return verifier.commit();
-    }
-
-    @Override
-    public BranchEnd awaitFinished(BranchEnd left) {
-        return verifier.awaitFinished(left);
-    }
-
-    @Override
-    public BranchEnd rollbackVerified(Witness witness) {
-        return verifier.undoVoted();
-    }
-
-    @Override
-    public OnePhaseEnd onePhaseVerified() {
-        return verifier.onePhase();
     }
 
     @Override
     public String describe() {
         return settings.name() + " (undo mode, " + id + ", " + session.describe() + ")";
+    }
+
+    static UndoState stateOf(UndoLog.State state) {
+        return UndoState.valueOf(state.name());
+    }
+
+    /** Returns what the result of a commit proves. The doctor's branches are reported by nobody. */
+    static BranchStatus statusOf(BranchId branch, Settler.Settled settled) {
+        boolean left = settled.state() == UndoLog.State.COMMITTED && settled.left() && !Trials.isTrial(branch);
+        return left ? BranchStatus.LEFT_TO_AGENT : stateOf(settled.state()).afterCommit();
     }
 }

@@ -161,15 +161,11 @@ public final class UndoRecovery implements RecoverableResource {
      * undo has to be on the synchronous standby: the work of a committed branch has been there since its vote.
      */
     private Testimony testimony(Connection open, BranchId branch) throws SQLException {
-        return switch (log.stateOf(open, branch)) {
-            case COMMITTED -> reports.isHeldBack(open, branch) ? Testimony.IN_PROGRESS : Testimony.COMMITTED;
-            case UNDONE -> {
-                log.awaitStandby(open);
-                yield Testimony.ROLLED_BACK;
-            }
-            case VOTED, UNDOING -> Testimony.IN_PROGRESS;
-            case ABSENT -> Testimony.UNKNOWN;
-        };
+        Testimony row = UndoCommands.stateOf(log.stateOf(open, branch)).testimony();
+        if (row == Testimony.ROLLED_BACK) {
+            log.awaitStandby(open);
+        }
+        return row == Testimony.COMMITTED && reports.isHeldBack(open, branch) ? Testimony.IN_PROGRESS : row;
     }
 
     @Override

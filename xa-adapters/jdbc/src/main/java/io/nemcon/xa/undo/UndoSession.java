@@ -107,7 +107,7 @@ public interface UndoSession {
      */
     default void end(Connection other) throws SQLException {}
 
-    // ---- deciding: see the methods of the same names in io.nemcon.xa.twophase.BranchCommands
+    // ---- deciding: see the methods of the same names in LastResourcePort
 
     /** Returns the decision that this branch may make; null if it never decides. */
     default @Nullable Decision decision(BranchId branch) {

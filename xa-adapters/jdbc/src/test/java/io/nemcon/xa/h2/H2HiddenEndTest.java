@@ -7,6 +7,7 @@ import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.TestBank;
 import io.nemcon.xa.testkit.TestH2Server;
+import io.nemcon.xa.twophase.TwoPhaseBranch;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -97,7 +98,7 @@ class H2HiddenEndTest extends TestBank {
                 } catch (SQLException e) {
                     refusal = e.getMessage();
                 }
-                H2Branch branch = (H2Branch) ending(transaction);
+                TwoPhaseBranch branch = (TwoPhaseBranch) ending(transaction);
                 branch.rollback();
                 branch.release();
                 boolean committed = balance(look) == 90;

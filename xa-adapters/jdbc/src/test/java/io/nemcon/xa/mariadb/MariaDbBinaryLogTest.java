@@ -16,10 +16,14 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.node.host.Host;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.engine.Doubt;
+import io.nemcon.xa.engine.InDoubtResolver;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.MariaDbServer;
@@ -217,8 +221,12 @@ class MariaDbBinaryLogTest extends TestBank {
         BranchId id = newBranch();
         commitInOnePhaseAndCrash(id, witness);
 
-        OnePhaseEnd end = new MariaDbVerifier(settings(url), WITNESSES)
-                .onePhase(id, new Owner(1, 1), CommitKind.ONE_PHASE, witness, System.nanoTime());
+        AdapterSettings settings = settings(url);
+        var commit = new MariaDbInspector.OnePhaseCommit(CommitKind.ONE_PHASE, witness, System.nanoTime());
+        var inspector = new MariaDbInspector(settings, WITNESSES, new Departures(), id, new Owner(1, 1), () -> commit);
+        OnePhaseEnd end = new InDoubtResolver(Host.real(), settings.verifyTimeout(), inspector, MariaDbErrors::words)
+                .resolve(Doubt.ONE_PHASE_COMMIT, Witness.NONE)
+                .asOnePhaseEnd();
 
         assertThat(end).isEqualTo(OnePhaseEnd.COMMITTED);
         assertCommittedOnBothServers();

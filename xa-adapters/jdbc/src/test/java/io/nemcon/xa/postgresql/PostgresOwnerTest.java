@@ -2,11 +2,10 @@ package io.nemcon.xa.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
-import io.nemcon.client.branch.BranchEnd;
-import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
@@ -159,10 +158,11 @@ class PostgresOwnerTest extends PostgresTest {
         try (Connection atWork = DriverManager.getConnection(as("shop_late"))) {
             Backend backend = new Backend(atWork.unwrap(PGConnection.class).getBackendPID(), System.nanoTime());
 
-            BranchEnd end =
-                    new PostgresVerifier(settings, PostgresTimelines.UNKNOWN, false).undo("nemcon:none", backend);
+            try (PostgresInspection server =
+                    PostgresInspection.open(settings, settings.verifyTimeout().toMillis())) {
+                await().until(() -> server.end(backend));
+            }
 
-            assertThat(end.ended()).isEqualTo(Ended.ROLLED_BACK);
             assertThat(atWork.isValid(5)).isFalse();
         }
     }

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 /** The connection of a finished branch goes back to its pool, which has only this one, or is closed. */
 public class BranchConnectionTest {
 
-    private static final SQLException REFUSED = new SQLException("refused", "22012");
     private static final SQLException LOST = new SQLException("no answer", "08006");
 
     private final HikariDataSource pool = new HikariDataSource();
@@ -73,8 +72,8 @@ public class BranchConnectionTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {BranchCommands.class},
                 (proxy, method, args) -> switch (method.getName()) {
-                    case "refused" -> args[0] == REFUSED;
-                    case "words", "describe" -> "orders";
+                    case "released" -> null;
+                    case "message", "describe" -> "orders";
                     case "reset" -> {
                         if (resetFails) {
                             throw LOST;
@@ -124,7 +123,6 @@ public class BranchConnectionTest {
 
     @Test
     void aConnectionWhoseBranchIsOverServesTheNext() throws SQLException {
-        assertThat(connection.heard(REFUSED)).isEqualTo("orders");
         assertThat(connection.isUsable()).isTrue();
         connection.release(true);
 
@@ -132,9 +130,9 @@ public class BranchConnectionTest {
     }
 
     @Test
-    void aConnectionThatAnsweredWithMoreThanARefusalNeverComesBack() throws SQLException {
+    void aConnectionThatWasGivenUpNeverComesBack() throws SQLException {
         // it may still work, and be one answer behind
-        connection.heard(LOST);
+        connection.lose();
         assertThat(connection.isUsable()).isFalse();
         connection.release(true);
 

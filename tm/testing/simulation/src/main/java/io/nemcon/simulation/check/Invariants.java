@@ -321,6 +321,15 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
         rounds.lists(process, database.name(), scheduler.nowNs());
     }
 
+    /** Checks P4. */
+    @Override
+    public void deniedLostCommit(SimDatabase database, Gtrid gtrid) {
+        violated(
+                Rule.P4,
+                Words.of(gtrid) + " was committed in " + database
+                        + " before its restore, and is taken for rolled back");
+    }
+
     @Override
     public void restored(SimDatabase database) {
         for (Transaction transaction : fates.in(database)) {

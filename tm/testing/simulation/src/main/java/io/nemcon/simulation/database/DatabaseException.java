@@ -1,7 +1,9 @@
 package io.nemcon.simulation.database;
 
+import java.sql.SQLException;
+
 /** A command that failed. Its kind says what the caller knows. */
-final class DatabaseException extends Exception {
+final class DatabaseException extends SQLException {
 
     private static final long serialVersionUID = 1L;
 
@@ -21,6 +23,12 @@ final class DatabaseException extends Exception {
     DatabaseException(Kind kind, String message) {
         super(message);
         this.kind = kind;
+    }
+
+    /** Whether the server has answered, and has not carried the command out. */
+    static boolean isRefusal(SQLException error) {
+        return error instanceof DatabaseException known
+                && (known.kind == Kind.REFUSED || known.kind == Kind.NOT_PREPARED);
     }
 
     Kind kind() {

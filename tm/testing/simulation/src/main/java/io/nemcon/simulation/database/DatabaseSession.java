@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A process's side of one connection to a database. Used by one thread at a time. A command that is not answered makes
  * the connection useless, and may still be carried out, also later.
  */
-final class DatabaseSession {
+final class DatabaseSession implements AutoCloseable {
 
     private static final long MILLI = 1_000_000;
     private static final long ANSWER_NS = 2_000 * MILLI;
@@ -77,7 +77,13 @@ final class DatabaseSession {
         return usable;
     }
 
+    /** Runs a command whose answer waits for the synchronous standby. */
     <T> T ask(Supplier<String> what, QuickCommand<T> command) throws DatabaseException {
+        return call(what, at -> database.standby().whenReplicated(command.run(at)));
+    }
+
+    /** Runs a command that is answered at once. It may see what the standby does not have yet. */
+    <T> T read(Supplier<String> what, QuickCommand<T> command) throws DatabaseException {
         return call(what, at -> CompletableFuture.completedFuture(command.run(at)));
     }
 
@@ -209,7 +215,8 @@ final class DatabaseSession {
     }
 
     /** Closes the connection. The server notices that after the commands that were sent before. */
-    void close() {
+    @Override
+    public void close() {
         usable = false;
         backend.abandoned = true;
         machine.forgetOnDeath(onDeath);

@@ -1,6 +1,7 @@
 package io.nemcon.simulation.database;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.Gtrid;
 
 /** Observes what really happens to branches, when it happens. Must change nothing. */
 public interface DatabaseTap {
@@ -39,6 +40,9 @@ public interface DatabaseTap {
 
     /** A process was given the list of branches that are prepared now. */
     void listed(SimDatabase database, String process);
+
+    /** A process has taken a commit of the last resource, which a restore has lost, for a rollback. */
+    void deniedLostCommit(SimDatabase database, Gtrid gtrid);
 
     /** The database was replaced by an older copy of itself. */
     void restored(SimDatabase database);

@@ -3,6 +3,8 @@ package io.nemcon.simulation.database;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Decision;
+import io.nemcon.core.recovery.Testimony;
 import io.nemcon.simulation.database.DatabaseException.Kind;
 import io.nemcon.simulation.database.DatabaseTap.Hand;
 import io.nemcon.simulation.machine.Machine;
@@ -41,16 +43,21 @@ public final class SimDatabase {
     private final SimUndoLog undoLog;
     private final SimDecisionTable decisions;
     private final Administrator person;
+    private final SimStandby standby;
     private final Map<Long, SimBackend> backends = new TreeMap<>();
     private final Map<Integer, Work> locks = new HashMap<>();
     private final List<Waiting> waiting = new ArrayList<>();
     private Store store;
+    private boolean restoresAtDecision;
     private @Nullable Store backup;
     private @Nullable Machine machine;
     private long nextBackend = 1;
 
     /** Number of the server's current life. */
     private int life;
+
+    /** Number of the server's history, which a restore or a promotion raises. */
+    private int timeline;
 
     /** The next transaction's number in this life of the server. */
     private long nextXid;
@@ -72,6 +79,7 @@ public final class SimDatabase {
         this.undoLog = new SimUndoLog(this, tap);
         this.decisions = new SimDecisionTable(this, tap);
         this.person = new Administrator(this, random);
+        this.standby = new SimStandby(this, tap, random.nextInt(3) == 0);
         this.store = new Store(accounts, balance);
         start();
     }
@@ -95,6 +103,10 @@ public final class SimDatabase {
     /** Returns the person who may end its prepared branches by hand. */
     public Administrator person() {
         return person;
+    }
+
+    public SimStandby standby() {
+        return standby;
     }
 
     /** Returns the undo log, for branches in undo mode. */
@@ -144,6 +156,10 @@ public final class SimDatabase {
         return life;
     }
 
+    int timeline() {
+        return timeline;
+    }
+
     /** Kills the server, with its connections and everything that is not durable. */
     public void crash() {
         Machine dying = machine;
@@ -157,7 +173,7 @@ public final class SimDatabase {
             Work work = backend.work;
             if (work != null && work.state == Work.State.OPEN) {
                 work.state = Work.State.OVER;
-                tap.rolledBack(this, work.branch, Hand.NOBODY, "");
+                standby.report(work.branch, to -> to.rolledBack(this, work.branch, Hand.NOBODY, ""));
             }
         });
         backends.clear();
@@ -166,7 +182,26 @@ public final class SimDatabase {
     }
 
     public void takeBackup() {
+        standby.catchUp();
         backup = store.copy();
+    }
+
+    public void restoreAtNextDecision() {
+        takeBackup();
+        restoresAtDecision = true;
+    }
+
+    public void cancelRestoreAtNextDecision() {
+        restoresAtDecision = false;
+    }
+
+    /** The database has just committed as the last resource. */
+    void afterDecision() throws DatabaseException {
+        if (restoresAtDecision) {
+            restoreBackup();
+            scheduler.after(BLINK_NS, this::start);
+            throw new DatabaseException(Kind.LOST, "the server died");
+        }
     }
 
     /** Crashes the server, and replaces the content of its disk by the backup. */
@@ -175,12 +210,21 @@ public final class SimDatabase {
         if (older == null) {
             return;
         }
+        backup = null;
+        restoresAtDecision = false;
+        standby.catchUp();
+        decisions.noteLostBy(older);
+        replaceBy(older, "is restored from an older copy of itself");
+        tap.restored(this);
+    }
+
+    /** Crashes the server. The one that replaces it goes on with numbers that the old one has not given out. */
+    void replaceBy(Store older, String what) {
         crash();
-        // a promoted or restored server goes on with numbers that the old one has not given
         older.nextXid = Math.max(older.nextXid, nextXid + 1_000);
         store = older.copy();
-        scheduler.trace(name.value(), () -> "is restored from an older copy of itself");
-        tap.restored(this);
+        timeline++;
+        scheduler.trace(name.value(), () -> what);
     }
 
     private void lookForLostClients(Machine server) {
@@ -303,7 +347,7 @@ public final class SimDatabase {
         work.gid = gid;
         store.prepared.put(gid, work);
         store.touched(work.xid);
-        tap.prepared(this, work.branch);
+        standby.report(work.branch, to -> to.prepared(this, work.branch));
         person.lookAgain();
         return work.xid;
     }
@@ -354,6 +398,15 @@ public final class SimDatabase {
         return prepared();
     }
 
+    boolean finish(String gid, Decision decision, SimBackend by) throws DatabaseException {
+        if (decision == Decision.COMMIT) {
+            commitPrepared(gid, by.client.name());
+        } else {
+            rollbackPrepared(gid, by.client.name());
+        }
+        return true;
+    }
+
     void commitPrepared(String gid, String process) throws DatabaseException {
         commit(take(gid), Hand.GROUP, process);
     }
@@ -385,23 +438,23 @@ public final class SimDatabase {
     }
 
     /** Returns the outcome of a numbered transaction. */
-    Witnessed status(long xid) {
+    Testimony status(long xid) {
         Store.Ended ended = store.ends.get(xid);
         if (ended != null) {
-            return ended == Store.Ended.COMMITTED ? Witnessed.COMMITTED : Witnessed.ROLLED_BACK;
+            return ended == Store.Ended.COMMITTED ? Testimony.COMMITTED : Testimony.ROLLED_BACK;
         }
         for (Work work : store.prepared.values()) {
             if (work.xid == xid) {
-                return Witnessed.IN_PROGRESS;
+                return Testimony.IN_PROGRESS;
             }
         }
         for (SimBackend backend : backends.values()) {
             if (backend.work != null && backend.work.xid == xid && backend.work.state == Work.State.OPEN) {
-                return Witnessed.IN_PROGRESS;
+                return Testimony.IN_PROGRESS;
             }
         }
         // a number that the disk has passed, and that left no trace, is one of a transaction lost in a crash
-        return xid < store.nextXid ? Witnessed.ROLLED_BACK : Witnessed.UNKNOWN;
+        return xid < store.nextXid ? Testimony.ROLLED_BACK : Testimony.UNKNOWN;
     }
 
     // ---- ends
@@ -409,7 +462,7 @@ public final class SimDatabase {
     void commit(Work work, Hand hand, String process) {
         commitChanges(work);
         if (work.wrote()) {
-            tap.committed(this, work.branch, hand, process);
+            standby.report(work.branch, to -> to.committed(this, work.branch, hand, process));
         }
         release(work);
     }
@@ -422,7 +475,7 @@ public final class SimDatabase {
     void abort(Work work, Hand hand, String process) {
         over(work, Store.Ended.ABORTED);
         if (work.wrote()) {
-            tap.rolledBack(this, work.branch, hand, process);
+            standby.report(work.branch, to -> to.rolledBack(this, work.branch, hand, process));
         }
         release(work);
     }

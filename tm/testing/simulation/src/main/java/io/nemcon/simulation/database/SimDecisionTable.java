@@ -3,10 +3,17 @@ package io.nemcon.simulation.database;
 import io.nemcon.agent.NotedDecision;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.simulation.database.DatabaseException.Kind;
 import io.nemcon.simulation.database.DatabaseTap.Hand;
+import io.nemcon.xa.engine.DecisionStore;
+import io.nemcon.xa.engine.SessionRecord;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * The table in which a database notes the transactions that it decides, a row for each; the first one counts. Each
@@ -23,6 +30,12 @@ final class SimDecisionTable {
     private final SimDatabase database;
     private final DatabaseTap tap;
 
+    /** For each session, the highest sequence that was allowed to decide here. Its process remembers that. */
+    private final Map<Gtrid, Long> highestReady = new HashMap<>();
+
+    /** Commits that a restore has lost. */
+    private final Set<Gtrid> lost = new HashSet<>();
+
     SimDecisionTable(SimDatabase database, DatabaseTap tap) {
         this.database = database;
         this.tap = tap;
@@ -32,64 +45,103 @@ final class SimDecisionTable {
         return database.store().decisions;
     }
 
-    private Store.Noted noted(boolean committed) {
-        return new Store.Noted(committed, database.scheduler().nowNs());
-    }
-
     private static Gtrid sessionOf(Gtrid gtrid) {
         return new Gtrid(gtrid.group(), gtrid.incarnation(), gtrid.session(), OF_SESSION);
     }
 
-    /**
-     * Prepares the table for a session. From now on the database knows the outcome here of each of that session's
-     * transactions.
-     */
+    /** Writes the row of the transaction's session. If rows may have been lost, it says which ones. */
     boolean getReady(Gtrid gtrid) {
-        rows().putIfAbsent(sessionOf(gtrid), noted(false));
+        Gtrid key = sessionOf(gtrid);
+        SessionRecord stored = findSession(gtrid).orElse(null);
+        if (stored == null || stored.suspicion(timeline()).isPresent()) {
+            SessionRecord now = new SessionRecord(
+                    highestReady.getOrDefault(key, 0L),
+                    timeline(),
+                    database.standby().exists());
+            rows().put(key, new Store.Noted(false, database.scheduler().nowNs(), List.of(), now));
+        }
+        highestReady.merge(key, gtrid.sequence(), Math::max);
         return true;
     }
 
+    /** Whether {@link #getReady} would write nothing. */
+    boolean covers(Gtrid gtrid) {
+        return findSession(gtrid)
+                .filter(row -> row.suspicion(timeline()).isEmpty())
+                .isPresent();
+    }
+
+    String timeline() {
+        return Integer.toString(database.timeline());
+    }
+
+    Optional<SessionRecord> findSession(Gtrid gtrid) {
+        return Optional.ofNullable(rows().get(sessionOf(gtrid))).map(Store.Noted::session);
+    }
+
+    Optional<DecisionStore.Row> find(Gtrid gtrid) {
+        return Optional.ofNullable(rows().get(gtrid))
+                .map(row -> new DecisionStore.Row(row.committed(), row.branches()));
+    }
+
     /** Commits the open transaction together with its row. Returns its number; 0 if it wrote nothing else. */
-    long decide(SimBackend backend) throws DatabaseException {
+    long decide(SimBackend backend, List<DecidedBranch> prepared) throws DatabaseException {
         Work work = SimDatabase.openWork(backend);
         database.diesAtCommit();
         if (isRefused(work.branch)) {
             database.rollback(backend);
             throw new DatabaseException(Kind.REFUSED, "duplicate key: the transaction is noted as aborted");
         }
-        rememberCommit(work.branch.gtrid());
-        tap.decided(database, work.branch);
+        rememberCommit(work.branch.gtrid(), prepared);
+        database.standby().report(work.branch, to -> to.decided(database, work.branch));
         database.commit(work, Hand.OWN_CONNECTION, backend.client.name());
+        database.afterDecision();
         return work.xid;
     }
 
-    private void rememberCommit(Gtrid gtrid) {
-        rows().put(gtrid, noted(true));
+    private void rememberCommit(Gtrid gtrid, List<DecidedBranch> prepared) {
+        rows().put(gtrid, new Store.Noted(true, database.scheduler().nowNs(), prepared, null));
     }
 
     private boolean isRefused(BranchId branch) {
         return rows().containsKey(branch.gtrid());
     }
 
-    /** Whether it was decided COMMIT here. If not, it never will be. */
-    boolean ask(Gtrid gtrid) throws DatabaseException {
-        if (!canTell(gtrid)) {
-            throw new DatabaseException(Kind.REFUSED, "it knows nothing of the session, so it can't tell");
+    boolean insertAborted(Gtrid gtrid) throws DatabaseException {
+        if (rows().putIfAbsent(
+                                gtrid,
+                                new Store.Noted(false, database.scheduler().nowNs(), List.of(), null))
+                != null) {
+            throw new DatabaseException(Kind.REFUSED, "duplicate key");
         }
-        Store.Noted first = rows().get(gtrid);
-        if (first == null) {
-            rememberRefusal(gtrid);
-        }
-        return first != null && first.committed();
+        return true;
     }
 
-    /** Whether it still knows the transaction's session. Otherwise a commit that was decided here may be lost. */
+    /**
+     * Notes the commits that this backup lacks. A server with a synchronous standby is left out: there only the group
+     * can tell a restore from a failover.
+     */
+    void noteLostBy(Store backup) {
+        rows().forEach((gtrid, row) -> {
+            if (row.committed()
+                    && !backup.decisions.containsKey(gtrid)
+                    && !database.standby().exists()) {
+                lost.add(gtrid);
+            }
+        });
+    }
+
+    /** Called when a process has concluded that this database did not commit the transaction. */
+    void denied(Gtrid gtrid) {
+        if (lost.contains(gtrid)) {
+            tap.deniedLostCommit(database, gtrid);
+        }
+    }
+
+    /** Whether the table says what became of the transaction. Otherwise a commit that was decided here may be lost. */
     boolean canTell(Gtrid gtrid) {
-        return rows().containsKey(sessionOf(gtrid));
-    }
-
-    private void rememberRefusal(Gtrid gtrid) {
-        rows().put(gtrid, noted(false));
+        return find(gtrid).filter(DecisionStore.Row::committed).isPresent()
+                || covers(gtrid) && findSession(gtrid).orElseThrow().after() < gtrid.sequence();
     }
 
     boolean remove(List<Gtrid> gtrids) {

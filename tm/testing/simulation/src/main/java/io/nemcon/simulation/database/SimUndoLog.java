@@ -5,7 +5,7 @@ import io.nemcon.simulation.database.DatabaseException.Kind;
 import io.nemcon.simulation.database.DatabaseTap.Hand;
 import io.nemcon.simulation.database.UndoRows.Image;
 import io.nemcon.simulation.database.UndoRows.Row;
-import io.nemcon.simulation.database.UndoRows.State;
+import io.nemcon.xa.engine.UndoState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,14 +29,14 @@ final class SimUndoLog {
     }
 
     /**
-     * Commits the open transaction together with the branch's row. Returns its number; 0 if it wrote nothing, and so is
-     * over.
+     * Commits the open transaction together with the branch's row. Returns its number; 0 for a one-phase commit that
+     * wrote nothing.
      *
      * @param decided whether this is a one-phase commit
      */
     long vote(SimBackend backend, boolean decided) throws DatabaseException {
         Work work = SimDatabase.openWork(backend);
-        if (!work.wrote()) {
+        if (decided && !work.wrote()) {
             work.state = Work.State.OVER;
             return 0;
         }
@@ -53,16 +53,19 @@ final class SimUndoLog {
         rows().voted(work.branch, images, decided);
         database.commitChanges(work);
         if (decided) {
-            tap.committed(database, work.branch, Hand.OWN_CONNECTION, backend.client.name());
+            database.standby()
+                    .report(
+                            work.branch,
+                            to -> to.committed(database, work.branch, Hand.OWN_CONNECTION, backend.client.name()));
         } else {
-            tap.prepared(database, work.branch);
+            database.standby().report(work.branch, to -> to.prepared(database, work.branch));
         }
         database.release(work);
         return work.xid;
     }
 
     private boolean mayVote(BranchId branch) {
-        return rows().stateOf(branch) == State.ABSENT;
+        return rows().stateOf(branch) == UndoState.ABSENT;
     }
 
     /** Returns all branches whose work may still be undone. */
@@ -71,17 +74,30 @@ final class SimUndoLog {
         return rows().open();
     }
 
-    State stateOf(BranchId branch) {
+    UndoState stateOf(BranchId branch) {
         return rows().stateOf(branch);
     }
 
+    /** Has the branch committed over this connection. Blocks. */
+    UndoState commit(DatabaseSession over, BranchId branch) throws DatabaseException {
+        return over.ask(() -> "SETTLE " + Gids.words(branch), at -> commit(branch, at.client.name()));
+    }
+
+    /** Has the branch undone in two commands. After the first one everybody can see that. Blocks. */
+    UndoState undo(DatabaseSession over, BranchId branch) throws DatabaseException {
+        UndoState begun = over.ask(() -> "undo begins of " + Gids.words(branch), at -> beginUndo(branch));
+        return begun == UndoState.UNDOING
+                ? over.ask(() -> "UNDO " + Gids.words(branch), at -> undo(branch, at.client.name()))
+                : begun;
+    }
+
     /** Commits the branch if it has voted. Returns its state after that. */
-    State commit(BranchId branch, String process) {
+    UndoState commit(BranchId branch, String process) {
         Row row = rows().find(branch);
-        if (row != null && row.state == State.VOTED) {
-            row.state = State.COMMITTED;
+        if (row != null && row.state == UndoState.VOTED) {
+            row.state = UndoState.COMMITTED;
             rows().unguard(row);
-            tap.committed(database, branch, Hand.GROUP, process);
+            database.standby().report(branch, to -> to.committed(database, branch, Hand.GROUP, process));
             database.wakeWaiting();
         }
         return rows().stateOf(branch);
@@ -91,21 +107,21 @@ final class SimUndoLog {
      * The first step of an undo, committed on its own: from now on nobody can commit the branch. If it has not voted,
      * it can't any more.
      */
-    State beginUndo(BranchId branch) {
+    UndoState beginUndo(BranchId branch) {
         Row row = rows().find(branch);
         if (row == null) {
             rows().plant(branch);
-        } else if (row.state == State.VOTED) {
-            row.state = State.UNDOING;
+        } else if (row.state == UndoState.VOTED) {
+            row.state = UndoState.UNDOING;
             database.wakeWaiting(); // those who wait for the row learn that it is being undone
         }
         return rows().stateOf(branch);
     }
 
     /** The second step of an undo: restores the old images, and removes the guards. */
-    State undo(BranchId branch, String process) throws DatabaseException {
+    UndoState undo(BranchId branch, String process) throws DatabaseException {
         Row row = rows().find(branch);
-        if (row == null || row.state != State.UNDOING) {
+        if (row == null || row.state != UndoState.UNDOING) {
             return rows().stateOf(branch);
         }
         for (Map.Entry<Integer, Image> changed : row.images.entrySet()) {
@@ -118,10 +134,10 @@ final class SimUndoLog {
             }
         }
         row.images.forEach((account, image) -> database.write(account, image.before()));
-        row.state = State.UNDONE;
+        row.state = UndoState.UNDONE;
         rows().unguard(row);
-        tap.rolledBack(database, branch, Hand.GROUP, process);
+        database.standby().report(branch, to -> to.rolledBack(database, branch, Hand.GROUP, process));
         database.wakeWaiting();
-        return State.UNDONE;
+        return UndoState.UNDONE;
     }
 }

@@ -1,10 +1,14 @@
 package io.nemcon.simulation.database;
 
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.protocol.DecidedBranch;
+import io.nemcon.xa.engine.SessionRecord;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The content of a database's disk. */
 final class Store {
@@ -16,7 +20,11 @@ final class Store {
     }
 
     /** A row about a transaction, or about a session whose transactions are decided here. */
-    record Noted(boolean committed, long atNs) {}
+    record Noted(
+            boolean committed,
+            long atNs,
+            List<DecidedBranch> branches,
+            @Nullable SessionRecord session) {}
 
     /** Number of rows behind the accounts, which hold no money. */
     static final int SHELVES = 3;

@@ -1,6 +1,7 @@
 package io.nemcon.simulation.database;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.engine.UndoState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,15 +13,6 @@ import org.jspecify.annotations.Nullable;
 /** The data of branches in undo mode on a database's disk: a row for each, its images, and the guarded accounts. */
 public final class UndoRows {
 
-    /** The states of the product's undo log. */
-    enum State {
-        ABSENT,
-        VOTED,
-        UNDOING,
-        COMMITTED,
-        UNDONE
-    }
-
     /** An account before and after the branch. */
     record Image(long before, long after) {}
 
@@ -28,16 +20,16 @@ public final class UndoRows {
     static final class Row {
         final BranchId branch;
         final Map<Integer, Image> images;
-        State state;
+        UndoState state;
 
-        Row(BranchId branch, Map<Integer, Image> images, State state) {
+        Row(BranchId branch, Map<Integer, Image> images, UndoState state) {
             this.branch = branch;
             this.images = images;
             this.state = state;
         }
 
         boolean isOpen() {
-            return state == State.VOTED || state == State.UNDOING;
+            return state == UndoState.VOTED || state == UndoState.UNDOING;
         }
 
         /** Whether nobody else may write the accounts that it wrote. */
@@ -56,9 +48,9 @@ public final class UndoRows {
         return copy;
     }
 
-    State stateOf(BranchId branch) {
+    UndoState stateOf(BranchId branch) {
         Row row = rows.get(branch);
-        return row == null ? State.ABSENT : row.state;
+        return row == null ? UndoState.ABSENT : row.state;
     }
 
     /** Whether others see the changes of this branch, and these may still be undone. */
@@ -69,7 +61,7 @@ public final class UndoRows {
 
     /** Whether nothing here keeps the branch from voting. */
     public boolean letsVote(BranchId branch) {
-        return stateOf(branch) == State.ABSENT;
+        return stateOf(branch) == UndoState.ABSENT;
     }
 
     @Nullable
@@ -109,7 +101,7 @@ public final class UndoRows {
     }
 
     void voted(BranchId branch, Map<Integer, Image> images, boolean decided) {
-        rows.put(branch, new Row(branch, new TreeMap<>(images), decided ? State.COMMITTED : State.VOTED));
+        rows.put(branch, new Row(branch, new TreeMap<>(images), decided ? UndoState.COMMITTED : UndoState.VOTED));
         if (!decided) {
             images.keySet().forEach(account -> guards.put(account, branch));
         }
@@ -117,7 +109,7 @@ public final class UndoRows {
 
     /** Adds a row that keeps the branch from voting. */
     void plant(BranchId branch) {
-        rows.put(branch, new Row(branch, Map.of(), State.UNDONE));
+        rows.put(branch, new Row(branch, Map.of(), UndoState.UNDONE));
     }
 
     /** Frees its accounts for everybody. */

@@ -58,6 +58,10 @@ public enum FaultKind {
     DATABASE_SLOW,
     /** Takes a backup of a database, and restores it after the fault's time. */
     DATABASE_RESTORED,
+    /** Lets the synchronous standby of a database fall behind. After the fault's time it catches up. */
+    STANDBY_LAGS,
+    /** The same, but after the fault's time the primary is lost and the standby is promoted. */
+    STANDBY_PROMOTED,
     /** Makes a person end a prepared branch by hand; the next one, if there is none now. */
     PERSON_COMMITS,
     PERSON_ROLLS_BACK,

@@ -1,13 +1,13 @@
 package io.nemcon.simulation.planted;
 
-import io.nemcon.client.branch.BranchEnd;
-import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.core.protocol.Answer.OutcomeOf;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.xa.engine.BranchStatus;
+import io.nemcon.xa.engine.Doubt;
 import java.util.List;
 import net.bytebuddy.asm.Advice;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +17,7 @@ public final class AgentBugs {
 
     private static final String PROTOCOL = "io.nemcon.core.recovery.RecoveryProtocol";
     private static final String DATABASE = "io.nemcon.simulation.database.";
+    private static final String ENGINE = "io.nemcon.xa.engine.";
     private static final long FAILED_INTERVAL_MS = 1_000;
 
     private AgentBugs() {}
@@ -26,11 +27,10 @@ public final class AgentBugs {
                 new Planting(PROTOCOL, "outcomesAnswered", 1, OnOutcomes.class),
                 new Planting(PROTOCOL, "preparedListed", 1, OnListed.class),
                 new Planting("io.nemcon.agent.ResourceAgent", "roundOrRest", 0, OnRound.class),
-                new Planting(DATABASE + "SqlRecovery", "hasWitness", 0, OnHasWitness.class),
-                new Planting(DATABASE + "SqlVerifier", "onePhase", 3, OnOnePhase.class),
+                new Planting(DATABASE + "SimRecovery", "hasWitness", 0, OnHasWitness.class),
                 new Planting(DATABASE + "SimDatabase", "life", 0, OnLife.class),
-                new Planting(DATABASE + "SqlVerifier", "commit", 2, OnCommit.class),
-                new Planting(DATABASE + "SqlBranch", "prepare", 0, OnPrepare.class));
+                new Planting(ENGINE + "InDoubtResolver", "resolve", 2, OnResolve.class),
+                new Planting(ENGINE + "BranchStateMachine", "prepare", 1, OnPrepare.class));
     }
 
     public static List<OutcomeOf> outcomes(List<OutcomeOf> truth) {
@@ -60,12 +60,17 @@ public final class AgentBugs {
                 : truth;
     }
 
-    /** Returns the result to assume for an unanswered commit; null to find it out. */
-    public static @Nullable BranchEnd commit() {
-        if (Plant.ERROR_IS_ROLLED_BACK.grows()) {
-            return BranchEnd.ROLLED_BACK;
-        }
-        return Plant.NOT_PREPARED_IS_COMMITTED.grows() ? BranchEnd.COMMITTED : null;
+    /** Returns the result to assume for an unanswered command; null to find it out. */
+    public static @Nullable BranchStatus assumed(Doubt doubt) {
+        return switch (doubt) {
+            case COMMIT_PREPARED ->
+                Plant.ERROR_IS_ROLLED_BACK.grows()
+                        ? BranchStatus.ROLLED_BACK
+                        : Plant.NOT_PREPARED_IS_COMMITTED.grows() ? BranchStatus.COMMITTED : null;
+            case ONE_PHASE_COMMIT -> Plant.LOST_ONE_PHASE_IS_ROLLED_BACK.grows() ? BranchStatus.ROLLED_BACK : null;
+            case DECISION -> Plant.LOST_DECISION_IS_ROLLED_BACK.grows() ? BranchStatus.ROLLED_BACK : null;
+            case VOTE, ROLLBACK_PREPARED -> null;
+        };
     }
 
     static final class OnOutcomes {
@@ -110,30 +115,17 @@ public final class AgentBugs {
         }
     }
 
-    static final class OnOnePhase {
+    static final class OnResolve {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static boolean enter() {
-            return Plant.LOST_ONE_PHASE_IS_ROLLED_BACK.grows();
+        static @Nullable BranchStatus enter(@Advice.Argument(0) Doubt doubt) {
+            return AgentBugs.assumed(doubt);
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Enter boolean planted, @Advice.Return(readOnly = false) OnePhaseEnd end) {
-            if (planted) {
-                end = OnePhaseEnd.rolledBack("the connection was lost");
-            }
-        }
-    }
-
-    static final class OnCommit {
-        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static @Nullable BranchEnd enter() {
-            return AgentBugs.commit();
-        }
-
-        @Advice.OnMethodExit
-        static void exit(@Advice.Enter @Nullable BranchEnd planted, @Advice.Return(readOnly = false) BranchEnd end) {
+        static void exit(
+                @Advice.Enter @Nullable BranchStatus planted, @Advice.Return(readOnly = false) BranchStatus status) {
             if (planted != null) {
-                end = planted;
+                status = planted;
             }
         }
     }

@@ -4,8 +4,11 @@ import io.nemcon.agent.NotedDecision;
 import io.nemcon.core.commit.CommitProtocol;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Outcome;
+import io.nemcon.core.protocol.Witness;
+import io.nemcon.xa.engine.DecisionStore;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import net.bytebuddy.asm.Advice;
 import net.bytebuddy.implementation.bytecode.assign.Assigner.Typing;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Bugs of transactions that one of their databases decides. The woven code calls the static methods. */
 public final class DeciderBugs {
 
+    private static final String LOOKUP = "io.nemcon.xa.engine.DecisionLookup";
     private static final String TABLE = "io.nemcon.simulation.database.SimDecisionTable";
 
     /** Sequence of the row that says that a session has transactions decided there. */
@@ -22,8 +26,11 @@ public final class DeciderBugs {
 
     static List<Planting> plantings() {
         return List.of(
-                new Planting(TABLE, "rememberRefusal", 1, OnRefusal.class),
-                new Planting(TABLE, "rememberCommit", 1, OnCommit.class),
+                new Planting(LOOKUP, "ruleOut", 1, OnRuleOut.class),
+                new Planting(LOOKUP, "awaitDurability", 0, OnAwaitDurability.class),
+                new Planting(LOOKUP, "doubt", 1, OnDoubt.class),
+                new Planting("io.nemcon.xa.engine.SessionRecord", "suspicion", 1, OnSuspicion.class),
+                new Planting(TABLE, "rememberCommit", 2, OnCommit.class),
                 new Planting(TABLE, "isRefused", 1, OnIsRefused.class),
                 new Planting("io.nemcon.core.recovery.RecoveryProtocol", "settled", 1, OnSettled.class),
                 new Planting("io.nemcon.agent.AskedDecisions", "outcomesOf", 1, OnOutcomesOf.class),
@@ -55,10 +62,59 @@ public final class DeciderBugs {
         return asked && !early;
     }
 
-    static final class OnRefusal {
+    static final class OnRuleOut {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean enter() {
             return Plant.DATABASE_IS_ASKED_BY_READING.grows();
+        }
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.Enter boolean planted, @Advice.Return(readOnly = false) DecisionStore.Row result) {
+            if (planted) {
+                result = new DecisionStore.Row(false, List.of());
+            }
+        }
+    }
+
+    static final class OnAwaitDurability {
+        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+        static boolean enter() {
+            return Plant.VISIBLE_DECISION_IS_BELIEVED.grows();
+        }
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.Enter boolean planted, @Advice.Return(readOnly = false) Witness result) {
+            if (planted) {
+                result = Witness.NONE;
+            }
+        }
+    }
+
+    static final class OnDoubt {
+        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+        static boolean enter() {
+            return Plant.MISSING_ROW_PROVES_A_ROLLBACK.grows();
+        }
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.Enter boolean planted, @Advice.Return(readOnly = false) Optional<String> result) {
+            if (planted) {
+                result = Optional.empty();
+            }
+        }
+    }
+
+    static final class OnSuspicion {
+        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+        static boolean enter() {
+            return Plant.NEW_TIMELINE_IS_TRUSTED.grows();
+        }
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.Enter boolean planted, @Advice.Return(readOnly = false) Optional<String> result) {
+            if (planted) {
+                result = Optional.empty();
+            }
         }
     }
 

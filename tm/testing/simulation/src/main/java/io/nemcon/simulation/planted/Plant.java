@@ -41,6 +41,10 @@ public enum Plant {
 
     // transactions that a database decides
     DATABASE_IS_ASKED_BY_READING("who has to know what a database decided only reads: no row is taken for an abort"),
+    VISIBLE_DECISION_IS_BELIEVED("the row of a decision is believed before the synchronous standby has it"),
+    MISSING_ROW_PROVES_A_ROLLBACK("a missing row is taken for a rollback, although the table may have lost it"),
+    NEW_TIMELINE_IS_TRUSTED("a server that was restored or promoted is trusted to have all its decisions"),
+    LOST_DECISION_IS_ROLLED_BACK("a deciding commit whose connection broke is taken for rolled back, unasked"),
     REFUSED_ROW_IS_NO_HINDRANCE("a database commits although the row of its decision was refused"),
     UNANSWERED_DATABASE_HAS_ABORTED("an agent takes the group's word for an abort before the databases have answered"),
     COMMITTED_ROW_GOES_AT_ONCE("the row of a decision goes before every branch is committed"),

@@ -5,10 +5,9 @@ import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.NamedXa;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.node.host.Host;
+import io.nemcon.simulation.database.SimBranch;
 import io.nemcon.simulation.database.SimDatabase;
 import io.nemcon.simulation.database.SimXaResource;
-import io.nemcon.simulation.database.SqlBranch;
-import io.nemcon.simulation.database.UndoBranch;
 import io.nemcon.simulation.database.WorkingBranch;
 import io.nemcon.simulation.machine.FailingPort;
 import io.nemcon.simulation.machine.Machine;
@@ -112,8 +111,8 @@ final class Accounts {
         }
         SimDatabase database = resource.database();
         WorkingBranch branch = resource.isUndo()
-                ? UndoBranch.open(id, database, machine, host, () -> standStill(60))
-                : SqlBranch.open(id, database, machine, host, resource.prepares(), this::standStill);
+                ? SimBranch.inUndoMode(id, database, machine, host, () -> standStill(60))
+                : SimBranch.bySql(id, database, machine, host, resource.prepares(), this::standStill);
         return FailingPort.around(WorkingBranch.class, branch, machine, ENDS, IllegalStateException::new);
     }
 

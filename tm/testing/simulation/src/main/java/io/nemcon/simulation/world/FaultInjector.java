@@ -1,5 +1,7 @@
 package io.nemcon.simulation.world;
 
+import io.nemcon.simulation.database.SimStandby;
+import java.util.Comparator;
 import io.nemcon.simulation.database.Mischief;
 import io.nemcon.simulation.database.SimDatabase;
 import io.nemcon.simulation.fault.Fault;
@@ -44,6 +46,7 @@ final class FaultInjector {
         for (Resource resource : world.resources()) {
             resource.database().mischief().dieAfter(Long.MAX_VALUE);
             resource.database().mischief().dieAtCommit(Long.MAX_VALUE);
+            resource.database().standby().catchUp();
             resource.database().start();
             resource.database().mischief().end();
             resource.database().person().goAway();
@@ -101,12 +104,14 @@ final class FaultInjector {
             case DATABASE_LATE -> mischief(fault, Mischief.Kind.LATE);
             case DATABASE_REFUSED -> mischief(fault, Mischief.Kind.REFUSED);
             case DATABASE_SLOW -> mischief(fault, Mischief.Kind.SLOW);
-            case DATABASE_RESTORED -> {
-                database(fault).takeBackup();
-                atEnd(fault, () -> {
-                    database(fault).restoreBackup();
-                    database(fault).start();
-                });
+            case DATABASE_RESTORED -> restore(fault);
+            case STANDBY_LAGS -> {
+                standby(fault).lag();
+                atEnd(fault, standby(fault)::catchUp);
+            }
+            case STANDBY_PROMOTED -> {
+                standby(fault).lag();
+                atEnd(fault, standby(fault)::promote);
             }
             case PERSON_COMMITS -> database(fault).person().ends(true);
             case PERSON_ROLLS_BACK -> database(fault).person().ends(false);
@@ -251,6 +256,33 @@ final class FaultInjector {
 
     private AppProcess app(Fault fault) {
         return world.apps().get(fault.target() % world.apps().size());
+    }
+
+    /**
+     * Restores one database at the fault's end, or whichever one first decides a commit, right after that commit. The
+     * second is the worst moment for a restore, and chance alone would hardly ever hit it.
+     */
+    private void restore(Fault fault) {
+        SimDatabase database = database(fault);
+        database.takeBackup();
+        if (fault.amount() % 4 != 0) {
+            world.resources().forEach(resource -> resource.database().restoreAtNextDecision());
+        }
+        atEnd(fault, () -> {
+            world.resources().forEach(resource -> resource.database().cancelRestoreAtNextDecision());
+            database.restoreBackup();
+            database.start();
+        });
+    }
+
+    /** Prefers the standby of a database that can't prepare, because only such a database decides in spite of it. */
+    private SimStandby standby(Fault fault) {
+        return world.resources().stream()
+                .filter(resource -> resource.database().standby().exists())
+                .min(Comparator.comparing(resource -> resource.prepares() || resource.isUndo()))
+                .map(Resource::database)
+                .orElse(database(fault))
+                .standby();
     }
 
     private SimDatabase database(Fault fault) {

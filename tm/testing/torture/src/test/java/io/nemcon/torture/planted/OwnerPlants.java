@@ -1,5 +1,6 @@
 package io.nemcon.torture.planted;
 
+import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.commit.CommitProtocol;
@@ -9,7 +10,7 @@ import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.Vote;
-import io.nemcon.xa.twophase.TwoPhaseBranch;
+import io.nemcon.xa.engine.Doubt;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -44,7 +45,7 @@ public final class OwnerPlants {
     }
 
     /** What a commit that became a rollback answers; null for one that did not. */
-    public static @Nullable BranchEnd rolledBack(TwoPhaseBranch branch) {
+    public static @Nullable BranchEnd rolledBack(Branch branch) {
         if (ThreadLocalRandom.current().nextInt(ROLLED_BACK_ONE_IN) > 0) {
             return null;
         }
@@ -115,7 +116,7 @@ public final class OwnerPlants {
 
     static final class OnCommitRolledBack {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static @Nullable BranchEnd enter(@Advice.This TwoPhaseBranch branch) {
+        static @Nullable BranchEnd enter(@Advice.This Branch branch) {
             return OwnerPlants.rolledBack(branch);
         }
 
@@ -128,33 +129,33 @@ public final class OwnerPlants {
     }
 
     static final class OnOnePhaseEnd {
-        @Advice.OnMethodEnter
-        static void enter(@Advice.Argument(value = 0, readOnly = false) OnePhaseEnd found) {
+        @Advice.OnMethodExit
+        static void exit(@Advice.Return(readOnly = false) OnePhaseEnd found) {
             found = OnePhaseEnd.rolledBack("the connection was lost");
         }
     }
 
     static final class OnCommit {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static boolean enter() {
-            return true;
+        static boolean enter(@Advice.Argument(0) Doubt doubt) {
+            return doubt == Doubt.COMMIT_PREPARED;
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) BranchEnd end) {
-            end = BranchEnd.ROLLED_BACK;
+        static void exit(@Advice.Enter boolean planted, @Advice.Return(readOnly = false) BranchEnd end) {
+            end = planted ? BranchEnd.ROLLED_BACK : end;
         }
     }
 
     static final class OnCommitCommitted {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static boolean enter() {
-            return true;
+        static boolean enter(@Advice.Argument(0) Doubt doubt) {
+            return doubt == Doubt.COMMIT_PREPARED;
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) BranchEnd end) {
-            end = BranchEnd.COMMITTED;
+        static void exit(@Advice.Enter boolean planted, @Advice.Return(readOnly = false) BranchEnd end) {
+            end = planted ? BranchEnd.COMMITTED : end;
         }
     }
 }

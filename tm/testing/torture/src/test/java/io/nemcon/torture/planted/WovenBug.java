@@ -74,25 +74,21 @@ public enum WovenBug {
             new Place("io.nemcon.core.commit.CommitProtocol", "prepareAnswered", 4, OwnerPlants.OnVoteMissing.class)),
     PHASE_TWO_IS_SKIPPED(
             "of one branch in twenty phase two is not carried out, and reported as done",
-            new Place("io.nemcon.xa.twophase.TwoPhaseBranch", "commit", 0, OwnerPlants.OnCommitSkipped.class)),
+            new Place("io.nemcon.xa.engine.BranchStateMachine", "commit", 0, OwnerPlants.OnCommitSkipped.class)),
 
     // drivers and adapters
     ROLLS_BACK_IN_PHASE_TWO(
             "one commit in five of a prepared branch rolls it back, and answers that it is committed",
-            new Place("io.nemcon.xa.twophase.TwoPhaseBranch", "commit", 0, OwnerPlants.OnCommitRolledBack.class)),
+            new Place("io.nemcon.xa.engine.BranchStateMachine", "commit", 0, OwnerPlants.OnCommitRolledBack.class)),
     LOST_ONE_PHASE_IS_ROLLED_BACK(
             "a one-phase commit whose connection broke is taken for rolled back",
-            new Place("io.nemcon.xa.twophase.TwoPhaseBranch", "onePhaseEnd", 2, OwnerPlants.OnOnePhaseEnd.class)),
+            new Place("io.nemcon.xa.engine.BranchStateMachine", "resolveCommit", 2, OwnerPlants.OnOnePhaseEnd.class)),
     ERROR_IS_ROLLED_BACK(
             "a COMMIT PREPARED that is answered with an error is taken for rolled back (XAER_RMERR)",
-            new Place("io.nemcon.xa.postgresql.PostgresCommands", "commitVerified", 1, OwnerPlants.OnCommit.class)),
+            new Place("io.nemcon.xa.engine.BranchStateMachine", "resolveEnd", 1, OwnerPlants.OnCommit.class)),
     NOT_ANSWERED_IS_COMMITTED(
             "a COMMIT PREPARED that is answered with an error is taken for done (XAER_NOTA)",
-            new Place(
-                    "io.nemcon.xa.postgresql.PostgresCommands",
-                    "commitVerified",
-                    1,
-                    OwnerPlants.OnCommitCommitted.class)),
+            new Place("io.nemcon.xa.engine.BranchStateMachine", "resolveEnd", 1, OwnerPlants.OnCommitCommitted.class)),
 
     // agents
     AGENT_ABORTS_WHAT_IS_PENDING(

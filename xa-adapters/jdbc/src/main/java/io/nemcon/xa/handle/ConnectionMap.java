@@ -1,4 +1,4 @@
-package io.nemcon.xa.spi;
+package io.nemcon.xa.handle;
 
 import java.lang.ref.WeakReference;
 import java.sql.Connection;

@@ -1,4 +1,4 @@
-package io.nemcon.xa.spi;
+package io.nemcon.xa.handle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,6 @@
-package io.nemcon.xa.decision;
+package io.nemcon.xa.engine;
 
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -9,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  * were not committed. Stored as {@code after=17 timeline=00000001 synchronous=false}.
  *
  * @param after the highest sequence that may have been decided in an earlier state of the table
- * @param timeline see {@link ServerState#timeline}
- * @param synchronous see {@link ServerState#synchronous}
+ * @param timeline see {@link DecisionStore#timeline}
+ * @param synchronous whether commits waited for a synchronous standby, so that a failover loses none
  */
-record SessionRecord(long after, String timeline, boolean synchronous) {
+public record SessionRecord(long after, String timeline, boolean synchronous) {
 
     private static final Pattern TEXT = Pattern.compile("after=(\\d{1,18}) timeline=(\\S*) synchronous=(true|false)");
 
@@ -20,7 +21,7 @@ record SessionRecord(long after, String timeline, boolean synchronous) {
      * Rows of earlier releases, and rows of a table that lacks the column, have no text and cover every transaction. A
      * text that is not understood covers none.
      */
-    static SessionRecord parse(@Nullable String text) {
+    public static SessionRecord parse(@Nullable String text) {
         if (text == null) {
             return new SessionRecord(0, "", false);
         }
@@ -31,15 +32,15 @@ record SessionRecord(long after, String timeline, boolean synchronous) {
                 : new SessionRecord(Long.MAX_VALUE / 10, "", false);
     }
 
-    String text() {
+    public String text() {
         return "after=" + after + " timeline=" + timeline + " synchronous=" + synchronous;
     }
 
-    /** Returns why the server may have lost commits since this row was written; empty if there is no sign of that. */
-    String suspicion(ServerState now) {
-        return timeline.isEmpty() || synchronous || timeline.equals(now.timeline())
-                ? ""
-                : "the server has changed from timeline " + timeline + " to " + now.timeline()
-                        + " without a synchronous standby";
+    /** Returns why the server, with this timeline now, may have lost commits since this row was written, if it may. */
+    public Optional<String> suspicion(String now) {
+        return timeline.isEmpty() || synchronous || timeline.equals(now)
+                ? Optional.empty()
+                : Optional.of("the server has changed from timeline " + timeline + " to " + now
+                        + " without a synchronous standby");
     }
 }

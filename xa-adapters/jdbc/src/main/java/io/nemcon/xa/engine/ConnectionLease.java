@@ -1,0 +1,34 @@
+package io.nemcon.xa.engine;
+
+import java.sql.SQLException;
+
+/** The one connection of a branch, as far as its state machine has to know it. Once lost it is never used again. */
+public interface ConnectionLease {
+
+    boolean isUsable();
+
+    /** Gives the connection up, because its state is unknown. */
+    void lose();
+
+    /** Refuses new statements of the application from now on. */
+    void seal();
+
+    /** Whether no statement of the application is running. */
+    boolean isIdle();
+
+    /** Cancels a statement that another thread still runs, and waits for its end. */
+    void stopWork() throws SQLException;
+
+    /** Cancels a running statement. May be called by any thread. */
+    void cancel();
+
+    /** Whether the transaction can be committed only while it holds its locks. */
+    boolean reliesOnLocks();
+
+    /**
+     * Gives the connection back to its pool if it is sound, and otherwise discards it.
+     *
+     * @param free whether the branch no longer needs the connection
+     */
+    void release(boolean free);
+}
