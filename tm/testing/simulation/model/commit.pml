@@ -289,7 +289,7 @@ inline commitIt(x) { if :: vote[x]==YES -> doC[x]=1 :: else fi }
 #define HEARSABORTED(t) (ASKED(t) && first[t]==ABORTED)
 #endif
 
-/* CommitProtocol, Completion and DecideUntilKnown */
+/* CommitProtocol, LocalCommitDriver and DecideUntilKnown */
 proctype Owner(byte t) {
 end: do
   :: atomic { LIVING && phase[t]==ACTIVE -> phase[t]=PREPARING }

@@ -192,7 +192,7 @@ proctype Client0() {
   work(0);
 over: skip;
 #ifdef SESS
-  /* Completion.drive: what is not seen to be finished here gives the lock up (TransactionLocks.giveUp) */
+  /* LocalCommitDriver.drive: what is not seen to be finished here gives the lock up (TransactionLocks.giveUp) */
   if
 #ifdef BUG_GOESON
   :: atomic { dec[0]==C && tok[0]!=0 -> tok[1]=tok[0] }

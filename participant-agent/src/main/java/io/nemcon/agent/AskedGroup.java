@@ -29,15 +29,15 @@ final class AskedGroup {
     private static final long PAUSE_MS = 50;
 
     private final AgentPort port;
-    private final long patienceMs;
+    private final long timeoutMs;
 
     AskedGroup(AgentPort port) {
         this(port, WAIT_MS);
     }
 
-    AskedGroup(AgentPort port, long patienceMs) {
+    AskedGroup(AgentPort port, long timeoutMs) {
         this.port = port;
-        this.patienceMs = patienceMs;
+        this.timeoutMs = timeoutMs;
     }
 
     /** @throws GroupUnreachableException also if the group refused the command, or the session has ended */
@@ -66,7 +66,7 @@ final class AskedGroup {
                     return new Result.Refused(String.valueOf(failed.getMessage()));
                 }
                 boolean late = port.host().nanoTime() - sinceNanos
-                        >= TimeUnit.MILLISECONDS.toNanos(Math.min(SOON_MS, patienceMs));
+                        >= TimeUnit.MILLISECONDS.toNanos(Math.min(SOON_MS, timeoutMs));
                 if (known != GroupException.Knowledge.NOT_DONE || late) {
                     throw failed;
                 }
@@ -121,11 +121,11 @@ final class AskedGroup {
 
     private <T> T await(CompletableFuture<T> future) throws GroupUnreachableException, InterruptedException {
         try {
-            return port.host().await(future, TimeUnit.MILLISECONDS.toNanos(patienceMs));
+            return port.host().await(future, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
         } catch (ExecutionException failed) {
             throw new GroupUnreachableException("the group did not answer", failed.getCause());
         } catch (TimeoutException silent) {
-            throw new GroupUnreachableException("the group did not answer in " + patienceMs + " ms", silent);
+            throw new GroupUnreachableException("the group did not answer in " + timeoutMs + " ms", silent);
         }
     }
 }

@@ -60,7 +60,7 @@ final class Demo {
     DemoResult run() throws IOException, SQLException, InterruptedException {
         GivenGroup given = options.group();
         DemoGroup running = given == null ? null : teardown.add(RunningGroup.join(given, screen, GROUP_TIMEOUT));
-        screen.say("Starting " + databasesInWords() + " ...");
+        screen.say("Starting " + describeDatabases() + " ...");
         BankDatabases databases = teardown.add(startDatabases());
         databases.create(ACCOUNTS, BALANCE_EACH);
         if (options.mode() == Mode.UNDO) {
@@ -78,7 +78,7 @@ final class Demo {
         return StartedGroup.start(folder, options.nodes());
     }
 
-    private String databasesInWords() {
+    private String describeDatabases() {
         return switch (options.db()) {
             case h2 -> "two H2 databases";
             case mariadb -> DatabaseKind.describe(DatabaseKind.MARIADB, DatabaseKind.MARIADB);

@@ -53,7 +53,9 @@ public final class DiscoveryCommand extends SampleTask {
                         NemconConfig.group(group.endpoints()).name("caller").requestTimeout(PATIENCE)));
         stage.teardown()
                 .add(nemcon.registry()
-                        .watch(GreetingProcess.SERVICE, new EventsInWords(words -> stage.say("    heard: " + words))));
+                        .watch(
+                                GreetingProcess.SERVICE,
+                                new EventDescriptions(words -> stage.say("    heard: " + words))));
         ServiceDirectory directory = stage.teardown().add(nemcon.registry().directory(GreetingProcess.SERVICE, ""));
         Caller caller = new Caller(directory, silent -> {
             unanswered.incrementAndGet();

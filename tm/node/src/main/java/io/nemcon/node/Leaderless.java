@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  */
 final class Leaderless {
 
-    private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int WAITING_MAX = 10_000;
 
     private record Waiting(long untilNs, CompletableFuture<Void> over) {}
@@ -32,7 +32,7 @@ final class Leaderless {
     CompletableFuture<Void> await() {
         CompletableFuture<Void> over = new CompletableFuture<>();
         if (count.incrementAndGet() <= WAITING_MAX) {
-            all.add(new Waiting(nanoTime.getAsLong() + PATIENCE_NS, over));
+            all.add(new Waiting(nanoTime.getAsLong() + TIMEOUT_NS, over));
         } else {
             count.decrementAndGet();
             over.complete(null);

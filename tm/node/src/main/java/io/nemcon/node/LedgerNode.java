@@ -58,7 +58,7 @@ public final class LedgerNode implements AutoCloseable {
     private final Consumer<Throwable> onStopped;
     private final Answers answers;
     private final EntryTime time;
-    private final Patience patience = new Patience();
+    private final Patience timeout = new Patience();
     private final Proposals proposals;
     private final VersionGate versions;
     private final LeaderDuties duties;
@@ -67,7 +67,7 @@ public final class LedgerNode implements AutoCloseable {
     private final SharedConfirmation heartbeats;
     private final Leaderless leaderless;
     private final Attachments attachments;
-    private final Consequences consequences;
+    private final EffectDispatcher effectDispatcher;
     private final Watches watches;
     private final RecentHistory recent;
     private final Host.Timer ticker;
@@ -102,7 +102,8 @@ public final class LedgerNode implements AutoCloseable {
                 () -> ledger,
                 command -> proposeOwn(command, this.log.state().term()),
                 (session, gtrid) -> attachments.tell(session, news -> news.votesWanted(session, List.of(gtrid))));
-        this.consequences = new Consequences(host, duties, joinedCommits, attachments, patience, config.routineLog());
+        this.effectDispatcher =
+                new EffectDispatcher(host, duties, joinedCommits, attachments, timeout, config.routineLog());
         this.leaderless = new Leaderless(host::nanoTime);
         this.reads = new LedgerReads(host, this.log, () -> ledger);
         this.heartbeats = new SharedConfirmation(host, ticker, reads, this.log.asked());
@@ -216,7 +217,7 @@ public final class LedgerNode implements AutoCloseable {
         }
         try {
             versions.require(command.command());
-            return proposals.propose(command, state.term(), patience.of(command.command()));
+            return proposals.propose(command, state.term(), timeout.of(command.command()));
         } catch (GroupException tooNew) {
             return CompletableFuture.failedFuture(tooNew);
         }
@@ -424,7 +425,7 @@ public final class LedgerNode implements AutoCloseable {
             // first: answers from effects have to name this entry, or their callers may read an older state next
             reads.applied();
             duties.silent().applied(decoded);
-            consequences.carryOut(applied.effects());
+            effectDispatcher.carryOut(applied.effects());
             recent.applied(index, ledger.timeMs(), decoded, entry, applied);
             tellChanges(index, applied.effects());
             tellLeaderless();
@@ -478,7 +479,7 @@ public final class LedgerNode implements AutoCloseable {
             }
             versions.reached(ledger.version());
             duties.silent().restored();
-            patience.restored(ledger.wantedLocks());
+            timeout.restored(ledger.wantedLocks());
             history = WatchPoint.historyOf(ledger.group(), ledger.incarnation());
             watches.restored(ledger.index());
             recent.restored(ledger.index());

@@ -29,7 +29,7 @@ final class LedgerReads {
     private static final int WAITING_MAX = 10_000;
 
     /** Timeout of a query that waits for an entry: another node may have it already. */
-    private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final String NOT_FORMED = "this node has not received the group's first log entry yet";
 
@@ -177,9 +177,9 @@ final class LedgerReads {
 
     void tick(long nowNs) {
         giveUp(
-                nowNs - PATIENCE_NS,
+                nowNs - TIMEOUT_NS,
                 atLeast -> "this node has entry " + index + ", and entry " + atLeast + " did not come within "
-                        + PATIENCE_NS / 1_000_000 + " ms");
+                        + TIMEOUT_NS / 1_000_000 + " ms");
     }
 
     void stop() {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Batches commands into log entries. The command of a single caller is sent at once; those of many share entries
- * ({@link Gathering}). Commands that may wait ({@link Patience}) go along with others. Thread-safe.
+ * ({@link GroupCommit}). Commands that may wait ({@link Patience}) go along with others. Thread-safe.
  *
  * <p>Futures complete on the log's apply thread or, where many share an entry and the next one waits, on
  * {@link Answers}' thread; those of refused commands on the caller's. Futures of {@link #proposeOwn} always complete on
@@ -38,7 +38,7 @@ final class Proposals {
     private static final int COMMANDS_MANY = 8;
 
     /** Time that a command may wait for another one to take it along: this long at least, and at most twice that. */
-    private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** @param patient whether the command may still wait, see {@link Patience} */
     private record Waiting(
@@ -67,12 +67,12 @@ final class Proposals {
     private final Queue<Sent> underWay = new ConcurrentLinkedQueue<>();
 
     /** Used by the thread that is sending. */
-    private final Gathering gathering;
+    private final GroupCommit groupCommit;
 
     /** Whether the timer is set for the end of a gathering. */
     private volatile boolean timed;
 
-    private final NeededTimer patienceEnds;
+    private final NeededTimer timeoutEnds;
 
     /** The first waiting command at the last look of {@link #press}. Timer's thread only. */
     private @Nullable CompletableFuture<Result> seenWaiting;
@@ -92,9 +92,9 @@ final class Proposals {
         this.log = log;
         this.answers = answers;
         this.timer = timer;
-        this.gathering =
-                new Gathering(config.commandsEnough(), config.entriesApart().toNanos(), host.nanoTime());
-        this.patienceEnds = new NeededTimer(timer, PATIENCE_NS, () -> !waiting.isEmpty(), this::press);
+        this.groupCommit =
+                new GroupCommit(config.commandsEnough(), config.entriesApart().toNanos(), host.nanoTime());
+        this.timeoutEnds = new NeededTimer(timer, TIMEOUT_NS, () -> !waiting.isEmpty(), this::press);
     }
 
     /**
@@ -105,7 +105,7 @@ final class Proposals {
     CompletableFuture<Result> propose(LoggedCommand command, long term, BooleanSupplier patient) {
         CompletableFuture<Result> result = propose(command, term, false, patient);
         if (patient != Patience.NONE && !waiting.isEmpty()) {
-            patienceEnds.wake();
+            timeoutEnds.wake();
         }
         return result;
     }
@@ -182,7 +182,7 @@ final class Proposals {
         if (closed || pressed) {
             return true;
         }
-        long delayNs = gathering.delayNs(awaited(), awaitedInFlight.get(), host.nanoTime());
+        long delayNs = groupCommit.delayNs(awaited(), awaitedInFlight.get(), host.nanoTime());
         return delayNs == 0 || !sendLater(delayNs);
     }
 
@@ -244,7 +244,7 @@ final class Proposals {
         inFlight.incrementAndGet();
         awaitedInFlight.addAndGet(awaited);
         long nowNs = host.nanoTime();
-        gathering.sent(nowNs);
+        groupCommit.sent(nowNs);
         long nowMs = time.millis();
         byte[] entry = EntryCodec.encode(nowMs, encoded);
         Sent sent = new Sent(batch, entry, new Entry(nowMs, commands), awaited, nowNs);
@@ -294,7 +294,7 @@ final class Proposals {
 
         @Override
         public void committed(long index, List<Result> results) {
-            gathering.took(host.nanoTime() - sentNs);
+            groupCommit.took(host.nanoTime() - sentNs);
             ended();
             List<Waiting> others = new ArrayList<>(batch.size());
             List<Result> theirs = new ArrayList<>(batch.size());

@@ -113,8 +113,8 @@ public final class TmServer implements AutoCloseable {
         this.config = config;
         this.version = version;
         Measurement measured = new Measurement(host, metrics);
-        WireLimits oneLoop = WireLimits.defaults().withIoThreads(1); // an entry wakes one thread for all peers
-        this.toPeers = new WireClient(new WireClientConfig("node " + config.name(), "", config.security(), oneLoop));
+        this.toPeers = new WireClient(
+                new WireClientConfig("node " + config.name(), "", config.security(), WirePeerLinks.CLIENT_LIMITS));
         RaftTransport transport = new RaftTransport(host, measured.of(new WirePeerLinks(toPeers)), versions.newest());
         RaftLog log = measured.log(raftConfig(config), transport);
         log.failure().thenAccept(stopped::completeExceptionally);

@@ -18,7 +18,7 @@ public interface WireConnection extends AutoCloseable {
     boolean isUp();
 
     /** Waits until the connection is up. Returns false if it is not within this time. Not for event loops. */
-    boolean awaitUp(Duration patience) throws InterruptedException;
+    boolean awaitUp(Duration timeout) throws InterruptedException;
 
     /** The node's name; empty while the connection is down. */
     String peerName();

@@ -36,7 +36,7 @@ final class GuardedSession {
     /**
      * How long the end of a transaction waits for a message that is being sent. A broker may block senders for long.
      */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final Class<?>[] SESSION = {XASession.class, QueueSession.class, TopicSession.class};
     private static final Class<?>[] PRODUCER = {QueueSender.class, TopicPublisher.class};
@@ -177,7 +177,7 @@ final class GuardedSession {
         open = false;
         boolean quiet = false;
         try {
-            quiet = working.tryLock(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            quiet = working.tryLock(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException hurry) {
             Thread.currentThread().interrupt();
         }

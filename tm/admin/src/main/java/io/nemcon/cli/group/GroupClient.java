@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 public final class GroupClient implements AutoCloseable {
 
     /** How long one node may take to answer before another one is asked. */
-    private static final Duration ANSWER_PATIENCE = Duration.ofSeconds(5);
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
     private final List<WireEndpoint> endpoints;
     private final WireSecurity security;
@@ -62,7 +62,7 @@ public final class GroupClient implements AutoCloseable {
         this.timeout = timeout;
         this.group = new RemoteGroup(
                 Host.real(),
-                new RemoteGroupConfig("operator", nodes, timeout, ANSWER_PATIENCE, timeout, List.of()),
+                new RemoteGroupConfig("operator", nodes, timeout, ANSWER_TIMEOUT, timeout, List.of()),
                 new WireLines("operator", security, WireLimits.defaults()));
     }
 
@@ -252,7 +252,7 @@ public final class GroupClient implements AutoCloseable {
                         ? new AskFailedException(
                                 ExitCodes.UNKNOWN_OUTCOME,
                                 "no answer within " + timeout.toMillis() + " ms, so it may or may not have been done ("
-                                        + group.nodesInWords() + ")")
+                                        + group.describeNodes() + ")")
                         : noLeader();
             case NOT_DONE -> noLeader();
         };
@@ -261,7 +261,7 @@ public final class GroupClient implements AutoCloseable {
     private AskFailedException noLeader() {
         return new AskFailedException(
                 ExitCodes.NO_LEADER,
-                "no leader answered within " + timeout.toMillis() + " ms (" + group.nodesInWords()
+                "no leader answered within " + timeout.toMillis() + " ms (" + group.describeNodes()
                         + "); 'nemcon status' shows the nodes");
     }
 

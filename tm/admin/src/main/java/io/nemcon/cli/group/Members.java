@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 public record Members(MemberList list, Map<Member, NodeStatus> statuses) {
 
     /** How long to wait for each node's status. */
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     public static Members ask(GroupClient client, MemberList list) throws InterruptedException {
         Map<Member, CompletableFuture<NodeStatus>> asked = new LinkedHashMap<>();
         Map<Member, NodeStatus> statuses = new LinkedHashMap<>();
-        list.members().forEach(member -> asked.put(member, client.nodes().ask(member.node(), PATIENCE)));
+        list.members().forEach(member -> asked.put(member, client.nodes().ask(member.node(), TIMEOUT)));
         for (Map.Entry<Member, CompletableFuture<NodeStatus>> one : asked.entrySet()) {
             try {
                 statuses.put(one.getKey(), one.getValue().get());

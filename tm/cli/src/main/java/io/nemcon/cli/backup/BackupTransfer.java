@@ -37,7 +37,7 @@ final class BackupTransfer {
         void reached(long bytes, long of);
     }
 
-    private static final Duration STATUS_PATIENCE = Duration.ofSeconds(1);
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
     private static final long PAUSE_MS = 200;
 
     private final NodeStatusClient nodes;
@@ -107,7 +107,7 @@ final class BackupTransfer {
 
     private List<WireEndpoint> followersFirst() throws InterruptedException {
         Map<WireEndpoint, CompletableFuture<NodeStatus>> asked = new LinkedHashMap<>();
-        known.forEach(node -> asked.put(node, nodes.ask(node, STATUS_PATIENCE)));
+        known.forEach(node -> asked.put(node, nodes.ask(node, STATUS_TIMEOUT)));
         Map<WireEndpoint, Integer> places = new LinkedHashMap<>();
         for (Map.Entry<WireEndpoint, CompletableFuture<NodeStatus>> one : asked.entrySet()) {
             int place;

@@ -109,15 +109,15 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private Diagnosis examine() {
-        Duration patience = Doctor.LIMIT.dividedBy(2);
+        Duration timeout = Doctor.LIMIT.dividedBy(2);
         if (driver == null) {
-            return Doctor.examine(login.settings(Mode.of(mode), patience));
+            return Doctor.examine(login.settings(Mode.of(mode), timeout));
         }
         String missing = DriverObjects.whyNotFound(driver);
         if (!missing.isEmpty()) {
             throw new IllegalArgumentException("--class: " + missing);
         }
-        AdapterSettings settings = login.settingsOf(driver, patience);
+        AdapterSettings settings = login.settingsOf(driver, timeout);
         return DriverObjects.isA(XAConnectionFactory.class, driver)
                 ? new BrokerExamination(settings, driver).examine()
                 : Doctor.examine(settings);

@@ -78,10 +78,10 @@ public final class DatabaseLogin {
     /**
      * Returns the options as settings for a database adapter. Warns if others can read the password's file.
      *
-     * @param patience timeout for an answer, and in total for looking into something ambiguous
+     * @param timeout timeout for an answer, and in total for looking into something ambiguous
      * @throws IllegalArgumentException if an option is missing or can't be used; the message is for the user
      */
-    public AdapterSettings settings(Mode mode, Duration patience) {
+    public AdapterSettings settings(Mode mode, Duration timeout) {
         String database = url;
         if (database == null) {
             throw new IllegalArgumentException("Missing required option: '--url=JDBC-URL'");
@@ -96,8 +96,8 @@ public final class DatabaseLogin {
                 user,
                 password(),
                 all,
-                patience,
-                patience,
+                timeout,
+                timeout,
                 false);
     }
 
@@ -106,7 +106,7 @@ public final class DatabaseLogin {
      *
      * @throws IllegalArgumentException if an option can't be used; the message is for the user
      */
-    public AdapterSettings settingsOf(String driverClass, Duration patience) {
+    public AdapterSettings settingsOf(String driverClass, Duration timeout) {
         Map<String, String> all = new HashMap<>(properties);
         all.put(ResourceAddress.DRIVER_CLASS, driverClass);
         return new AdapterSettings(
@@ -115,8 +115,8 @@ public final class DatabaseLogin {
                 user,
                 password(),
                 all,
-                patience,
-                patience,
+                timeout,
+                timeout,
                 false);
     }
 

@@ -47,7 +47,7 @@ public class StatusCommand implements Callable<Integer> {
 
     private static final int NO_LEADER = 3;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     @Mixin
     private GroupFlags group = new GroupFlags();
@@ -83,7 +83,7 @@ public class StatusCommand implements Callable<Integer> {
 
     private List<Row> ask(NodeStatusClient client) throws InterruptedException {
         Map<WireEndpoint, CompletableFuture<NodeStatus>> asked = new LinkedHashMap<>();
-        Duration timeout = group.timeout(PATIENCE);
+        Duration timeout = group.timeout(TIMEOUT);
         group.endpoints().forEach(node -> asked.put(node, client.ask(node, timeout)));
         List<Row> rows = new ArrayList<>();
         for (Map.Entry<WireEndpoint, CompletableFuture<NodeStatus>> one : asked.entrySet()) {

@@ -48,9 +48,9 @@ final class GroupWatch {
     /**
      * Passes changes to the reader for this length of time, counted from the first ones.
      *
-     * @throws AskFailedException if no node can be watched for as long as {@code patience}
+     * @throws AskFailedException if no node can be watched for as long as {@code timeout}
      */
-    void read(RemoteGroup group, Topics topics, Duration length, Duration patience, Reader reader)
+    void read(RemoteGroup group, Topics topics, Duration length, Duration timeout, Reader reader)
             throws AskFailedException, IOException, InterruptedException {
         try (Host.Timer timer = Host.real().timer("nemcon-watch");
                 LastingWatch watch = LastingWatch.begin(Host.real(), timer, group, topics, this::hear)) {
@@ -65,10 +65,10 @@ final class GroupWatch {
                 } else if (stateWanted) {
                     stateWanted = false;
                     watch.beginAnew();
-                } else if (watch.ageNanos() > (began ? patience.plus(SILENCE) : patience).toNanos()) {
+                } else if (watch.ageNanos() > (began ? timeout.plus(SILENCE) : timeout).toNanos()) {
                     throw new AskFailedException(
                             ExitCodes.NO_LEADER,
-                            "no node sends changes (" + group.nodesInWords() + "); 'nemcon status' shows the nodes");
+                            "no node sends changes (" + group.describeNodes() + "); 'nemcon status' shows the nodes");
                 }
             }
         }

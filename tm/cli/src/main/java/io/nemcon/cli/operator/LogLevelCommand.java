@@ -55,7 +55,7 @@ import picocli.CommandLine.Spec;
         })
 public class LogLevelCommand implements Callable<Integer> {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     enum Change {
         trace,
@@ -105,7 +105,7 @@ public class LogLevelCommand implements Callable<Integer> {
         try (NodeStatusClient nodes = new NodeStatusClient(group.security())) {
             json = group.isJson();
             byte[] request = request().toBytes();
-            Duration timeout = group.timeout(PATIENCE);
+            Duration timeout = group.timeout(TIMEOUT);
             group.endpoints()
                     .forEach(node -> asked.put(
                             node, nodes.call(node, LogLevelService.SERVICE, LogLevelService.LEVELS, request, timeout)));
@@ -149,7 +149,7 @@ public class LogLevelCommand implements Callable<Integer> {
         String subject = nodes.stream().map(WireEndpoint::toString).collect(Collectors.joining(","));
         String outcome = logger + (made == Change.reset ? " is as before" : " for " + length);
         String why;
-        try (GroupClient client = new GroupClient(group.endpoints(), group.security(), group.timeout(PATIENCE))) {
+        try (GroupClient client = new GroupClient(group.endpoints(), group.security(), group.timeout(TIMEOUT))) {
             Command.FromOperator note =
                     person.operator().asks(OperatorCommand.Note.of("log-level " + made, subject, true, outcome));
             why = client.refusalOf(note, false, "the note", "nemcon audit list");

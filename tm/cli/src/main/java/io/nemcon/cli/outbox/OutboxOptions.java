@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 /** Options and error handling that the commands of {@code nemcon outbox} share. */
 final class OutboxOptions {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @Mixin
     private DatabaseLogin login = new DatabaseLogin();
@@ -48,7 +48,7 @@ final class OutboxOptions {
         PrintWriter out = spec.commandLine().getOut();
         try {
             inJson = UserSettings.isJson(output, spec);
-            AdapterSettings settings = login.settings(Mode.TWO_PHASE, PATIENCE);
+            AdapterSettings settings = login.settings(Mode.TWO_PHASE, TIMEOUT);
             try (Connection connection = DriverManager.getConnection(settings.url(), settings.driverProperties())) {
                 OutboxTable table = OutboxTable.of(connection);
                 if (!table.exists(connection)) {

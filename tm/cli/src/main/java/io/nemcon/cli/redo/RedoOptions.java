@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 /** Options and error handling that the commands of {@code nemcon redo} share. */
 final class RedoOptions {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @Mixin
     private DatabaseLogin login = new DatabaseLogin();
@@ -104,10 +104,10 @@ final class RedoOptions {
     /** Connects to the database. Returns null if it does not answer, after printing why. */
     @Nullable
     Redo connect() throws SQLException {
-        AdapterSettings settings = login.settings(Mode.UNDO, PATIENCE);
+        AdapterSettings settings = login.settings(Mode.UNDO, TIMEOUT);
         try {
             return new Redo(
-                    Connecting.connect(settings.url(), settings.driverProperties(), PATIENCE.toMillis()),
+                    Connecting.connect(settings.url(), settings.driverProperties(), TIMEOUT.toMillis()),
                     settings.url());
         } catch (SQLException e) {
             if (CommandAnswer.isSilent(e)) {

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
 /** Options and error handling that the commands of {@code nemcon undo} share. */
 final class UndoOptions {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final long SAY_EVERY_SECONDS = 5;
 
@@ -66,7 +66,7 @@ final class UndoOptions {
                 () -> sayProgress(beganNanos), SAY_EVERY_SECONDS, SAY_EVERY_SECONDS, TimeUnit.SECONDS);
         try {
             inJson = UserSettings.isJson(output, spec);
-            return work.with(login.settings(Mode.UNDO, PATIENCE), out);
+            return work.with(login.settings(Mode.UNDO, TIMEOUT), out);
         } catch (SQLException e) {
             say(JdbcPasswords.masked(String.valueOf(e.getMessage())));
             return CommandAnswer.isSilent(e)

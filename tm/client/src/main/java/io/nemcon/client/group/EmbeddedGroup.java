@@ -37,13 +37,13 @@ public final class EmbeddedGroup extends ForwardingGroupChannel {
      * @throws GroupException REFUSED if the log can't be opened: which folder, what is wrong, what to do; UNKNOWN if it
      *     is not ready in time
      */
-    public static EmbeddedGroup open(Host host, String name, Path folder, Duration patience) {
-        return open(host, name, new LocalLog(LocalLogConfig.of(folder)), folder.toString(), patience);
+    public static EmbeddedGroup open(Host host, String name, Path folder, Duration timeout) {
+        return open(host, name, new LocalLog(LocalLogConfig.of(folder)), folder.toString(), timeout);
     }
 
     /** Opens a new ledger that ends with this process. */
-    public static EmbeddedGroup inMemory(Host host, String name, Duration patience) {
-        return open(host, name, LocalLog.inMemory(), "memory", patience);
+    public static EmbeddedGroup inMemory(Host host, String name, Duration timeout) {
+        return open(host, name, LocalLog.inMemory(), "memory", timeout);
     }
 
     /**
@@ -51,7 +51,7 @@ public final class EmbeddedGroup extends ForwardingGroupChannel {
      *
      * @param where place of the log, for messages
      */
-    public static EmbeddedGroup open(Host host, String name, ReplicatedLog log, String where, Duration patience) {
+    public static EmbeddedGroup open(Host host, String name, ReplicatedLog log, String where, Duration timeout) {
         AtomicReference<@Nullable Throwable> stopped = new AtomicReference<>();
         LedgerNode node = new LedgerNode(host, LedgerNodeConfig.embedded(), log, cause -> {
             stopped.set(cause);
@@ -65,13 +65,13 @@ public final class EmbeddedGroup extends ForwardingGroupChannel {
                     GroupException.Knowledge.REFUSED, "the ledger can't be opened: " + failed.getMessage(), failed);
         }
         try {
-            host.await(node.leading(), patience.toNanos());
+            host.await(node.leading(), timeout.toNanos());
         } catch (ExecutionException | TimeoutException late) {
             node.close();
             Throwable cause = stopped.get();
             throw new GroupException(
                     GroupException.Knowledge.UNKNOWN,
-                    "the ledger in " + where + " was not ready within " + patience.toMillis() + " ms"
+                    "the ledger in " + where + " was not ready within " + timeout.toMillis() + " ms"
                             + (cause == null ? "" : ": " + cause.getMessage()),
                     cause == null ? late : cause);
         } catch (InterruptedException interrupted) {

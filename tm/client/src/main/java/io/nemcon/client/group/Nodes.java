@@ -27,18 +27,18 @@ final class Nodes {
 
     private final Lines network;
     private final PushListener pushes;
-    private final List<NodeLine> lines = new CopyOnWriteArrayList<>();
+    private final List<NodeConnection> lines = new CopyOnWriteArrayList<>();
     private final ReentrantLock adding = new ReentrantLock();
     private final AtomicInteger turn = new AtomicInteger();
-    private volatile @Nullable NodeLine leader;
+    private volatile @Nullable NodeConnection leader;
 
     /** The node that has answered as leader over its present connection; null if none has. */
-    private final AtomicReference<@Nullable NodeLine> confirmed = new AtomicReference<>();
+    private final AtomicReference<@Nullable NodeConnection> confirmed = new AtomicReference<>();
 
     /** Called when another node answers as leader, or the same one over a new connection. Must not block. */
     private final Runnable onLeaderFound;
 
-    private volatile Consumer<NodeLine> onDown = line -> {};
+    private volatile Consumer<NodeConnection> onDown = line -> {};
 
     Nodes(Lines network, List<WireEndpoint> endpoints, PushListener pushes, Runnable onLeaderFound) {
         this.network = network;
@@ -53,14 +53,14 @@ final class Nodes {
      * @param avoid the node that was just asked in vain; returned only if no other one is connected
      */
     @Nullable
-    NodeLine choose(@Nullable NodeLine avoid) {
-        NodeLine believed = leader;
+    NodeConnection choose(@Nullable NodeConnection avoid) {
+        NodeConnection believed = leader;
         if (believed != null && believed != avoid && believed.isUp()) {
             return believed;
         }
         int start = turn.getAndIncrement() & Integer.MAX_VALUE;
         for (int i = 0; i < lines.size(); i++) {
-            NodeLine line = lines.get((start + i) % lines.size());
+            NodeConnection line = lines.get((start + i) % lines.size());
             if (line != avoid && line.isUp()) {
                 return line;
             }
@@ -69,17 +69,17 @@ final class Nodes {
     }
 
     /** The known nodes, in the order in which they became known. */
-    List<NodeLine> lines() {
+    List<NodeConnection> lines() {
         return lines;
     }
 
     /** Returns the node for a watch: any that is connected, in turn. The leader comes last, for it has enough to do. */
     @Nullable
-    NodeLine chooseForWatch() {
-        NodeLine busy = leader;
+    NodeConnection chooseForWatch() {
+        NodeConnection busy = leader;
         int start = turn.getAndIncrement() & Integer.MAX_VALUE;
         for (int i = 0; i < lines.size(); i++) {
-            NodeLine line = lines.get((start + i) % lines.size());
+            NodeConnection line = lines.get((start + i) % lines.size());
             if (line != busy && line.isUp()) {
                 return line;
             }
@@ -88,12 +88,12 @@ final class Nodes {
     }
 
     /** Sets the listener that is told of lost connections, on an event loop. */
-    void onDown(Consumer<NodeLine> listener) {
+    void onDown(Consumer<NodeConnection> listener) {
         onDown = listener;
     }
 
     /** The node has answered as only a leader does. */
-    void leads(NodeLine line) {
+    void leads(NodeConnection line) {
         if (leader != line) {
             leader = line;
             LOG.debug("{} leads", line.endpoint());
@@ -107,7 +107,7 @@ final class Nodes {
      * Follows connections. The session depends on the one to the leader: once that is back, a heartbeat must go out at
      * once.
      */
-    private void upOrDown(NodeLine line, boolean up) {
+    private void upOrDown(NodeConnection line, boolean up) {
         if (!up) {
             confirmed.compareAndSet(line, null);
             onDown.accept(line);
@@ -119,7 +119,7 @@ final class Nodes {
     /**
      * The node does not lead. The hint names the leader, or is empty. Returns whether that one can be asked at once.
      */
-    boolean doesNotLead(NodeLine line, String hint) {
+    boolean doesNotLead(NodeConnection line, String hint) {
         if (leader == line) {
             leader = null;
         }
@@ -127,7 +127,7 @@ final class Nodes {
             return false;
         }
         try {
-            NodeLine hinted = line(WireEndpoint.parse(hint));
+            NodeConnection hinted = line(WireEndpoint.parse(hint));
             if (hinted == null || hinted == line) {
                 return false;
             }
@@ -140,10 +140,10 @@ final class Nodes {
     }
 
     /** Returns the connection to this node, opened if there is none; null if there are too many. */
-    private @Nullable NodeLine line(WireEndpoint endpoint) {
+    private @Nullable NodeConnection line(WireEndpoint endpoint) {
         adding.lock();
         try {
-            for (NodeLine line : lines) {
+            for (NodeConnection line : lines) {
                 if (line.endpoint().equals(endpoint)) {
                     return line;
                 }
@@ -151,7 +151,7 @@ final class Nodes {
             if (lines.size() >= NODES_MAX) {
                 return null;
             }
-            NodeLine line = new NodeLine(network, endpoint, pushes, this::upOrDown);
+            NodeConnection line = new NodeConnection(network, endpoint, pushes, this::upOrDown);
             lines.add(line);
             return line;
         } catch (WireException closed) {
@@ -165,7 +165,7 @@ final class Nodes {
     /** Whether no node accepts this client: none is connected, each was tried, and at least one refuses it. */
     boolean refusedByAll() {
         boolean refused = false;
-        for (NodeLine line : lines) {
+        for (NodeConnection line : lines) {
             if (line.isUp() || !line.hasFailed()) {
                 return false;
             }
@@ -176,10 +176,10 @@ final class Nodes {
 
     /** Each endpoint, and why it can't be used. */
     String describe() {
-        return lines.stream().map(NodeLine::describe).collect(Collectors.joining("; "));
+        return lines.stream().map(NodeConnection::describe).collect(Collectors.joining("; "));
     }
 
     void close() {
-        lines.forEach(NodeLine::close);
+        lines.forEach(NodeConnection::close);
     }
 }

@@ -29,7 +29,7 @@ final class Readers {
     private final AtomicInteger chance = new AtomicInteger(-1);
 
     /** When each node last failed to answer. */
-    private final Map<NodeLine, Long> failed = new ConcurrentHashMap<>();
+    private final Map<NodeConnection, Long> failed = new ConcurrentHashMap<>();
 
     Readers(Host host, Nodes nodes, List<WireEndpoint> preferred) {
         this.host = host;
@@ -38,9 +38,9 @@ final class Readers {
     }
 
     @Nullable
-    NodeLine choose(@Nullable NodeLine avoid) {
-        NodeLine resting = null;
-        for (NodeLine line : inOrder()) {
+    NodeConnection choose(@Nullable NodeConnection avoid) {
+        NodeConnection resting = null;
+        for (NodeConnection line : inOrder()) {
             if (line.isUp() && line != avoid) {
                 if (!rests(line)) {
                     return line;
@@ -51,8 +51,8 @@ final class Readers {
         return resting == null && avoid != null && avoid.isUp() ? avoid : resting;
     }
 
-    private List<NodeLine> inOrder() {
-        List<NodeLine> lines = new ArrayList<>(nodes.lines());
+    private List<NodeConnection> inOrder() {
+        List<NodeConnection> lines = new ArrayList<>(nodes.lines());
         if (chance.get() < 0) {
             chance.compareAndSet(-1, (int) (host.randomLong() & Integer.MAX_VALUE));
         }
@@ -61,20 +61,20 @@ final class Readers {
         return lines;
     }
 
-    private int place(NodeLine line) {
+    private int place(NodeConnection line) {
         int place = preferred.indexOf(line.endpoint());
         return place < 0 ? preferred.size() : place;
     }
 
-    private boolean rests(NodeLine line) {
+    private boolean rests(NodeConnection line) {
         Long since = failed.get(line);
         return since != null && host.nanoTime() - since < REST_NS;
     }
 
     /** The node could not answer. Returns whether another one may. */
-    boolean canNot(NodeLine line) {
+    boolean canNot(NodeConnection line) {
         failed.put(line, host.nanoTime());
-        NodeLine other = choose(line);
+        NodeConnection other = choose(line);
         return other != null && other != line && !rests(other);
     }
 }

@@ -157,7 +157,7 @@ public final class RemoteGroup implements GroupChannel {
     }
 
     /** Returns each known node, and why it can't be used. For messages. */
-    public String nodesInWords() {
+    public String describeNodes() {
         return nodes.describe();
     }
 

@@ -63,13 +63,13 @@ final class RemoteRequest<T> {
         attempt(null);
     }
 
-    private void attempt(@Nullable NodeLine avoid) {
+    private void attempt(@Nullable NodeConnection avoid) {
         long leftNanos = deadlineNanos - group.host().nanoTime();
         if (leftNanos <= 0 || group.isClosed()) {
             giveUp();
             return;
         }
-        NodeLine line = route.choose(avoid);
+        NodeConnection line = route.choose(avoid);
         if (line == null) {
             if (!maybeDone && group.nodes().refusedByAll()) {
                 fail(
@@ -80,7 +80,7 @@ final class RemoteRequest<T> {
             }
             return;
         }
-        long patienceNanos = route.patience(group.attemptTimeout(), attempts).toNanos();
+        long patienceNanos = route.timeout(group.attemptTimeout(), attempts).toNanos();
         attempts++;
         Duration patience = Duration.ofNanos(Math.min(leftNanos, patienceNanos));
         long askedNs = group.host().nanoTime();
@@ -93,7 +93,7 @@ final class RemoteRequest<T> {
         });
     }
 
-    private void onReply(NodeLine line, byte[] bytes, long askedNs) {
+    private void onReply(NodeConnection line, byte[] bytes, long askedNs) {
         try {
             Reply reply = Reply.fromBytes(bytes);
             T read = route.read(line, reply.body(), askedNs);
@@ -111,7 +111,7 @@ final class RemoteRequest<T> {
         }
     }
 
-    private void onFailure(NodeLine line, Throwable failure) {
+    private void onFailure(NodeConnection line, Throwable failure) {
         Throwable bare =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (!(bare instanceof WireException known)) {
@@ -144,7 +144,7 @@ final class RemoteRequest<T> {
         }
     }
 
-    private void later(@Nullable NodeLine avoid) {
+    private void later(@Nullable NodeConnection avoid) {
         group.later(() -> attempt(avoid), backoff.nextMillis());
     }
 

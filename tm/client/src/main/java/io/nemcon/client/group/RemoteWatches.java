@@ -23,30 +23,30 @@ final class RemoteWatches {
 
     private static final class Open {
 
-        private final NodeLine line;
+        private final NodeConnection line;
         private final WatchListener listener;
 
         /** Number of parts received. Used on the connection's event loop only. */
         private long heard;
 
-        Open(NodeLine line, WatchListener listener) {
+        Open(NodeConnection line, WatchListener listener) {
             this.line = line;
             this.listener = listener;
         }
     }
 
     private final Nodes nodes;
-    private final Duration patience;
+    private final Duration timeout;
     private final AtomicLong numbers = new AtomicLong();
     private final Map<Long, Open> open = new ConcurrentHashMap<>();
 
-    RemoteWatches(Nodes nodes, Duration patience) {
+    RemoteWatches(Nodes nodes, Duration timeout) {
         this.nodes = nodes;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     Watch open(Topics topics, WatchPoint from, WatchListener listener) {
-        NodeLine line = nodes.chooseForWatch();
+        NodeConnection line = nodes.chooseForWatch();
         if (line == null) {
             listener.lost("no node is connected: " + nodes.describe(), false);
             return () -> {};
@@ -54,7 +54,7 @@ final class RemoteWatches {
         Long number = numbers.incrementAndGet();
         open.put(number, new Open(line, listener)); // first, for news may overtake the answer
         byte[] request = WatchCodec.encode(new WatchCodec.Request(number, topics, from));
-        line.call(LedgerProtocol.SERVICE, LedgerProtocol.WATCH, request, patience)
+        line.call(LedgerProtocol.SERVICE, LedgerProtocol.WATCH, request, timeout)
                 .whenComplete((taken, failure) -> {
                     if (failure != null) {
                         lost(number, line.endpoint() + ": " + failure.getMessage(), isRefused(failure));
@@ -74,7 +74,7 @@ final class RemoteWatches {
         Open watch = open.remove(number);
         if (watch != null && watch.line.isUp()) {
             byte[] request = WatchCodec.encodeNumber(number);
-            watch.line.call(LedgerProtocol.SERVICE, LedgerProtocol.UNWATCH, request, patience);
+            watch.line.call(LedgerProtocol.SERVICE, LedgerProtocol.UNWATCH, request, timeout);
         }
     }
 
@@ -107,7 +107,7 @@ final class RemoteWatches {
     }
 
     /** The connection is gone, and all watches over it with it; null for all connections. */
-    void down(@Nullable NodeLine line) {
+    void down(@Nullable NodeConnection line) {
         open.forEach((number, watch) -> {
             if (line == null || watch.line == line) {
                 lost(number, "the connection to " + watch.line.endpoint() + " is gone", false);

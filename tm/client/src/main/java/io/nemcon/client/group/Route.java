@@ -13,14 +13,14 @@ interface Route<T> {
      * @param avoid the node that was just asked in vain; returned only if no other one is connected
      */
     @Nullable
-    NodeLine choose(@Nullable NodeLine avoid);
+    NodeConnection choose(@Nullable NodeConnection avoid);
 
     /**
      * How long a node may take to answer.
      *
      * @param attempts attempts made so far
      */
-    default Duration patience(Duration attemptTimeout, int attempts) {
+    default Duration timeout(Duration attemptTimeout, int attempts) {
         return attemptTimeout;
     }
 
@@ -30,10 +30,10 @@ interface Route<T> {
      * @param askedNs when it was asked, by the host's monotonic clock
      * @throws NoUseException if another node has to be asked
      */
-    T read(NodeLine line, byte[] answer, long askedNs) throws NoUseException;
+    T read(NodeConnection line, byte[] answer, long askedNs) throws NoUseException;
 
     /** The node did not answer. Returns whether another one can be asked at once. */
-    boolean failed(NodeLine line, WireException failure);
+    boolean failed(NodeConnection line, WireException failure);
 
     /** The node did answer, but the answer can't be used. */
     final class NoUseException extends Exception {

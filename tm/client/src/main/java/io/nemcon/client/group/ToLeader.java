@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 record ToLeader<T>(Nodes nodes, int method, Function<byte[], T> decode) implements Route<T> {
 
     @Override
-    public @Nullable NodeLine choose(@Nullable NodeLine avoid) {
+    public @Nullable NodeConnection choose(@Nullable NodeConnection avoid) {
         return nodes.choose(avoid);
     }
 
     @Override
-    public T read(NodeLine line, byte[] answer, long askedNs) {
+    public T read(NodeConnection line, byte[] answer, long askedNs) {
         if (method != LedgerProtocol.QUERY) { // any node answers queries
             nodes.leads(line);
         }
@@ -23,7 +23,7 @@ record ToLeader<T>(Nodes nodes, int method, Function<byte[], T> decode) implemen
     }
 
     @Override
-    public boolean failed(NodeLine line, WireException failure) {
+    public boolean failed(NodeConnection line, WireException failure) {
         if (failure.status() == WireStatus.NOT_LEADER) {
             return nodes.doesNotLead(line, failure.leaderHint());
         }

@@ -18,7 +18,7 @@ record ToReader(Host host, Readers readers, ReadLevel level) implements Route<Re
     private static final int DOUBLINGS_MAX = 4;
 
     @Override
-    public @Nullable NodeLine choose(@Nullable NodeLine avoid) {
+    public @Nullable NodeConnection choose(@Nullable NodeConnection avoid) {
         return readers.choose(avoid);
     }
 
@@ -26,12 +26,12 @@ record ToReader(Host host, Readers readers, ReadLevel level) implements Route<Re
      * Short at first, for other nodes can answer too. Longer with each attempt, in case the query itself takes long.
      */
     @Override
-    public Duration patience(Duration attemptTimeout, int attempts) {
+    public Duration timeout(Duration attemptTimeout, int attempts) {
         return attemptTimeout.dividedBy(HASTE).multipliedBy(1L << Math.min(attempts, DOUBLINGS_MAX));
     }
 
     @Override
-    public ReadAnswer read(NodeLine line, byte[] answer, long askedNs) throws NoUseException {
+    public ReadAnswer read(NodeConnection line, byte[] answer, long askedNs) throws NoUseException {
         ReadAnswer read = ReadCodec.decodeAnswer(answer, askedNs);
         long ageMs = read.ageMs(host.nanoTime());
         if (level.kind() == ReadLevel.Kind.BOUNDED && ageMs > level.value()) {
@@ -43,7 +43,7 @@ record ToReader(Host host, Readers readers, ReadLevel level) implements Route<Re
     }
 
     @Override
-    public boolean failed(NodeLine line, WireException failure) {
+    public boolean failed(NodeConnection line, WireException failure) {
         return readers.canNot(line);
     }
 }

@@ -82,7 +82,7 @@ final class CallClaims {
         try {
             return environment
                     .host()
-                    .await(claim.answer(), TimeUnit.MILLISECONDS.toNanos(JoinedParts.bounded(call.context())));
+                    .await(claim.answer(), TimeUnit.MILLISECONDS.toNanos(JoinedTransactions.bounded(call.context())));
         } catch (ExecutionException | TimeoutException unanswered) {
             throw new JoinRefusedException(
                     Kind.UNREACHABLE, unchecked(target) + "the group has not answered in time", unanswered);

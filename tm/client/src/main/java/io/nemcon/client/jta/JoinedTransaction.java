@@ -10,7 +10,11 @@ import java.util.function.Function;
 final class JoinedTransaction extends NemconTransaction {
 
     JoinedTransaction(
-            Gtrid gtrid, int place, TransactionDeadline deadline, Environment environment, Function<Parts, End> end) {
+            Gtrid gtrid,
+            int place,
+            TransactionDeadline deadline,
+            Environment environment,
+            Function<TransactionParts, Terminator> end) {
         super(gtrid, place, deadline, environment, end);
     }
 

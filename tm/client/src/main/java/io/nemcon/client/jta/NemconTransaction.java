@@ -45,7 +45,7 @@ public class NemconTransaction implements Transaction {
     private final Synchronizations synchronizations = new Synchronizations();
     private final Values values = new Values();
     private final Context context = new Context();
-    private final End ending;
+    private final Terminator terminator;
 
     private final Object lock = new Object();
 
@@ -61,14 +61,18 @@ public class NemconTransaction implements Transaction {
     private @Nullable XaEnlisting xa;
 
     /** Whether other processes may have joined it. */
-    private volatile boolean handedOut;
+    private volatile boolean propagated;
 
     /**
      * @param place place of this process's session in it, see {@link BranchNumbers}
      * @param end creates what ends it
      */
     NemconTransaction(
-            Gtrid gtrid, int place, TransactionDeadline deadline, Environment environment, Function<Parts, End> end) {
+            Gtrid gtrid,
+            int place,
+            TransactionDeadline deadline,
+            Environment environment,
+            Function<TransactionParts, Terminator> end) {
         this.gtrid = gtrid;
         this.threads = environment.threads();
         this.deadline = deadline;
@@ -83,15 +87,16 @@ public class NemconTransaction implements Transaction {
                 environment.config().branchesMax(),
                 metrics);
         this.environment = environment;
-        this.ending = end.apply(new Parts(this, deadline, branches, lifecycle, synchronizations, values, environment));
+        this.terminator = end.apply(
+                new TransactionParts(this, deadline, branches, lifecycle, synchronizations, values, environment));
     }
 
     /** Creates a transaction that begins here. */
     static NemconTransaction begun(TransactionSlot slot, TransactionDeadline deadline, Environment environment) {
-        NemconTransaction begun =
-                new NemconTransaction(slot.gtrid(), 0, deadline, environment, parts -> new Ending(slot, parts));
+        NemconTransaction begun = new NemconTransaction(
+                slot.gtrid(), 0, deadline, environment, parts -> new LocalTerminator(slot, parts));
         begun.associations = 1; // with the calling thread
-        slot.onTimeout(begun.ending::timeUp); // last, for from now on other threads know it
+        slot.onTimeout(begun.terminator::timeUp); // last, for from now on other threads know it
         return begun;
     }
 
@@ -104,8 +109,8 @@ public class NemconTransaction implements Transaction {
      *
      * @throws IllegalStateException if its end has begun
      */
-    TransactionContext handOut() {
-        handedOut = true; // before the check: the thread that ends it reads this once the end has begun
+    TransactionContext propagate() {
+        propagated = true; // before the check: the thread that ends it reads this once the end has begun
         requireBeforeEnd("its context can't be handed out");
         return new TransactionContext(gtrid, Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline.nanosLeft())));
     }
@@ -121,8 +126,8 @@ public class NemconTransaction implements Transaction {
     }
 
     /** Whether other processes may have joined it. */
-    boolean isHandedOut() {
-        return handedOut;
+    boolean isPropagated() {
+        return propagated;
     }
 
     @Override
@@ -135,7 +140,7 @@ public class NemconTransaction implements Transaction {
     public void commit()
             throws RollbackException, HeuristicMixedException, HeuristicRollbackException, SystemException {
         switch (lifecycle.claimCommit()) {
-            case MINE -> verdict(ending.commit()).throwForCommit();
+            case MINE -> verdict(terminator.commit()).throwForCommit();
             case ENDED_MEANWHILE -> verdict(told()).throwForCommit();
             case WAS_OVER -> {
                 if (acknowledged) {
@@ -150,7 +155,7 @@ public class NemconTransaction implements Transaction {
     public void rollback() throws SystemException {
         RollbackCause why = new RollbackCause(Reason.APPLICATION, "it was rolled back by the application");
         switch (lifecycle.claimRollback(why)) {
-            case MINE -> verdict(ending.rollback(why)).throwForRollback();
+            case MINE -> verdict(terminator.rollback(why)).throwForRollback();
             case ENDED_MEANWHILE -> verdict(told()).throwForRollback();
             case WAS_OVER -> {
                 if (acknowledged) {
@@ -176,7 +181,7 @@ public class NemconTransaction implements Transaction {
 
     private CompletionResult verdict(Told told) {
         acknowledged = true;
-        return new CompletionResult(gtrid(), told, ending.thrown());
+        return new CompletionResult(gtrid(), told, terminator.thrown());
     }
 
     /** Marks it for rollback. Does nothing if it is being rolled back already. */
@@ -283,13 +288,13 @@ public class NemconTransaction implements Transaction {
      */
     boolean lock(List<LockWant> wants, long nanos) throws InterruptedException {
         requireBeforeEnd("it can't lock");
-        return ending.locks().lock(wants, nanos);
+        return terminator.locks().lock(wants, nanos);
     }
 
     /** Makes it rely on a claim that this process holds. */
     void dependOn(HeldClaim held) {
         requireBeforeEnd("it can't rely on a lock");
-        ending.locks().dependOn(held);
+        terminator.locks().dependOn(held);
     }
 
     private void requireBeforeEnd(String what) {
@@ -396,7 +401,7 @@ public class NemconTransaction implements Transaction {
         public void requireActive() throws SQLException {
             if (deadline.nanosLeft() <= 0
                     && (lifecycle.status() == Status.STATUS_ACTIVE || lifecycle.isMarkedByApplication())) {
-                ending.timeUp();
+                terminator.timeUp();
             }
             String refusal = lifecycle.refusalOfWork();
             if (!refusal.isEmpty()) {
@@ -412,7 +417,7 @@ public class NemconTransaction implements Transaction {
 
         @Override
         public boolean reliesOnLocks() {
-            return ending.reliesOnLocks();
+            return terminator.reliesOnLocks();
         }
 
         @Override

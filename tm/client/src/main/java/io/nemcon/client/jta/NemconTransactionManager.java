@@ -29,7 +29,7 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
     private final Workers workers;
     private final ThreadTransactions threads = new ThreadTransactions();
     private final Environment environment;
-    private final JoinedParts joined;
+    private final JoinedTransactions joined;
     private final ThreadPropagation propagation;
 
     /** @param holds the locks that threads hold; what they commit relies on them */
@@ -46,7 +46,7 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
         this.workers = new Workers(host, config, this::hasOpen, this::tick);
         this.environment = new Environment(
                 host, sessions, workers, threads, holds, new RecoveryNotice(sessions, workers), config, metrics);
-        this.joined = new JoinedParts(environment);
+        this.joined = new JoinedTransactions(environment);
         this.propagation = new ThreadPropagation(threads, joined, new CallClaims(environment));
         if (config.databasesDecide()) {
             sessions.deciders().find();

@@ -3,10 +3,7 @@ package io.nemcon.client.jta;
 import io.nemcon.client.internal.Overlap;
 import io.nemcon.node.host.Host;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -14,9 +11,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the calls of one phase in parallel, or one after another if {@link PhaseChoice} finds that faster. In parallel,
- * the first call runs on the caller's thread and the others on a bounded pool; those that find no free thread there run
- * on the caller's too. Calls that overlap need no other thread, as long as databases answer quickly. Thread-safe.
+ * Runs the calls of one phase in parallel. The first call runs on the caller's thread and the others on a bounded pool;
+ * those that find no free thread there run on the caller's too. Calls that overlap need no other thread, as long as
+ * databases answer quickly. Thread-safe.
  */
 final class PhaseExecutor implements AutoCloseable {
 
@@ -58,17 +55,12 @@ final class PhaseExecutor implements AutoCloseable {
     /** Until when each phase is expected to be quick, by the host's clock. */
     private final AtomicLongArray quickUntilNanos = new AtomicLongArray(Phase.values().length);
 
-    /** PREPARE and COMMIT share one: each feels what the other does to processors and disks. */
-    private final Map<Phase, PhaseChoice> choices = new EnumMap<>(Phase.class);
-
     PhaseExecutor(Host host, String name, int threadsMax) {
         this.host = host;
         this.pool = host.workforce("nemcon-branch-" + name, threadsMax, 0); // no queue: starts at once or not at all
         for (Phase phase : Phase.values()) {
             quickUntilNanos.set(phase.ordinal(), host.nanoTime());
-            choices.put(phase, new PhaseChoice(host.nanoTime()));
         }
-        choices.put(Phase.COMMIT, Objects.requireNonNull(choices.get(Phase.PREPARE)));
     }
 
     /**
@@ -76,23 +68,14 @@ final class PhaseExecutor implements AutoCloseable {
      * later.
      */
     <T> List<T> all(Phase phase, List<Supplier<T>> calls) {
-        if (calls.size() == 1) {
-            return List.of(calls.get(0).get());
-        }
-        PhaseChoice choice = Objects.requireNonNull(choices.get(phase));
-        boolean sideBySide = choice.sideBySide();
-        long startNanos = host.nanoTime();
-        List<T> results = sideBySide ? sideBySide(phase, calls) : serially(calls);
-        long endNanos = host.nanoTime();
-        choice.took(sideBySide, endNanos - startNanos, endNanos);
-        return results;
+        return calls.size() < 2 ? calls.stream().map(Supplier::get).toList() : inParallel(phase, calls);
     }
 
     /** Like {@link #all}, for calls that tell {@link Overlap} when they wait. */
     <T> List<T> overlapping(Phase phase, List<Supplier<T>> calls) {
         long startNanos = host.nanoTime();
         boolean quick = quickUntilNanos.get(phase.ordinal()) - startNanos > 0;
-        List<T> results = quick && calls.size() > 1 ? Overlap.all(calls) : all(phase, calls);
+        List<T> results = quick ? Overlap.all(calls) : all(phase, calls);
         long endNanos = host.nanoTime();
         boolean wasQuick = endNanos - startNanos <= QUICK_NANOS;
         quickUntilNanos.set(phase.ordinal(), wasQuick ? endNanos + QUICK_NANOS : endNanos);
@@ -108,15 +91,7 @@ final class PhaseExecutor implements AutoCloseable {
         }
     }
 
-    private static <T> List<T> serially(List<Supplier<T>> calls) {
-        List<T> results = new ArrayList<>(calls.size());
-        for (Supplier<T> call : calls) {
-            results.add(call.get());
-        }
-        return results;
-    }
-
-    private <T> List<T> sideBySide(Phase phase, List<Supplier<T>> calls) {
+    private <T> List<T> inParallel(Phase phase, List<Supplier<T>> calls) {
         List<@Nullable T> results = new ArrayList<>(calls.size());
         calls.forEach(call -> results.add(null));
         HandedOver handedOver = new HandedOver(calls.size() - 1);

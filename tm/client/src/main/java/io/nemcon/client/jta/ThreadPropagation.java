@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class ThreadPropagation implements Propagation {
 
     private final ThreadTransactions threads;
-    private final JoinedParts parts;
+    private final JoinedTransactions parts;
     private final CallClaims calls;
 
     /** What each thread has joined for; null outside of all scopes. Not static: each client has its own. */
@@ -27,9 +27,9 @@ final class ThreadPropagation implements Propagation {
     private record Served(@Nullable LockName call) {}
 
     /** Transactions that began here and were handed out: a call may come back to this process. */
-    private final Map<Gtrid, NemconTransaction> handedOut = new ConcurrentHashMap<>();
+    private final Map<Gtrid, NemconTransaction> propagated = new ConcurrentHashMap<>();
 
-    ThreadPropagation(ThreadTransactions threads, JoinedParts parts, CallClaims calls) {
+    ThreadPropagation(ThreadTransactions threads, JoinedTransactions parts, CallClaims calls) {
         this.threads = threads;
         this.parts = parts;
         this.calls = calls;
@@ -41,9 +41,9 @@ final class ThreadPropagation implements Propagation {
         if (own == null) {
             return null;
         }
-        TransactionContext context = own.handOut();
+        TransactionContext context = own.propagate();
         if (!(own instanceof JoinedTransaction)) {
-            handedOut.put(own.gtrid(), own);
+            propagated.put(own.gtrid(), own);
         }
         return context;
     }
@@ -90,9 +90,9 @@ final class ThreadPropagation implements Propagation {
             throw new IllegalStateException(
                     "the thread has " + there + ", so it can't join tx " + context.gtrid() + ": suspend it first");
         }
-        NemconTransaction begunHere = handedOut.get(context.gtrid());
+        NemconTransaction begunHere = propagated.get(context.gtrid());
         if (begunHere == null) {
-            JoinedPart part = parts.enter(context);
+            JoinedCommitDriver part = parts.enter(context);
             return scope(context, part.transaction(), now, part::leave);
         }
         if (begunHere.isOver()) {
@@ -112,11 +112,11 @@ final class ThreadPropagation implements Propagation {
     }
 
     boolean hasHandedOut() {
-        return !handedOut.isEmpty();
+        return !propagated.isEmpty();
     }
 
     /** Forgets transactions that are over, so that none can be joined again. Called by a timer. */
     void tick() {
-        handedOut.values().removeIf(NemconTransaction::isOver);
+        propagated.values().removeIf(NemconTransaction::isOver);
     }
 }

@@ -56,8 +56,8 @@ final class TransactionLocks {
         }
         LockCommand.Acquire acquire =
                 new LockCommand.Acquire(holds.thread(), slot.gtrid().sequence(), missing, nanos > 0, 0, "");
-        long patience = nanos > 0 ? Math.min(nanos, deadline.nanosLeft()) : deadline.nanosLeft();
-        LockClaim claim = Claiming.awaitOnce(host, missing, () -> slot.claim(acquire), patience);
+        long timeout = nanos > 0 ? Math.min(nanos, deadline.nanosLeft()) : deadline.nanosLeft();
+        LockClaim claim = Claiming.awaitOnce(host, missing, () -> slot.claim(acquire), timeout);
         if (claim == null) {
             return false;
         }

@@ -62,9 +62,9 @@ public final class GroupRegistry implements Registry, AutoCloseable {
     private final Map<Long, LastingWatch> watches = new ConcurrentHashMap<>();
     private final AtomicLong watchCount = new AtomicLong();
 
-    /** @param patience how long a caller waits for the group */
-    public GroupRegistry(Host host, String name, GroupChannel group, Sessions sessions, Duration patience) {
-        this.means = new RegistryMeans(host, host.timer("nemcon-registry-" + name), group, patience);
+    /** @param timeout how long a caller waits for the group */
+    public GroupRegistry(Host host, String name, GroupChannel group, Sessions sessions, Duration timeout) {
+        this.means = new RegistryMeans(host, host.timer("nemcon-registry-" + name), group, timeout);
         this.sessions = sessions;
         this.places = new PlaceCheck(means, own.values());
         this.looking = new NeededTimer(means.timer(), LOOK_NS, () -> !own.isEmpty(), this::tick);
@@ -75,7 +75,7 @@ public final class GroupRegistry implements Registry, AutoCloseable {
     @Override
     public OwnInstance register(Registration registration) {
         OwnInstance instance = new OwnInstance(means, sessions, numbers, registration.instance());
-        instance.awaitRegistered(means.patience());
+        instance.awaitRegistered(means.timeout());
         for (OwnInstance before : own.values()) {
             if (before.key().equals(instance.key())) {
                 before.replacedHere();
@@ -121,7 +121,7 @@ public final class GroupRegistry implements Registry, AutoCloseable {
     private RegistryAnswer ask(RegistryQuery query, ReadLevel level) {
         CompletableFuture<ReadAnswer> asked = means.ask(query, level);
         try {
-            ReadAnswer read = means.host().await(asked, means.patience().toNanos());
+            ReadAnswer read = means.host().await(asked, means.timeout().toNanos());
             return (RegistryAnswer) read.answer();
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof GroupException known) {
@@ -131,7 +131,7 @@ public final class GroupRegistry implements Registry, AutoCloseable {
         } catch (TimeoutException late) {
             throw new GroupException(
                     GroupException.Knowledge.NOT_DONE,
-                    "no answer within " + means.patience().toMillis() + " ms",
+                    "no answer within " + means.timeout().toMillis() + " ms",
                     late);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

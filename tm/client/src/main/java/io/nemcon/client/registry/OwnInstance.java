@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class OwnInstance implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnInstance.class);
-    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
     private static final long BACKOFF_FIRST_MS = 50;
     private static final long BACKOFF_LONGEST_MS = 2_000;
 
@@ -136,10 +136,10 @@ public final class OwnInstance implements AutoCloseable {
      *
      * @throws GroupException if the group refuses it or does not answer in time
      */
-    void awaitRegistered(Duration patience) {
+    void awaitRegistered(Duration timeout) {
         go();
         try {
-            host.await(registered, patience.toNanos());
+            host.await(registered, timeout.toNanos());
         } catch (ExecutionException refused) {
             throw refused.getCause() instanceof GroupException known
                     ? known
@@ -149,7 +149,7 @@ public final class OwnInstance implements AutoCloseable {
             leave();
             throw new GroupException(
                     GroupException.Knowledge.UNKNOWN,
-                    "instance " + key + " was not registered within " + patience.toMillis() + " ms; it is taken back",
+                    "instance " + key + " was not registered within " + timeout.toMillis() + " ms; it is taken back",
                     late);
         } catch (InterruptedException interrupted) {
             leave();
@@ -167,7 +167,7 @@ public final class OwnInstance implements AutoCloseable {
     public void close() {
         leave();
         try {
-            host.await(over, CLOSE_PATIENCE.toNanos());
+            host.await(over, CLOSE_TIMEOUT.toNanos());
         } catch (ExecutionException | TimeoutException late) {
             LOG.info("instance {} is not deregistered yet: the group does not answer", key);
         } catch (InterruptedException interrupted) {

@@ -13,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Shared dependencies of a registry's classes.
  *
- * @param patience how long a caller waits for the group
+ * @param timeout how long a caller waits for the group
  */
-record RegistryMeans(Host host, Host.Timer timer, GroupChannel group, Duration patience) {
+record RegistryMeans(Host host, Host.Timer timer, GroupChannel group, Duration timeout) {
 
     CompletableFuture<ReadAnswer> ask(RegistryQuery query, ReadLevel level) {
         return group.read(query, level);

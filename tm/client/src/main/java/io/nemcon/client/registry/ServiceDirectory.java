@@ -26,7 +26,7 @@ public final class ServiceDirectory implements AutoCloseable {
     private final Host host;
     private final ServiceName service;
     private final String zone;
-    private final Duration patience;
+    private final Duration timeout;
     private final LastingWatch watch;
     private final InstancesCopy copy = new InstancesCopy();
     private final CompletableFuture<Void> known = new CompletableFuture<>();
@@ -37,7 +37,7 @@ public final class ServiceDirectory implements AutoCloseable {
         this.host = means.host();
         this.service = service;
         this.zone = zone;
-        this.patience = means.patience();
+        this.timeout = means.timeout();
         this.turn = new AtomicLong(Math.floorMod(host.randomLong(), TURNS)); // random, so that clients don't go in step
         this.watch = means.watch(Topics.service(service), this::told);
     }
@@ -90,11 +90,11 @@ public final class ServiceDirectory implements AutoCloseable {
             return now;
         }
         try {
-            host.await(known, patience.toNanos());
+            host.await(known, timeout.toNanos());
         } catch (ExecutionException | TimeoutException late) {
             throw new GroupException(
                     GroupException.Knowledge.NOT_DONE,
-                    "no node sent the instances of service " + service + " within " + patience.toMillis() + " ms",
+                    "no node sent the instances of service " + service + " within " + timeout.toMillis() + " ms",
                     late);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -62,10 +62,10 @@ public final class Deciders {
             DeciderCommand.CommittedThere committed, List<DecidedBranch> marks, Consumer<Boolean> told) {}
 
     private final Sessions sessions;
-    private final LateReports<Reported> reports;
+    private final CompletionReportBatcher<Reported> reports;
 
     /** Reports of transactions whose locks are free once the group knows. */
-    private final LateReports<Reported> reportsUnderLocks;
+    private final CompletionReportBatcher<Reported> reportsUnderLocks;
 
     private final Map<Key, Refused> refused = new ConcurrentHashMap<>();
     private final Set<ResourceName> loggedAsNotAllowed = ConcurrentHashMap.newKeySet();
@@ -80,14 +80,14 @@ public final class Deciders {
 
     Deciders(Sessions sessions, int reportsMax) {
         this.sessions = sessions;
-        this.reports = reports(LateReports.Pace.SELDOM, reportsMax);
-        this.reportsUnderLocks = reports(LateReports.Pace.SOON, reportsMax);
+        this.reports = reports(CompletionReportBatcher.Pace.SELDOM, reportsMax);
+        this.reportsUnderLocks = reports(CompletionReportBatcher.Pace.SOON, reportsMax);
         this.backoff = new Backoff(sessions.host(), 20, 1_000);
         this.keepAgainNanos = sessions.host().nanoTime();
     }
 
-    private LateReports<Reported> reports(LateReports.Pace pace, int max) {
-        return new LateReports<>(
+    private CompletionReportBatcher<Reported> reports(CompletionReportBatcher.Pace pace, int max) {
+        return new CompletionReportBatcher<>(
                 sessions,
                 pace,
                 max,
@@ -301,10 +301,10 @@ public final class Deciders {
 
     /** Asks the group what became of the transaction; null if there is no answer in time. */
     @Nullable
-    Outcome outcome(Gtrid gtrid, long patienceNanos) {
+    Outcome outcome(Gtrid gtrid, long timeoutNanos) {
         CompletableFuture<Answer> answer = sessions.group().query(new Query.Outcomes(List.of(gtrid)));
         try {
-            Answer told = sessions.host().await(answer, patienceNanos);
+            Answer told = sessions.host().await(answer, timeoutNanos);
             return told instanceof Answer.Outcomes outcomes
                     ? outcomes.outcomes().get(0).outcome()
                     : null;

@@ -35,14 +35,14 @@ final class SessionOpener {
     private final CompletableFuture<ClientSession> opened = new CompletableFuture<>();
     private volatile @Nullable Throwable lastFailure;
 
-    /** @param patience time after which it gives up, as it does after a refusal; null to go on for ever */
-    SessionOpener(Sessions sessions, SessionConfig config, @Nullable Duration patience) {
+    /** @param timeout time after which it gives up, as it does after a refusal; null to go on for ever */
+    SessionOpener(Sessions sessions, SessionConfig config, @Nullable Duration timeout) {
         this.sessions = sessions;
         this.host = sessions.host();
         this.config = config;
-        this.endless = patience == null;
+        this.endless = timeout == null;
         this.beganNanos = host.nanoTime();
-        this.giveUpNanos = patience == null ? 0 : beganNanos + patience.toNanos();
+        this.giveUpNanos = timeout == null ? 0 : beganNanos + timeout.toNanos();
         this.backoff = new Backoff(host, 10, 2_000);
         this.command = new Command.OpenSession(host.randomLong(), host.randomLong(), config.kind(), config.name(), (int)
                 config.ttl().toMillis());

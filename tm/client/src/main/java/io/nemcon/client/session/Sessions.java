@@ -46,13 +46,13 @@ public final class Sessions implements AutoCloseable {
     private final GroupChannel group;
     private final SessionConfig config;
     private final Host.Timer timer;
-    private final LateReports<FinishedBranch> reports;
+    private final CompletionReportBatcher<FinishedBranch> reports;
     private final Deciders deciders;
     private final LogPositions positions;
     private final IncidentReports incidents = new IncidentReports(this);
     private final AdmittedRuns runs = new AdmittedRuns(this);
     private final Heartbeats heartbeats = new Heartbeats(this);
-    private final SessionNews news = new SessionNews(this);
+    private final SessionNotifications news = new SessionNotifications(this);
     private final Succession succession;
     private final LockClaims claims = new LockClaims(this);
     private final NeededTimer lookingAtClaims;
@@ -73,9 +73,9 @@ public final class Sessions implements AutoCloseable {
         this.group = group;
         this.config = config;
         this.timer = host.timer("nemcon-session-" + config.name());
-        this.reports = new LateReports<>(
+        this.reports = new CompletionReportBatcher<>(
                 this,
-                LateReports.Pace.SOON,
+                CompletionReportBatcher.Pace.SOON,
                 config.finishedMax(),
                 SessionCommand.Finished::new,
                 done -> {},
@@ -253,12 +253,12 @@ public final class Sessions implements AutoCloseable {
      * Takes no new transactions, waits for the open ones, sends waiting reports, and ends the session. The channel
      * stays open, for its owner to close. Idempotent.
      */
-    public void close(Duration patience) {
+    public void close(Duration timeout) {
         if (closing) {
             return;
         }
         closing = true;
-        awaitOpenOnes(patience);
+        awaitOpenOnes(timeout);
         await(CompletableFuture.allOf(reports.drain(), deciders.drain(), positions.send()));
         await(incidents.drain());
         ClientSession last = succession.current();
@@ -277,12 +277,12 @@ public final class Sessions implements AutoCloseable {
         close(CLOSE_STEP);
     }
 
-    private void awaitOpenOnes(Duration patience) {
+    private void awaitOpenOnes(Duration timeout) {
         try {
             if (open() > 0) {
-                host.await(noneOpen, patience.toNanos());
+                host.await(noneOpen, timeout.toNanos());
             }
-        } catch (TimeoutException | ExecutionException patienceIsOver) {
+        } catch (TimeoutException | ExecutionException hasTimedOut) {
             warnOfOpenOnes();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

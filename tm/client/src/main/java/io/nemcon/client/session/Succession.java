@@ -20,7 +20,7 @@ final class Succession {
     private static final long OPENER_GRACE_MS = 1_000;
 
     /** Longest wait for a new session where the one that has ended would do. */
-    private static final long PATIENCE_MS = 1_000;
+    private static final long TIMEOUT_MS = 1_000;
 
     private final Sessions sessions;
     private final SessionConfig config;
@@ -49,7 +49,7 @@ final class Succession {
     void openFirst() {
         SessionOpener first = opener;
         first.attempt();
-        await(first, patienceMs());
+        await(first, timeoutMs());
     }
 
     /** Returns the current session. If it has ended, waits for the next one. */
@@ -59,7 +59,7 @@ final class Succession {
             return session;
         }
         try {
-            return await(reopen(), patienceMs());
+            return await(reopen(), timeoutMs());
         } catch (GroupException failed) {
             throw new SessionException(
                     "the session of client " + config.name() + " has ended and no new one could be opened: "
@@ -79,31 +79,31 @@ final class Succession {
         }
         SessionOpener underWay = reopen();
         try {
-            return await(underWay, underWay.lastFailure() == null ? PATIENCE_MS : 0);
+            return await(underWay, underWay.lastFailure() == null ? TIMEOUT_MS : 0);
         } catch (GroupException notNow) {
             return session;
         }
     }
 
-    private long patienceMs() {
+    private long timeoutMs() {
         return config.requestTimeout().toMillis();
     }
 
-    private ClientSession await(SessionOpener underWay, long patienceMs) {
+    private ClientSession await(SessionOpener underWay, long timeoutMs) {
         try {
             // the opener gives up after the same time and knows why, so it gets a little longer to say so
             return sessions.host()
                     .await(
                             underWay.opened(),
                             TimeUnit.MILLISECONDS.toNanos(
-                                    patienceMs < patienceMs() ? patienceMs : patienceMs + OPENER_GRACE_MS));
+                                    timeoutMs < timeoutMs() ? timeoutMs : timeoutMs + OPENER_GRACE_MS));
         } catch (ExecutionException failed) {
             throw (GroupException) failed.getCause();
         } catch (TimeoutException noAnswer) {
             Throwable last = underWay.lastFailure();
             throw new GroupException(
                     GroupException.Knowledge.UNKNOWN,
-                    "no session within " + patienceMs + " ms"
+                    "no session within " + timeoutMs + " ms"
                             + (last == null ? ": the group did not answer" : ": " + last.getMessage()),
                     last == null ? noAnswer : last);
         } catch (InterruptedException interrupted) {

@@ -127,8 +127,8 @@ public final class TransactionSlot extends NumberWindow.Slot {
     }
 
     /** Asks the group what became of the transaction; null if it does not answer in time. */
-    public @Nullable Outcome outcome(long patienceNanos) {
-        return sessions.deciders().outcome(gtrid(), patienceNanos);
+    public @Nullable Outcome outcome(long timeoutNanos) {
+        return sessions.deciders().outcome(gtrid(), timeoutNanos);
     }
 
     /**

@@ -40,7 +40,7 @@ class ReadersTest {
                 new RemoteGroupConfig("test", List.of(leader.endpoint()), LONG, LONG, LONG, List.of(near.endpoint())),
                 new WireLines("test", WireSecurity.none(), WireLimits.defaults()));
         Awaitility.await().atMost(LONG).until(() -> group.nodes().lines().stream()
-                .allMatch(NodeLine::isUp));
+                .allMatch(NodeConnection::isUp));
     }
 
     @AfterEach

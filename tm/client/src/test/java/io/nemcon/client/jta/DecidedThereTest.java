@@ -299,7 +299,7 @@ class DecidedThereTest {
     void whatIsHandedOutIsTheGroupsToDecide() throws Exception {
         commitOne();
         manager.begin();
-        rig.current().handOut();
+        rig.current().propagate();
         rig.enlist("orders");
         FakeBranch stock = rig.enlist(new FakeBranch("stock").decides(), "stock");
         manager.commit();

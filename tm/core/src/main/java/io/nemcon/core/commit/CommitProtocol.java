@@ -88,7 +88,7 @@ public final class CommitProtocol implements Step.Answers {
     private boolean commitHandedOver;
 
     /** Whether other processes may have joined it. */
-    private boolean handedOut;
+    private boolean propagated;
 
     /** Fencing tokens of the locks that it relies on. */
     private List<Long> tokens = List.of();
@@ -111,9 +111,9 @@ public final class CommitProtocol implements Step.Answers {
     }
 
     /** Says that the context was handed out, so other processes may have joined. Called before the end begins. */
-    public void handedOut() {
+    public void propagated() {
         require(Phase.ACTIVE);
-        handedOut = true;
+        propagated = true;
     }
 
     /** Says that the transaction relies on the locks with these tokens. Called before the end begins. */
@@ -130,11 +130,11 @@ public final class CommitProtocol implements Step.Answers {
 
     /** Whether others count on this transaction, so that the group has to know of its end: see the class comment. */
     private boolean concernsOthers() {
-        return handedOut || !tokens.isEmpty();
+        return propagated || !tokens.isEmpty();
     }
 
     private boolean mayBeDecidedThere() {
-        return !handedOut && (tokens.isEmpty() || locksKept);
+        return !propagated && (tokens.isEmpty() || locksKept);
     }
 
     /** Whether each branch that the last DECIDE named is known to have ended as decided. */
@@ -177,7 +177,7 @@ public final class CommitProtocol implements Step.Answers {
                         Reason.VOTED_NO,
                         "branch of " + branch.participant.resource()
                                 + " can't be prepared, and "
-                                + (handedOut
+                                + (propagated
                                         ? "other processes may have joined the transaction"
                                         : "the transaction relies on a lock"));
             }

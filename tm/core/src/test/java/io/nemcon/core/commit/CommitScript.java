@@ -51,7 +51,7 @@ final class CommitScript implements Script {
             case "decided" ->
                 commit.decided(Outcome.valueOf(words.at(1)), Reason.valueOf(words.option("reason", "NONE")));
             case "refused:" -> commit.decideRefused(words.textFrom(1));
-            case "handed-out" -> said(commit::handedOut);
+            case "handed-out" -> said(commit::propagated);
             case "under-a-lock" -> said(() -> commit.guardedBy(List.of(7L)));
             case "locks-are-kept" -> said(commit::locksAreKept);
             case "announced" -> commit.announced();

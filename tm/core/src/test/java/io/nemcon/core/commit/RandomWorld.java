@@ -60,7 +60,7 @@ final class RandomWorld {
     private final List<Step> waiting = new ArrayList<>();
     private final List<String> trace = new ArrayList<>();
     private boolean handedOver;
-    private boolean handedOut;
+    private boolean propagated;
     private boolean locked;
     private boolean groupKnows;
     private boolean commitRefused;
@@ -103,8 +103,8 @@ final class RandomWorld {
         List<Participant> participants =
                 branches.stream().map(branch -> branch.participant).toList();
         if (one(4)) {
-            handedOut = true;
-            commit.handedOut();
+            propagated = true;
+            commit.propagated();
         }
         if (one(4)) {
             locked = true;
@@ -288,7 +288,7 @@ final class RandomWorld {
     }
 
     private void judgeOnePhase(Branch only) {
-        assertThat(handedOut || locked)
+        assertThat(propagated || locked)
                 .as("no commit in one phase beside other processes, or under a lock")
                 .isFalse();
         assertThat(only.voted).as("one phase only for what was not prepared").isFalse();
@@ -303,7 +303,7 @@ final class RandomWorld {
     }
 
     private void judgeDecide(SessionCommand.Decide command) {
-        assertThat(handedOut || locked || branches.size() > 1)
+        assertThat(propagated || locked || branches.size() > 1)
                 .as("one branch needs no group")
                 .isTrue();
         if (!handedOver && command.decision() == Decision.ABORT) {
@@ -382,7 +382,7 @@ final class RandomWorld {
 
     private void atEnd() {
         assertThat(commit.phase()).isEqualTo(Phase.DONE);
-        assertThat(!(handedOut || locked) || decide != null)
+        assertThat(!(propagated || locked) || decide != null)
                 .as("other processes hear of its end")
                 .isTrue();
         Set<Integer> named = decide == null

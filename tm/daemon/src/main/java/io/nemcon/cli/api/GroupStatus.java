@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupStatus {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /** A node's answer, or why there is none. */
     private record Row(WireEndpoint node, @Nullable NodeStatus status, String why) {}
@@ -51,15 +51,15 @@ final class GroupStatus {
         Set<WireEndpoint> nodes = new LinkedHashSet<>(known);
         nodes.add(self);
         Map<WireEndpoint, CompletableFuture<NodeStatus>> asked = new LinkedHashMap<>();
-        nodes.forEach(node -> asked.put(node, client.nodes().ask(node, PATIENCE)));
+        nodes.forEach(node -> asked.put(node, client.nodes().ask(node, TIMEOUT)));
         NodeStatus own = row(self, Objects.requireNonNull(asked.get(self))).status();
-        MemberList members = own == null || own.leader().isEmpty() ? null : client.membersWithin(PATIENCE);
+        MemberList members = own == null || own.leader().isEmpty() ? null : client.membersWithin(TIMEOUT);
         if (members != null) {
             List<WireEndpoint> now =
                     members.members().stream().map(Member::node).toList();
             known = now;
             now.forEach(
-                    node -> asked.computeIfAbsent(node, one -> client.nodes().ask(one, PATIENCE)));
+                    node -> asked.computeIfAbsent(node, one -> client.nodes().ask(one, TIMEOUT)));
             asked.keySet().removeIf(node -> !now.contains(node) && !node.equals(self));
         }
         List<Row> rows = new ArrayList<>();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeGauges {
 
     /** Time after which a page shows no numbers of the ledger, because the node is too busy or has stopped. */
-    private static final long PATIENCE_MS = 500;
+    private static final long TIMEOUT_MS = 500;
 
     private static final double SECOND_MS = 1_000;
 
@@ -120,7 +120,7 @@ final class NodeGauges {
 
     private @Nullable LedgerFigures ask() {
         try {
-            return node.ledger().get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+            return node.ledger().get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException busyOrStopped) {
             return null;
         } catch (InterruptedException closing) {

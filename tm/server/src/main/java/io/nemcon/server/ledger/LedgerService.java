@@ -98,7 +98,7 @@ public final class LedgerService implements WireService {
     @Override
     public void peerOpened(WirePeer peer) {
         GroupChannel channel = node.channel(peer.name() + " at " + peer.remote());
-        channel.onNews(new PushedNews(peer));
+        channel.onNews(new PushedNotifications(peer));
         peer.attach(PeerWatches.class, new PeerWatches(peer));
         peer.attach(GroupChannel.class, channel);
     }

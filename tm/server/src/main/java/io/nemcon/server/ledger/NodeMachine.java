@@ -21,7 +21,7 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class NodeMachine implements AutoCloseable {
 
     /** A disk that takes longer to answer hangs. */
-    private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private record Disk(long free, long total, long data) {}
 
@@ -59,7 +59,7 @@ public final class NodeMachine implements AutoCloseable {
         lock.lock();
         try {
             if (!look.isDone()) {
-                return host.nanoTime() - lookedNs > PATIENCE_NS ? CompletableFuture.completedFuture(seen) : look;
+                return host.nanoTime() - lookedNs > TIMEOUT_NS ? CompletableFuture.completedFuture(seen) : look;
             }
             look = mine;
             lookedNs = host.nanoTime();

@@ -40,12 +40,12 @@ public final class GroupMembers implements AutoCloseable {
     private static final int REQUESTS_WAITING_MAX = 100;
 
     /** How long to wait for a connection to a node that joins. */
-    private static final long JOIN_PATIENCE_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long JOIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long LOOK_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** How long a transfer of leadership waits for its note, which only the leader can write. */
-    private static final long NOTE_PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long NOTE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Host host;
     private final RaftLog log;
@@ -199,8 +199,8 @@ public final class GroupMembers implements AutoCloseable {
     private void awaitLine(WireEndpoint node) {
         long sinceNs = host.nanoTime();
         while (!log.members().reaches(node)) {
-            if (host.nanoTime() - sinceNs > JOIN_PATIENCE_NS) {
-                throw refused("no connection to " + node + " within " + JOIN_PATIENCE_NS / 1_000_000
+            if (host.nanoTime() - sinceNs > JOIN_TIMEOUT_NS) {
+                throw refused("no connection to " + node + " within " + JOIN_TIMEOUT_NS / 1_000_000
                         + " ms: start it with group.join=true and this group's name and secret, then add it");
             }
             pause(LOOK_AGAIN_NS);
@@ -269,7 +269,7 @@ public final class GroupMembers implements AutoCloseable {
     /** Notes what this node can't note afterwards, because another one leads then. */
     private void noteFirst(MemberRequest asked, String outcome) {
         try {
-            host.await(note(asked, true, outcome), NOTE_PATIENCE_NS);
+            host.await(note(asked, true, outcome), NOTE_TIMEOUT_NS);
         } catch (ExecutionException | TimeoutException lost) {
             LOG.debug("leadership is transferred without a note", lost);
         } catch (InterruptedException closing) {

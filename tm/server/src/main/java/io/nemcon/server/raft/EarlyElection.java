@@ -35,7 +35,7 @@ final class EarlyElection implements LeaderWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(EarlyElection.class);
 
-    private static final Duration PATIENCE = Duration.ofMillis(100);
+    private static final Duration TIMEOUT = Duration.ofMillis(100);
 
     /** Others may notice it a little later. */
     private static final int TIMES = 5;
@@ -93,7 +93,7 @@ final class EarlyElection implements LeaderWatch {
         }
         Map<WireEndpoint, CompletableFuture<OptionalLong>> asked = voters.stream()
                 .filter(voter -> !voter.equals(self))
-                .collect(Collectors.toMap(Function.identity(), voter -> transport.askForLeader(voter, term, PATIENCE)));
+                .collect(Collectors.toMap(Function.identity(), voter -> transport.askForLeader(voter, term, TIMEOUT)));
         CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
                 .whenComplete((all, failure) -> later(0, () -> {
                     Map<WireEndpoint, OptionalLong> answers = asked.entrySet().stream()

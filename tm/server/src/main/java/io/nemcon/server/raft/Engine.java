@@ -46,8 +46,8 @@ final class Engine {
     private static final int TIMER_THREADS = 3;
     private static final int ANSWER_THREADS = 6;
     private static final int ANSWERS_WAITING_MAX = 32_768;
-    private static final long SENDERS_PATIENCE_SECONDS = 5;
-    private static final long ABANDONED_PATIENCE_SECONDS = 2;
+    private static final long SENDERS_TIMEOUT_SECONDS = 5;
+    private static final long ABANDONED_TIMEOUT_SECONDS = 2;
 
     private final RaftLogConfig config;
     private final DataFolder folder;
@@ -196,12 +196,12 @@ final class Engine {
     void abandon() {
         CountDownLatch ended = new CountDownLatch(1);
         node.shutdown(status -> ended.countDown());
-        Uninterrupted.await(() -> ended.await(ABANDONED_PATIENCE_SECONDS, TimeUnit.SECONDS));
+        Uninterrupted.await(() -> ended.await(ABANDONED_TIMEOUT_SECONDS, TimeUnit.SECONDS));
         letGo();
     }
 
     private void letGo() {
         NodeManager.getInstance().removeAddress(self.getEndpoint());
-        senders.shutdownGracefully(SENDERS_PATIENCE_SECONDS, TimeUnit.SECONDS);
+        senders.shutdownGracefully(SENDERS_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 }

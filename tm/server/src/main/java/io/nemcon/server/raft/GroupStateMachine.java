@@ -53,7 +53,7 @@ final class GroupStateMachine extends StateMachineAdapter {
     private final String wayBack;
     private final Executor background;
     private final Runnable snapshotDue;
-    private final CommitNews news;
+    private final CommitNotifier news;
     private final Reached reached;
     /** Index of the last entry that was handed on. State machine thread only. */
     private long handedOn;
@@ -71,7 +71,7 @@ final class GroupStateMachine extends StateMachineAdapter {
             RaftLogConfig config,
             Executor background,
             Runnable snapshotDue,
-            CommitNews news,
+            CommitNotifier news,
             Reached reached) {
         this.apply = apply;
         this.listener = listener;

@@ -4,17 +4,14 @@ import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import io.nemcon.node.host.Host;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.RunnableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs JRaft's tasks for a group; those that send {@linkplain NewEntries new entries} on the calling thread. JRaft's
- * own pool wakes a thread for each task. This one is a {@link ThreadPoolExecutor} only because JRaft takes nothing
- * else.
+ * Runs JRaft's tasks for a group. JRaft's own pool wakes a thread for each task. This one is a {@link
+ * ThreadPoolExecutor} only because JRaft takes nothing else.
  */
 final class GroupTasks extends ThreadPoolExecutor {
 
@@ -36,16 +33,6 @@ final class GroupTasks extends ThreadPoolExecutor {
         if (GROUPS.add(group)) {
             ThreadPoolsFactory.registerThreadPool(group, new GroupTasks());
         }
-    }
-
-    @Override
-    public Future<?> submit(Runnable task) {
-        if (!NewEntries.areSentBy(task)) {
-            return super.submit(task);
-        }
-        RunnableFuture<Boolean> sending = newTaskFor(task, true); // keeps what is thrown, as on another thread
-        NewEntries.send(sending);
-        return sending;
     }
 
     @Override

@@ -19,7 +19,7 @@ final class Reads {
 
     private final ApplyThread apply;
     private final int waitingMax;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final Set<Read> waiting = ConcurrentHashMap.newKeySet();
     private final AtomicInteger count = new AtomicInteger();
     private volatile boolean closed;
@@ -30,11 +30,11 @@ final class Reads {
     /** The number of the first call since JRaft last answered any; 0 if there was none. */
     private final AtomicLong firstUnanswered = new AtomicLong();
 
-    /** @param patience timeout of a call: a node that is cut off may learn an index and never reach it */
-    Reads(ApplyThread apply, int waitingMax, Duration patience) {
+    /** @param timeout timeout of a call: a node that is cut off may learn an index and never reach it */
+    Reads(ApplyThread apply, int waitingMax, Duration timeout) {
         this.apply = apply;
         this.waitingMax = waitingMax;
-        this.patienceNanos = patience.toNanos();
+        this.timeoutNanos = timeout.toNanos();
     }
 
     /** Adds a call. Returns null if it was refused; then the callback was told why. */
@@ -77,9 +77,9 @@ final class Reads {
     void expire() {
         long now = System.nanoTime();
         for (Read read : waiting) {
-            if (now - read.since > patienceNanos) {
+            if (now - read.since > timeoutNanos) {
                 apply.submit(
-                        () -> fail(read, "no leader confirmed the read within " + patienceNanos / 1_000_000 + " ms"));
+                        () -> fail(read, "no leader confirmed the read within " + timeoutNanos / 1_000_000 + " ms"));
             }
         }
     }

@@ -38,7 +38,7 @@ final class RunningLog {
     private static final Logger LOG = LoggerFactory.getLogger(RaftLog.class);
     private static final long ROUND_MILLIS = 1000;
     /** Timeout of a read, in rpcTimeouts: one for the way to the leader, one to catch up with the log. */
-    private static final int READ_PATIENCE = 2;
+    private static final int READ_TIMEOUT = 2;
 
     /** How long a failed leader may take to hand over, before its connections to the other nodes are closed. */
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(1);
@@ -100,14 +100,14 @@ final class RunningLog {
         this.reads = new Reads(
                 apply,
                 config.limits().readsWaitingMax(),
-                config.timings().rpcTimeout().multipliedBy(READ_PATIENCE));
+                config.timings().rpcTimeout().multipliedBy(READ_TIMEOUT));
         this.standing = new Standing(config, listener);
         this.engine = new Engine(config, folder);
         this.background = new ScheduledThreadPoolExecutor(1, new DaemonThreads("nemcon-raft-files"));
     }
 
     void start(Host host, JRaftServiceFactory storages, LogInspection inspected) throws LogException {
-        Roster roster = new Roster(config.self(), transport, KnownLives.read(folder.peers(), config.voters()));
+        Roster roster = new Roster(config.self(), transport, KnownIncarnations.read(folder.peers(), config.voters()));
         apply.start();
         transport.start(
                 config.group(),
@@ -127,7 +127,7 @@ final class RunningLog {
                         config,
                         background,
                         this::snapshot,
-                        new CommitNews(engine.node(), background, host::nanoTime),
+                        new CommitNotifier(engine.node(), background, host::nanoTime),
                         reached),
                 NodeFiles.storages(storages, reached, inspected, writes, this::onStorageFailure));
     }

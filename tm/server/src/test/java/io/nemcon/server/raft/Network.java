@@ -28,16 +28,16 @@ final class Network implements AutoCloseable {
     private final Map<WireEndpoint, WireServer> servers = new ConcurrentHashMap<>();
     private final Map<WireEndpoint, WireClient> clients = new ConcurrentHashMap<>();
     private final Map<WireEndpoint, Links> links = new ConcurrentHashMap<>();
-    private final Map<WireEndpoint, Set<String>> senders = new ConcurrentHashMap<>();
+    private final Map<WireEndpoint, Set<Thread>> receivers = new ConcurrentHashMap<>();
 
-    /** Names of the threads that have sent something to this node. */
-    Set<String> sendersTo(WireEndpoint peer) {
-        return senders.computeIfAbsent(peer, first -> ConcurrentHashMap.newKeySet());
+    /** Returns the threads on which answers of this node have arrived. */
+    Set<Thread> receiversOf(WireEndpoint peer) {
+        return receivers.computeIfAbsent(peer, first -> ConcurrentHashMap.newKeySet());
     }
 
     PeerLinks linksOf(WireEndpoint self) {
-        WireClient client =
-                new WireClient(new WireClientConfig(self.toString(), "", WireSecurity.none(), WireLimits.defaults()));
+        WireClient client = new WireClient(
+                new WireClientConfig(self.toString(), "", WireSecurity.none(), WirePeerLinks.CLIENT_LIMITS));
         clients.put(self, client);
         Links made = new Links(self, new WirePeerLinks(client));
         links.put(self, made);
@@ -109,10 +109,13 @@ final class Network implements AutoCloseable {
 
         @Override
         public CompletableFuture<byte[]> call(WireEndpoint peer, int method, byte[] payload, Duration deadline) {
-            sendersTo(peer).add(Thread.currentThread().getName());
+            Thread caller = Thread.currentThread();
             CompletableFuture<byte[]> outcome = new CompletableFuture<>();
             if (reaches(peer)) {
                 real.call(peer, method, payload, deadline).whenComplete((answer, failure) -> {
+                    if (answer != null && Thread.currentThread() != caller) {
+                        receiversOf(peer).add(Thread.currentThread());
+                    }
                     if (!reaches(peer)) {
                         return;
                     }

@@ -9,6 +9,7 @@ import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.ReplicatedLog.ProposeFailure;
 import io.nemcon.node.log.Role;
 import io.nemcon.server.raft.TestNode.Answer;
+import io.nemcon.server.raft.rpc.WirePeerLinks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -64,19 +65,36 @@ final class RaftLogGroupTest {
         }
     }
 
-    /** That depends on JRaft's release, see {@link NewEntries}. */
+    /** See {@link WirePeerLinks#CLIENT_LIMITS}. */
     @Test
-    void theThreadThatAppendsAnEntrySendsIt() throws Exception {
+    void answersOfAllPeersArriveOnOneEventLoop() throws Exception {
         try (TestGroup group = group(3)) {
+            List<TestNode> followers = group.others(group.awaitLeader());
             await().atMost(PATIENCE).untilAsserted(() -> {
                 group.commitSurely("one more");
-
-                for (TestNode follower : group.others(group.awaitLeader())) {
-                    assertThat(group.network().sendersTo(follower.self()))
-                            .anyMatch(thread -> thread.startsWith("JRaft-NodeImpl-Disruptor"));
-                }
+                assertThat(followers)
+                        .allSatisfy(follower -> assertThat(group.network().receiversOf(follower.self()))
+                                .isNotEmpty());
             });
-            group.checkAllTheSame();
+
+            assertThat(followers.stream()
+                            .flatMap(follower -> group.network().receiversOf(follower.self()).stream())
+                            .distinct())
+                    .hasSize(1);
+        }
+    }
+
+    /** A new leader may be elected within the old one's lease, see {@link EarlyElection}. */
+    @Test
+    void readsAskAQuorumInsteadOfTrustingTheLeadersLease() throws Exception {
+        try (TestGroup group = group(3)) {
+            TestNode leader = group.awaitLeader();
+            group.commitSurely("one");
+            assertThat(get(leader.read())).isTrue();
+
+            group.network().cutOff(leader.self());
+
+            assertThat(get(leader.read())).isFalse();
         }
     }
 

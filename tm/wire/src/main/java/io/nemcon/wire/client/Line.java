@@ -209,7 +209,7 @@ final class Line implements WireConnection, ClientCalls.Owner {
     }
 
     @Override
-    public boolean awaitUp(Duration patience) throws InterruptedException {
+    public boolean awaitUp(Duration timeout) throws InterruptedException {
         CountDownLatch up = new CountDownLatch(1);
         StateListener listener = (isUp, why) -> {
             if (isUp) {
@@ -218,7 +218,7 @@ final class Line implements WireConnection, ClientCalls.Owner {
         };
         onState(listener);
         try {
-            return up.await(patience.toNanos(), TimeUnit.NANOSECONDS) && isUp();
+            return up.await(timeout.toNanos(), TimeUnit.NANOSECONDS) && isUp();
         } finally {
             listeners.remove(listener);
         }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class SharedLoops {
 
-    private static final long CLOSE_PATIENCE_MS = 4_000;
+    private static final long CLOSE_TIMEOUT_MS = 4_000;
 
     /** By number of threads; guarded by itself. */
     private static final Map<Integer, SharedLoops> ALL = new HashMap<>();
@@ -57,7 +57,7 @@ final class SharedLoops {
             IoThreads.stop(group);
         } else if (!IoThreads.isOneOf(group)) {
             for (EventExecutor loop : group) {
-                loop.submit(() -> {}).awaitUninterruptibly(CLOSE_PATIENCE_MS, TimeUnit.MILLISECONDS);
+                loop.submit(() -> {}).awaitUninterruptibly(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
             }
         }
     }

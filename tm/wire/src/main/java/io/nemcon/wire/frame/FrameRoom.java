@@ -20,7 +20,7 @@ public final class FrameRoom {
 
     private final String limit;
     private final long bytesMax;
-    private final long patienceNanos;
+    private final long timeoutNanos;
 
     /** The frames under way, the oldest first. */
     private final Map<Object, Frame> frames = new LinkedHashMap<>();
@@ -30,12 +30,12 @@ public final class FrameRoom {
 
     /**
      * @param limit name of the limit, for messages
-     * @param patience time after which a frame may be given up for another one
+     * @param timeout time after which a frame may be given up for another one
      */
-    public FrameRoom(String limit, long bytesMax, Duration patience) {
+    public FrameRoom(String limit, long bytesMax, Duration timeout) {
         this.limit = limit;
         this.bytesMax = bytesMax;
-        this.patienceNanos = patience.toNanos();
+        this.timeoutNanos = timeout.toNanos();
     }
 
     /**
@@ -51,7 +51,7 @@ public final class FrameRoom {
         Iterator<Map.Entry<Object, Frame>> oldest = frames.entrySet().iterator();
         while (!hasRoomFor(bytes, preferred) && oldest.hasNext()) {
             Frame frame = oldest.next().getValue();
-            if (!frame.preferred && nowNanos - frame.sinceNanos > patienceNanos) {
+            if (!frame.preferred && nowNanos - frame.sinceNanos > timeoutNanos) {
                 oldest.remove();
                 count(frame, -1);
                 frame.giveUp.run();

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class Reception extends ChannelInitializer<SocketChannel> {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reception.class);
-    private static final Duration PATIENCE = Duration.ofMillis(500);
+    private static final Duration TIMEOUT = Duration.ofMillis(500);
 
     private final WireServerConfig config;
     private final Services services;
@@ -83,7 +83,7 @@ final class Reception extends ChannelInitializer<SocketChannel> {
 
     /** Gives the peers a moment to read why, and to close by themselves. Not for event loops. */
     void awaitEmpty() {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         for (Channel channel : open) {
             channel.closeFuture().awaitUninterruptibly(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
         }

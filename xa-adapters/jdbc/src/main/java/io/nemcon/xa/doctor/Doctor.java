@@ -35,7 +35,7 @@ public final class Doctor {
      * Timeout of one answer while an application starts: a database that is slow just then should not keep it from
      * starting.
      */
-    private static final Duration PATIENCE_AT_START = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT_AT_START = Duration.ofSeconds(30);
 
     private static final Finding LOCAL_MODE = Finding.note(
             "local mode",
@@ -96,7 +96,7 @@ public final class Doctor {
             throws SQLException {
         TimeLeft timeLeft = new TimeLeft(LIMIT);
         AdapterSettings patient =
-                settings.withTimeouts(PATIENCE_AT_START, PATIENCE_AT_START); // its own may be shorter than a check
+                settings.withTimeouts(TIMEOUT_AT_START, TIMEOUT_AT_START); // its own may be shorter than a check
         List<Finding> found = new Trial(patient, adapter.examinee(patient), database, pool, timeLeft).runQuietly();
         for (Finding one : found) {
             if (one.verdict() == Verdict.PROBLEM) {

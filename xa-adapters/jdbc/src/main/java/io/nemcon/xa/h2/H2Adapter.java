@@ -34,7 +34,7 @@ public final class H2Adapter implements DatabaseAdapter {
 
     @Override
     public Examinee examinee(AdapterSettings settings) {
-        H2Examinee examinee = new H2Examinee(settings);
+        H2Probe examinee = new H2Probe(settings);
         return settings.mode() == Mode.UNDO
                 ? new UndoExaminee(settings, examinee, new H2UndoSchema(), new H2UndoLog())
                 : examinee;

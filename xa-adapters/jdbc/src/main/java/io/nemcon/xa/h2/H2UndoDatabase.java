@@ -28,7 +28,7 @@ final class H2UndoDatabase implements AdaptedDatabase {
     private final H2XaDataSource source;
     private final H2UndoLog log = new H2UndoLog();
     private final Settler settler;
-    private final H2Life life = new H2Life();
+    private final H2Incarnation life = new H2Incarnation();
 
     H2UndoDatabase(AdapterSettings settings, H2XaDataSource source) {
         this.settings = settings;

@@ -47,10 +47,10 @@ public final class MariaDbAdapter implements DatabaseAdapter {
     @Override
     public Examinee examinee(AdapterSettings settings) {
         if (settings.mode() != Mode.UNDO) {
-            return new MariaDbExaminee(settings);
+            return new MariaDbProbe(settings);
         }
         AdapterSettings own = forDriver(settings);
-        return new UndoExaminee(own, new MariaDbExaminee(own), undoSchema(), new MariaDbUndoLog(own));
+        return new UndoExaminee(own, new MariaDbProbe(own), undoSchema(), new MariaDbUndoLog(own));
     }
 
     @Override

@@ -214,8 +214,8 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
             return Testimony.UNKNOWN;
         }
         long preparedAt = Long.parseLong(witness.evidence());
-        Long horizon = dirty.horizon();
-        return (horizon == null || preparedAt > horizon) && wasThere(table, preparedAt)
+        Long purgeWatermark = dirty.purgeWatermark();
+        return (purgeWatermark == null || preparedAt > purgeWatermark) && wasThere(table, preparedAt)
                 ? Testimony.ROLLED_BACK
                 : Testimony.UNKNOWN;
     }
@@ -244,15 +244,15 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
         return Long.parseLong(String.valueOf(text("SELECT " + WitnessTable.NOW)));
     }
 
-    private record Row(boolean there, @Nullable Long horizon) {}
+    private record Row(boolean there, @Nullable Long purgeWatermark) {}
 
     private Row row(WitnessTable table, BranchId branch) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(table.ask(branch))) {
             row.next();
             boolean there = row.getLong(1) > 0;
-            long horizon = row.getLong(2);
-            return new Row(there, row.wasNull() ? null : horizon);
+            long purgeWatermark = row.getLong(2);
+            return new Row(there, row.wasNull() ? null : purgeWatermark);
         }
     }
 

@@ -101,7 +101,7 @@ final class OldWitnesses {
         }
         Connection connection = inspection.connection();
         connection.setAutoCommit(false);
-        try (PreparedStatement raise = connection.prepareStatement(table.raiseHorizon(group, resource.hash()));
+        try (PreparedStatement raise = connection.prepareStatement(table.raisePurgeWatermark(group, resource.hash()));
                 PreparedStatement remove = connection.prepareStatement(table.remove())) {
             raise.setLong(1, highestTold);
             raise.executeUpdate();

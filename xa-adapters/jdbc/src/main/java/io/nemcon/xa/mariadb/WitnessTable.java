@@ -153,7 +153,7 @@ final class WitnessTable {
     String ask(BranchId branch) {
         return "SELECT (SELECT COUNT(*) FROM " + table + " WHERE branch = " + MariaDbXid.key(branch)
                 + "), (SELECT prepared_at FROM " + table + " WHERE branch = "
-                + horizonKey(branch.gtrid().group(), branch.resourceHash()) + ")";
+                + purgeWatermarkKey(branch.gtrid().group(), branch.resourceHash()) + ")";
     }
 
     /** Creates the table, and records in its comment since when it exists. */
@@ -206,9 +206,9 @@ final class WitnessTable {
     }
 
     /** Sets a new horizon (?), unless the present one is higher. */
-    String raiseHorizon(GroupId group, long resourceHash) {
+    String raisePurgeWatermark(GroupId group, long resourceHash) {
         return "INSERT INTO " + table + " (branch, connection_id, server_started, prepared_at, one_phase) VALUES ("
-                + horizonKey(group, resourceHash) + ", 0, 0, ?, FALSE)"
+                + purgeWatermarkKey(group, resourceHash) + ", 0, 0, ?, FALSE)"
                 + " ON DUPLICATE KEY UPDATE prepared_at = GREATEST(prepared_at, VALUES(prepared_at))";
     }
 
@@ -239,7 +239,7 @@ final class WitnessTable {
         return "SELECT connection_id FROM " + table + " WHERE branch = " + NUMBER_KEY;
     }
 
-    private static String horizonKey(GroupId group, long resourceHash) {
+    private static String purgeWatermarkKey(GroupId group, long resourceHash) {
         return "X'" + group + LOWEST_SESSION + hex(resourceHash) + "00000000'";
     }
 

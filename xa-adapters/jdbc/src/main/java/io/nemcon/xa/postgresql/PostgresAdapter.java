@@ -30,7 +30,7 @@ public final class PostgresAdapter implements DatabaseAdapter {
 
     @Override
     public Examinee examinee(AdapterSettings settings) {
-        Examinee prepares = new PostgresExaminee(settings);
+        Examinee prepares = new PostgresProbe(settings);
         return settings.mode() == Mode.UNDO
                 ? new UndoExaminee(settings, prepares, undoSchema(), new PostgresUndoLog())
                 : prepares;

@@ -110,8 +110,8 @@ public final class LeftReports {
      * @param connection as above
      * @return whether the branch counts as finished
      */
-    public boolean awaitFinished(Connection connection, BranchId branch, Duration patience) {
-        long untilNanos = System.nanoTime() + patience.toNanos();
+    public boolean awaitFinished(Connection connection, BranchId branch, Duration timeout) {
+        long untilNanos = System.nanoTime() + timeout.toNanos();
         while (isHeldBack(connection, branch)) {
             if (System.nanoTime() - untilNanos >= 0) {
                 return false;

@@ -246,7 +246,7 @@ public final class Redo implements AutoCloseable {
         }
         connection.setAutoCommit(false);
         try (RowWriter writer = new RowWriter(connection, dialect)) {
-            PutBack run = new PutBack(connection, dialect, writer, new HashMap<>(missing), rehearse, listener);
+            RedoReplay run = new RedoReplay(connection, dialect, writer, new HashMap<>(missing), rehearse, listener);
             files.read(sinceMs, run::next);
             run.end();
         } finally {

@@ -33,7 +33,7 @@ public final class Settler implements AutoCloseable {
 
     private final SideConnections undos;
 
-    private final LateCommits late;
+    private final AsyncPhaseTwo late;
 
     /** Waiting threads, without the working one. Guards itself and the two flags below. */
     private final Deque<Waiting> queue = new ArrayDeque<>();
@@ -53,7 +53,7 @@ public final class Settler implements AutoCloseable {
         this.reports = new LeftReports(settings.url());
         this.connection = new SideConnection(settings, log);
         this.undos = new SideConnections(settings, log);
-        this.late = new LateCommits(
+        this.late = new AsyncPhaseTwo(
                 this,
                 gathersFor,
                 settings.name().toString(),
@@ -231,7 +231,7 @@ public final class Settler implements AutoCloseable {
     }
 
     /** Branches for whose commit nobody waits. */
-    LateCommits late() {
+    AsyncPhaseTwo late() {
         return late;
     }
 

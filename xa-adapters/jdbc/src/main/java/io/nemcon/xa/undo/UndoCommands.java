@@ -46,7 +46,7 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
     private final UndoSession session;
     private final UndoLog log;
     private final Settler settler;
-    private final LateCommits late;
+    private final AsyncPhaseTwo late;
 
     /** Whether an undo was tried over the branch's own connection, which is done only once. */
     private boolean ownTried;
@@ -127,7 +127,7 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
 
     /** Sends the branch's last message, and has it take along branches that only wait for their commit. */
     private void withOthers(LastMessage message) throws SQLException {
-        LateCommits.Riders others = late.take(session.othersMax());
+        AsyncPhaseTwo.Riders others = late.take(session.othersMax());
         boolean committed = false;
         try {
             committed = send(message, others.branches());

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Cases in which the group has to be asked again whether a database was set back. */
 class H2LifeTest {
 
-    private final H2Life life = new H2Life();
+    private final H2Incarnation life = new H2Incarnation();
 
     private static Connection connect() throws SQLException {
         return DriverManager.getConnection("jdbc:h2:mem:life", "sa", "");

@@ -35,7 +35,7 @@ enum Platform {
     WINDOWS {
         @Override
         void change(Change change) throws IOException {
-            long untilNanos = System.nanoTime() + PATIENCE_NANOS;
+            long untilNanos = System.nanoTime() + TIMEOUT_NANOS;
             while (true) {
                 try {
                     change.run();
@@ -58,7 +58,7 @@ enum Platform {
     static final Platform HERE = File.separatorChar == '\\' ? WINDOWS : POSIX;
 
     private static final ExecutorService OWN_THREAD = new OwnThread();
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** Changes a name in a folder. Changes nothing if it fails. */

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class GreetedPeers {
 
     private static final Logger LOG = LoggerFactory.getLogger(GreetedPeers.class);
-    private static final Duration GREETING_PATIENCE = Duration.ofSeconds(1);
+    private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration AGAIN = Duration.ofMillis(50);
     private static final Duration IDLE = Duration.ofSeconds(5);
     private static final Duration AGAIN_IF_REFUSED = Duration.ofSeconds(5);
@@ -158,7 +158,7 @@ final class GreetedPeers {
                 return;
             }
             byte[] greeting = new Greeting(lives.expected(peer), group).toBytes();
-            links.call(peer, RaftMethod.GREETING, greeting, GREETING_PATIENCE)
+            links.call(peer, RaftMethod.GREETING, greeting, GREETING_TIMEOUT)
                     .whenComplete((answer, failure) -> later(Duration.ZERO, () -> onAnswer(time, answer, failure)));
         }
 

@@ -8,15 +8,15 @@ import java.nio.charset.StandardCharsets;
  * The first request on a connection. The caller sends its group and the life that it expects of the other node (see
  * {@link LifeBook}). The answer has the real life, and the latest version of the ledger that the other node knows.
  *
- * @param expectedLife 0 if the caller does not know it
+ * @param expectedIncarnation 0 if the caller does not know it
  * @param group the caller's group
  */
-record Greeting(long expectedLife, String group) {
+record Greeting(long expectedIncarnation, String group) {
 
     byte[] toBytes() {
         byte[] name = group.getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(Long.BYTES + name.length)
-                .putLong(expectedLife)
+                .putLong(expectedIncarnation)
                 .put(name)
                 .array();
     }

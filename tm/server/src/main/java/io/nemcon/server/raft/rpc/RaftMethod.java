@@ -35,7 +35,7 @@ enum RaftMethod {
     /** Number of the greeting that comes first on a connection: not one of JRaft's, see {@link Greeting}. */
     static final int GREETING = 1;
 
-    /** Number of the question whether a node has lost the leader: not one of JRaft's, see {@link LeaderLine}. */
+    /** Number of the question whether a node has lost the leader: not one of JRaft's, see {@link LeaderConnection}. */
     static final int LEADER_LOST = 8;
 
     private static final Map<Integer, RaftMethod> BY_NUMBER =

@@ -32,7 +32,7 @@ final class RaftReceiver {
     private final Greeting.Answer self;
     private final Executor executor;
     private final LeaderWatch watch;
-    private final LeaderLine leader = new LeaderLine();
+    private final LeaderConnection leader = new LeaderConnection();
     private final Map<RaftMethod, RpcProcessor<?>> processors;
     private volatile boolean complained;
 
@@ -57,7 +57,7 @@ final class RaftReceiver {
             return;
         }
         if (call.method() == RaftMethod.LEADER_LOST) {
-            answer(call, LeaderLine.Question.of(call.payload()));
+            answer(call, LeaderConnection.Question.of(call.payload()));
             return;
         }
         RaftMethod method = RaftMethod.ofNumber(call.method());
@@ -89,12 +89,12 @@ final class RaftReceiver {
         return another;
     }
 
-    private void answer(WireCall call, LeaderLine.Question question) {
+    private void answer(WireCall call, LeaderConnection.Question question) {
         if (!isForAnother(call, question.life())) {
             later(
                     call,
                     () -> call.reply(
-                            new LeaderLine.Answer(leader.isLost(question.term()), watch.lastIndex()).toBytes()));
+                            new LeaderConnection.Answer(leader.isLost(question.term()), watch.lastIndex()).toBytes()));
         }
     }
 
@@ -120,7 +120,7 @@ final class RaftReceiver {
             call.fail(WireStatus.REFUSED, "this node is of group " + group + ", not of " + greeting.group(), "");
             return;
         }
-        if (greeting.expectedLife() != 0 && greeting.expectedLife() != self.life() && !complained) {
+        if (greeting.expectedIncarnation() != 0 && greeting.expectedIncarnation() != self.life() && !complained) {
             complained = true;
             LOG.error(
                     "{} knew this node with another disk: if it is a voter, remove it from the group and add it again;"

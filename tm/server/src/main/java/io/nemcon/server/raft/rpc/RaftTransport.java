@@ -110,12 +110,15 @@ public final class RaftTransport implements AutoCloseable {
      */
     public CompletableFuture<OptionalLong> askForLeader(WireEndpoint peer, long term, Duration deadline) {
         return peers().call(
-                        peer, RaftMethod.LEADER_LOST, life -> new LeaderLine.Question(life, term).toBytes(), deadline)
+                        peer,
+                        RaftMethod.LEADER_LOST,
+                        life -> new LeaderConnection.Question(life, term).toBytes(),
+                        deadline)
                 .handle((bytes, failure) -> {
                     if (bytes == null) {
                         return OptionalLong.empty(); // also if the peer is of a release that has no such question
                     }
-                    LeaderLine.Answer answer = LeaderLine.Answer.of(bytes);
+                    LeaderConnection.Answer answer = LeaderConnection.Answer.of(bytes);
                     return answer.lost() ? OptionalLong.of(answer.lastIndex()) : OptionalLong.empty();
                 });
     }

@@ -3,6 +3,7 @@ package io.nemcon.server.raft.rpc;
 import io.nemcon.wire.WireConnection;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
+import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireStatus;
 import io.nemcon.wire.client.WireClient;
 import java.time.Duration;
@@ -13,6 +14,13 @@ import java.util.function.Consumer;
 
 /** Connections of the node's wire client, one for each peer. */
 public final class WirePeerLinks implements PeerLinks {
+
+    /**
+     * Limits of the client that connects to peers. It must have a single event loop: answers to entries are handed to
+     * JRaft on that loop, where each holds the lock of its replicator and may take those of the node and of the other
+     * replicators. Two of them at once could deadlock.
+     */
+    public static final WireLimits CLIENT_LIMITS = WireLimits.defaults().withIoThreads(1);
 
     private final WireClient client;
     private final Map<WireEndpoint, WireConnection> connections = new ConcurrentHashMap<>();

@@ -12,7 +12,7 @@ import io.nemcon.simulation.check.Rule;
 import io.nemcon.simulation.exhaustive.Owners.Prepared;
 import java.util.List;
 
-/** The steps of the client, in the way of {@code Completion} and {@code DecideUntilKnown}, and its crash. */
+/** The steps of the client, in the way of {@code LocalCommitDriver} and {@code DecideUntilKnown}, and its crash. */
 final class OwnerSteps {
 
     private static final int CALM = 20;
@@ -314,7 +314,7 @@ final class OwnerSteps {
 
     // ---- inquiry and crash
 
-    /** Does what {@code SessionNews.abortUnknown} does. */
+    /** Does what {@code SessionNotifications.abortUnknown} does. */
     private void isAsked(int transaction) {
         if (!world.requests.hasInquiry(move.at.requests, transaction)) {
             return;

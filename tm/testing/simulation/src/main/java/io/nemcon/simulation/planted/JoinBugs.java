@@ -40,10 +40,10 @@ public final class JoinBugs {
                 new Planting(VOTES, "missing", 0, OnMissing.class),
                 new Planting(VOTES, "refusal", 0, OnRefusal.class),
                 new Planting(VOTES, "branches", 0, OnBranches.class),
-                new Planting(JTA + "JoinedPart", "voteWanted", 0, OnVoteWanted.class),
-                new Planting(JTA + "JoinedPart", "timeUp", 0, OnTimeUp.class),
-                new Planting(JTA + "JoinedParts", "send", 1, OnSend.class),
-                new Planting(JTA + "NemconTransaction", "isHandedOut", 0, OnIsHandedOut.class),
+                new Planting(JTA + "JoinedCommitDriver", "voteWanted", 0, OnVoteWanted.class),
+                new Planting(JTA + "JoinedCommitDriver", "timeUp", 0, OnTimeUp.class),
+                new Planting(JTA + "JoinedTransactions", "send", 1, OnSend.class),
+                new Planting(JTA + "NemconTransaction", "isPropagated", 0, OnIsHandedOut.class),
                 new Planting("io.nemcon.client.session.DecideUntilKnown", "onResult", 1, OnResult.class));
     }
 
@@ -196,8 +196,8 @@ public final class JoinBugs {
 
     static final class OnIsHandedOut {
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) boolean handedOut) {
-            handedOut &= !Plant.OWNER_FORGETS_THAT_OTHERS_JOIN.grows();
+        static void exit(@Advice.Return(readOnly = false) boolean propagated) {
+            propagated &= !Plant.OWNER_FORGETS_THAT_OTHERS_JOIN.grows();
         }
     }
 

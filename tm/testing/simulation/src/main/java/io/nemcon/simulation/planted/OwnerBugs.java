@@ -42,7 +42,7 @@ public final class OwnerBugs {
                 new Planting(SESSION + "NumberWindow", "lowest", 0, OnLowest.class),
                 new Planting(JTA + "Lifecycle", "mark", 1, OnMark.class),
                 new Planting(JTA + "Lifecycle", "claimMarked", 0, OnClaimMarked.class),
-                new Planting(JTA + "BranchSteps", "ask", 3, OnAsk.class),
+                new Planting(JTA + "BranchCalls", "ask", 3, OnAsk.class),
                 new Planting("io.nemcon.simulation.machine.SimHost", "randomLong", 0, OnRandom.class));
     }
 

@@ -1,13 +1,13 @@
 package io.nemcon.simulation.world;
 
-import io.nemcon.simulation.database.SimStandby;
-import java.util.Comparator;
 import io.nemcon.simulation.database.Mischief;
 import io.nemcon.simulation.database.SimDatabase;
+import io.nemcon.simulation.database.SimStandby;
 import io.nemcon.simulation.fault.Fault;
 import io.nemcon.simulation.machine.Machine;
 import io.nemcon.simulation.network.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Carries out faults, and ends them. */

@@ -10,7 +10,7 @@ import org.h2.result.Row;
 final class BranchUndo {
 
     /** Timeout for locks. It is short, since an agent has other branches to look after. */
-    static final int PATIENCE_MS = 2_000;
+    static final int TIMEOUT_MS = 2_000;
 
     private final SessionLocal session;
     private final OpenDatabase database;
@@ -62,7 +62,7 @@ final class BranchUndo {
         }
         changes.forEach(one -> one.removeImages(session));
         BranchTable rows = new BranchTable(session);
-        Row row = rows.lock(branch.tx, PATIENCE_MS);
+        Row row = rows.lock(branch.tx, TIMEOUT_MS);
         if (row != null) {
             rows.mark(row, BranchTable.UNDONE);
         }
@@ -73,7 +73,7 @@ final class BranchUndo {
     private List<TableChange.Changed> lock(List<TableChange> changes, boolean leaveChanged) {
         List<TableChange.Changed> all = new ArrayList<>();
         for (TableChange change : changes) {
-            List<TableChange.Changed> changed = change.lock(session, PATIENCE_MS);
+            List<TableChange.Changed> changed = change.lock(session, TIMEOUT_MS);
             if (leaveChanged) {
                 changed.forEach(change::leaveAlone);
             }

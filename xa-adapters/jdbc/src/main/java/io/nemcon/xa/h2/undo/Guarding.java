@@ -130,9 +130,9 @@ final class Guarding {
             return;
         }
         long start = System.nanoTime();
-        long patience = session.getLockTimeout() * 1_000_000L;
+        long timeout = session.getLockTimeout() * 1_000_000L;
         while (by != null) {
-            if (by.state() == OpenBranch.State.UNDOING || System.nanoTime() - start >= patience) {
+            if (by.state() == OpenBranch.State.UNDOING || System.nanoTime() - start >= timeout) {
                 throw UndoErrors.held(what.words(), by);
             }
             session.checkCanceled();

@@ -87,7 +87,7 @@ final class Housekeeping {
     }
 
     private static void remove(BranchTable branches, long tx) {
-        Row row = branches.lock(tx, BranchUndo.PATIENCE_MS);
+        Row row = branches.lock(tx, BranchUndo.TIMEOUT_MS);
         if (row != null) {
             branches.remove(row);
         }
@@ -102,7 +102,7 @@ final class Housekeeping {
             table.images.lock(session, Table.WRITE_LOCK);
             images.forEach(image -> table.images.removeRow(session, image));
         }
-        Row row = branches.lock(tx, BranchUndo.PATIENCE_MS);
+        Row row = branches.lock(tx, BranchUndo.TIMEOUT_MS);
         if (row != null) {
             branches.markWithoutImages(row);
         }

@@ -115,7 +115,7 @@ public final class UndoFunctions {
             BranchTable rows = new BranchTable(session);
             for (BranchKey key : BranchKey.all(ids)) {
                 OpenBranch branch = database.undecided(key);
-                Row row = branch == null ? null : rows.lock(branch.tx, BranchUndo.PATIENCE_MS);
+                Row row = branch == null ? null : rows.lock(branch.tx, BranchUndo.TIMEOUT_MS);
                 if (branch != null && row != null && BranchTable.stateOf(row) == BranchTable.VOTED) {
                     rows.mark(row, BranchTable.COMMITTED);
                     settled.add(branch);
@@ -140,8 +140,8 @@ public final class UndoFunctions {
         SessionLocal session = OpenDatabase.session(connection);
         OpenDatabase database = OpenDatabase.of(session);
         LetIn.require(session, database);
-        int patience = session.getLockTimeout();
-        session.setLockTimeout(Math.min(patience, BranchUndo.PATIENCE_MS));
+        int timeout = session.getLockTimeout();
+        session.setLockTimeout(Math.min(timeout, BranchUndo.TIMEOUT_MS));
         try {
             return undo(session, database, new BranchKey(id), leaveChanged);
         } catch (DbException e) {
@@ -154,7 +154,7 @@ public final class UndoFunctions {
             session.rollback();
             throw e;
         } finally {
-            session.setLockTimeout(patience);
+            session.setLockTimeout(timeout);
         }
     }
 
@@ -169,7 +169,7 @@ public final class UndoFunctions {
             forget(database, key);
             return "R";
         }
-        Row row = rows.lock(BranchTable.txOf(found), BranchUndo.PATIENCE_MS);
+        Row row = rows.lock(BranchTable.txOf(found), BranchUndo.TIMEOUT_MS);
         char state = row == null ? BranchTable.UNDONE : BranchTable.stateOf(row);
         OpenBranch branch = database.undecided(key);
         if (row == null || branch == null || state != BranchTable.VOTED && state != BranchTable.UNDOING) {

@@ -97,7 +97,7 @@ final class BranchProcedures {
                                         UNDONE_BEFORE,
                                         NOT_CAPTURED,
                                         ENDED_BEFORE,
-                                        News.voted(words, "me"),
+                                        EndNotifications.voted(words, "me"),
                                         SqlPieces.indented(4, count(tables)),
                                         words.mine(),
                                         words.draw(),
@@ -126,7 +126,7 @@ final class BranchProcedures {
                           COMMIT;
                           SAVEPOINT nemcon;
                           SET @nemcon_images = 0;
-                        END""".formatted(News.voted(words, "me"), words.mine(), words.draw(), words.next())),
+                        END""".formatted(EndNotifications.voted(words, "me"), words.mine(), words.draw(), words.next())),
                 new Step("phase two, of many branches: gtrid and bqual of each, one after the other", """
                         CREATE OR REPLACE PROCEDURE nemcon_commit (IN branches MEDIUMBLOB) MODIFIES SQL DATA SQL SECURITY DEFINER
                         BEGIN
@@ -151,8 +151,8 @@ final class BranchProcedures {
                           COMMIT;
                           SELECT done;
                         END""".formatted(
-                                words.commitVoted(News.entry("tx", "C")),
-                                SqlPieces.indented(4, News.commitAndTell(words, "@nemcon_ended")))),
+                                words.commitVoted(EndNotifications.entry("tx", "C")),
+                                SqlPieces.indented(4, EndNotifications.commitAndTell(words, "@nemcon_ended")))),
                 new Step("branches whose transactions are over and forgotten everywhere", """
                         CREATE OR REPLACE PROCEDURE nemcon_forget (IN branches MEDIUMBLOB) MODIFIES SQL DATA SQL SECURITY DEFINER
                         BEGIN

@@ -84,7 +84,7 @@ final class Cleaning {
                 late,
                 guards ? "DELETE FROM nemcon_news WHERE number = -" + late + ";" : "",
                 words.endEach("late"),
-                guards ? SqlPieces.indented(2, News.clean(words)) : ""));
+                guards ? SqlPieces.indented(2, EndNotifications.clean(words)) : ""));
     }
 
     /**

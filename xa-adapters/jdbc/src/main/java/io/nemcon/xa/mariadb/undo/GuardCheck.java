@@ -8,7 +8,7 @@ import io.nemcon.xa.undo.install.UndoSchema.Step;
  *
  * <p>A trigger reads what was there when its statement began, or even its transaction, and whatever it reads with a
  * lock stays locked until that ends, which would keep the very branch from ending that it waits for. So it is told by
- * {@link News}.
+ * {@link EndNotifications}.
  */
 final class GuardCheck {
 
@@ -79,8 +79,8 @@ final class GuardCheck {
                         words.refusal("what"),
                         STATE,
                         ERROR,
-                        SqlPieces.indented(4, News.look(words)),
-                        News.begin(),
+                        SqlPieces.indented(4, EndNotifications.look(words)),
+                        EndNotifications.begin(),
                         words.pause());
     }
 }

@@ -143,7 +143,7 @@ public final class MariaDbUndoSchema implements UndoSchema {
         steps.add(Base.MODE);
         steps.addAll(Base.tables(words));
         steps.addAll(Identity.steps(words));
-        steps.addAll(News.tables(words));
+        steps.addAll(EndNotifications.tables(words));
         steps.add(LeftOut.TABLE);
         for (WatchedTable table : tables) {
             steps.addAll(new TableParts(table).steps(words));

@@ -92,12 +92,14 @@ final class Undoing {
                   SAVEPOINT nemcon;
                   SELECT IFNULL(of_state, 'R') AS state, left_alone;
                 END""".formatted(
-                        LOCK_WAIT_S,
-                        Restoring.ERROR,
-                        SqlPieces.join(tables, "\n", table -> SqlPieces.indented(4, forget(table))),
-                        SqlPieces.indented(4, News.commitAndTell(words, "CONCAT(" + News.entry("of_tx", "U") + ")")),
-                        words.draw(),
-                        words.next()));
+                LOCK_WAIT_S,
+                Restoring.ERROR,
+                SqlPieces.join(tables, "\n", table -> SqlPieces.indented(4, forget(table))),
+                SqlPieces.indented(
+                        4,
+                        EndNotifications.commitAndTell(words, "CONCAT(" + EndNotifications.entry("of_tx", "U") + ")")),
+                words.draw(),
+                words.next()));
     }
 
     /** Images, and what was kept from others. */

@@ -1,0 +1,50 @@
+package io.nemcon.client.jta;
+
+import io.nemcon.core.commit.Step;
+import io.nemcon.core.protocol.Reason;
+import io.nemcon.core.protocol.Result;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Waits until the group has taken an announcement. From then on it keeps the transaction's locks for branches whose
+ * work others see before the decision.
+ */
+record Announcement(Step.Answers protocol, TransactionDeadline deadline) {
+
+    /** Waits for the answer, at most until the transaction's timeout, and hands it on. Returns the next steps. */
+    List<Step> await(CompletableFuture<Result> answer) {
+        try {
+            return taken(deadline.await(answer, deadline.atNanos()));
+        } catch (TimeoutException over) {
+            return protocol.notAnnounced(
+                    Reason.TIMEOUT,
+                    deadline.inWords() + ", before its branches in undo mode were announced to the group");
+        } catch (ExecutionException broken) {
+            return protocol.notAnnounced(
+                    Reason.OWNER_FAILED,
+                    "its branches in undo mode could not be announced to the group: " + broken.getCause());
+        } finally {
+            answer.cancel(false); // ends the repeating
+        }
+    }
+
+    private List<Step> taken(Result result) {
+        if (result instanceof Result.Done) {
+            return protocol.announced();
+        } else if (result instanceof Result.NotApplicable) {
+            return protocol.notAnnounced(Reason.LOCK_LOST, "a lock that it relies on was lost");
+        } else if (result instanceof Result.Decided decided) {
+            return protocol.notAnnounced(decided.reason(), "decided " + decided.outcome() + ": " + decided.reason());
+        } else if (result instanceof Result.SessionEnded ended) {
+            return protocol.notAnnounced(Reason.SESSION_ENDED, ended.session() + " has ended");
+        } else if (result instanceof Result.Refused refused) {
+            return protocol.notAnnounced(
+                    Reason.LIMIT_REACHED,
+                    "its branches in undo mode could not be announced to the group: " + refused.why());
+        }
+        throw new IllegalStateException("an announcement was answered with " + result);
+    }
+}

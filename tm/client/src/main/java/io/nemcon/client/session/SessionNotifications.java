@@ -1,0 +1,137 @@
+package io.nemcon.client.session;
+
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.Decision;
+import io.nemcon.core.protocol.Outcome;
+import io.nemcon.core.protocol.Reason;
+import io.nemcon.core.protocol.Result;
+import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.node.GroupNews;
+import io.nemcon.node.LockNews;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Handles what the group sends this process unasked. Work that this makes is done off the channel's thread.
+ * Thread-safe.
+ */
+final class SessionNotifications implements GroupNews {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SessionNotifications.class);
+    private static final int WAITING_MAX = 1_000;
+
+    private final Sessions sessions;
+    private final AtomicInteger waiting = new AtomicInteger();
+    private final List<Runnable> replacedListeners = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Consumer<List<ResourceName>> agent;
+    private volatile @Nullable JoinedListener joined;
+
+    SessionNotifications(Sessions sessions) {
+        this.sessions = sessions;
+    }
+
+    void tellAgent(Consumer<List<ResourceName>> listener) {
+        agent = listener;
+    }
+
+    void tellJoined(JoinedListener listener) {
+        joined = listener;
+    }
+
+    void tellReplaced(Runnable listener) {
+        replacedListeners.add(listener);
+    }
+
+    /** The process has a new session. */
+    void replaced() {
+        replacedListeners.forEach(sessions::soon);
+    }
+
+    @Override
+    public void agentWanted(List<ResourceName> resources) {
+        Consumer<List<ResourceName>> listener = agent;
+        if (listener != null) {
+            listener.accept(resources);
+        }
+    }
+
+    @Override
+    public void ownerAsked(List<Gtrid> gtrids) {
+        if (waiting.incrementAndGet() > WAITING_MAX) {
+            waiting.decrementAndGet(); // dropped: the question will come again
+            return;
+        }
+        sessions.soon(() -> {
+            waiting.decrementAndGet();
+            abortUnknown(gtrids);
+        });
+    }
+
+    @Override
+    public void votesWanted(SessionId session, List<Gtrid> gtrids) {
+        JoinedListener listener = joined;
+        if (listener != null) {
+            listener.votesWanted(session, gtrids);
+        }
+    }
+
+    @Override
+    public void joinedDecided(Gtrid gtrid, Outcome outcome) {
+        JoinedListener listener = joined;
+        if (listener != null) {
+            listener.decided(gtrid, outcome);
+        }
+    }
+
+    @Override
+    public void lockNews(LockNews news) {
+        sessions.claims().heard(news);
+    }
+
+    @Override
+    public void sessionEnded(SessionId id) {
+        ClientSession session = sessions.succession().find(id);
+        if (session != null) {
+            sessions.succession().ended(session);
+        }
+    }
+
+    @Override
+    public void leaderFound() {
+        sessions.renewSoon();
+    }
+
+    /**
+     * Decides ABORT for transactions that began here and are no longer known. Agents hold branches of theirs, and wait.
+     */
+    private void abortUnknown(List<Gtrid> asked) {
+        for (ClientSession session : sessions.succession().all()) {
+            for (Gtrid unknown : session.unknownOf(asked)) {
+                LOG.info(
+                        "tx {} is no longer open here: the group is told to abort it, unless a database has committed it",
+                        unknown);
+                abort(session, unknown);
+            }
+        }
+    }
+
+    /** If the request is lost, the group asks again. */
+    private void abort(ClientSession session, Gtrid unknown) {
+        SessionCommand.Decide abort =
+                new SessionCommand.Decide(unknown, Decision.ABORT, Reason.OWNER_UNKNOWN, List.of());
+        sessions.group()
+                .propose(new Command.FromSession(session.header(), abort))
+                .exceptionally(lost -> {
+                    LOG.debug("tx {}: not decided now: {}", unknown, lost.getMessage());
+                    return new Result.NotApplicable();
+                });
+    }
+}

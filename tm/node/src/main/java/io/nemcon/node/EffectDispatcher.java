@@ -1,0 +1,125 @@
+package io.nemcon.node;
+
+import static io.nemcon.core.id.ForeignText.shown;
+
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.ledger.Effect;
+import io.nemcon.core.protocol.Answer;
+import io.nemcon.node.host.Host;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out the effects of applied entries: leases, news for the processes concerned, log messages for operators.
+ * Apply thread only.
+ */
+final class EffectDispatcher {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EffectDispatcher.class);
+
+    private final RoutineLog routine;
+    private final Host host;
+    private final LeaderDuties duties;
+    private final JoinedCommits joinedCommits;
+    private final Attachments attachments;
+    private final Patience timeout;
+
+    EffectDispatcher(
+            Host host,
+            LeaderDuties duties,
+            JoinedCommits joinedCommits,
+            Attachments attachments,
+            Patience timeout,
+            RoutineLog routine) {
+        this.routine = routine;
+        this.host = host;
+        this.duties = duties;
+        this.joinedCommits = joinedCommits;
+        this.attachments = attachments;
+        this.timeout = timeout;
+    }
+
+    /**
+     * Carries out the effects of one entry. Sends lock grants first: their callers are blocked. Effects on the same
+     * claim keep their order, because those in an entry come after its grant.
+     */
+    void carryOut(List<Effect> effects) {
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.LockGranted granted) {
+                tellOfLock(granted.session(), granted.claim(), LockNews.Kind.GRANTED, granted.token());
+            }
+        }
+        effects.forEach(this::carryOut);
+    }
+
+    private void carryOut(Effect effect) {
+        if (effect instanceof Effect.SessionOpened opened) {
+            if (duties.leading()) {
+                duties.leases().grant(opened.session(), TimeUnit.MILLISECONDS.toNanos(opened.ttlMs()), host.nanoTime());
+            }
+        } else if (effect instanceof Effect.SessionEnded ended) {
+            duties.leases().ended(ended.session());
+            attachments.tell(ended.session(), news -> news.sessionEnded(ended.session()));
+            attachments.detach(ended.session());
+            routine.log(LOG, "session {} ended: {}", ended.session(), ended.reason());
+        } else if (effect instanceof Effect.JoinedDecided decided) {
+            joinedCommits.decided(decided);
+            decided.joins()
+                    .forEach(session ->
+                            attachments.tell(session, news -> news.joinedDecided(decided.gtrid(), decided.outcome())));
+        } else if (effect instanceof Effect.AgentWanted wanted) {
+            List<ResourceName> resources = wanted.resources();
+            attachments.tell(wanted.agent(), news -> news.agentWanted(resources));
+        } else if (effect instanceof Effect.LockWanted wanted) {
+            timeout.applied(wanted);
+        } else if (effect instanceof Effect.LockAskedBack asked) {
+            asked.holders()
+                    .forEach(holder -> tellOfLock(holder.session(), holder.claim(), LockNews.Kind.ASKED_BACK, 0));
+        } else if (effect instanceof Effect.LockForced forced) {
+            tellOfLock(forced.session(), forced.claim(), LockNews.Kind.LOST, 0);
+            LOG.warn(
+                    "operator {} took lock {} from session {}: {}",
+                    shown(forced.who()),
+                    shown(forced.lock().value()),
+                    forced.session(),
+                    shown(forced.why()));
+        } else if (effect instanceof Effect.IncidentOpened opened) {
+            Answer.IncidentInfo incident = opened.incident();
+            LOG.warn(
+                    "incident {} on resource {}: {} {}: {}",
+                    incident.incident(),
+                    incident.resource(),
+                    incident.kind(),
+                    shown(incident.branch()),
+                    shown(incident.evidence()));
+        } else if (effect instanceof Effect.IncidentClosed closed) {
+            LOG.warn(
+                    "incident {} on resource {} is closed by {}: {}",
+                    closed.incident().incident(),
+                    closed.incident().resource(),
+                    shown(closed.closing().who()),
+                    shown(closed.closing().why()));
+        } else if (effect instanceof Effect.TransactionResolved resolved) {
+            LOG.warn(
+                    "operator {} decided {} for tx {}: {}",
+                    shown(resolved.who()),
+                    resolved.decision(),
+                    resolved.gtrid(),
+                    shown(resolved.why()));
+        } else if (effect instanceof Effect.ResourceRemoved removed) {
+            LOG.warn(
+                    "operator {} removed resource {}, with {} unfinished branches: {}",
+                    shown(removed.who()),
+                    removed.resource(),
+                    removed.branches(),
+                    shown(removed.why()));
+        }
+    }
+
+    private void tellOfLock(SessionId session, long claim, LockNews.Kind kind, long token) {
+        attachments.tell(session, news -> news.lockNews(new LockNews(session, claim, kind, token)));
+    }
+}

@@ -1,0 +1,49 @@
+package io.nemcon.server.ledger;
+
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Outcome;
+import io.nemcon.node.GroupNews;
+import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.LockNews;
+import io.nemcon.wire.WirePeer;
+import java.util.List;
+
+/** Sends news to a connected process. What its full buffer does not take is lost: nobody relies on news. */
+record PushedNotifications(WirePeer peer) implements GroupNews {
+
+    @Override
+    public void agentWanted(List<ResourceName> resources) {
+        push(LedgerProtocol.AGENT_WANTED, LedgerProtocol.encodeResources(resources));
+    }
+
+    @Override
+    public void ownerAsked(List<Gtrid> gtrids) {
+        push(LedgerProtocol.OWNER_ASKED, LedgerProtocol.encodeGtrids(gtrids));
+    }
+
+    @Override
+    public void votesWanted(SessionId session, List<Gtrid> gtrids) {
+        push(LedgerProtocol.VOTES_WANTED, LedgerProtocol.encodeVotesWanted(session, gtrids));
+    }
+
+    @Override
+    public void joinedDecided(Gtrid gtrid, Outcome outcome) {
+        push(LedgerProtocol.JOINED_DECIDED, LedgerProtocol.encodeJoinedDecided(gtrid, outcome));
+    }
+
+    @Override
+    public void lockNews(LockNews news) {
+        push(LedgerProtocol.LOCK_NEWS, LedgerProtocol.encodeLockNews(news));
+    }
+
+    @Override
+    public void sessionEnded(SessionId session) {
+        push(LedgerProtocol.SESSION_ENDED, LedgerProtocol.encodeSession(session));
+    }
+
+    private void push(int method, byte[] news) {
+        peer.push(LedgerProtocol.SERVICE, method, news);
+    }
+}

@@ -1,0 +1,110 @@
+package io.nemcon.xa.h2;
+
+import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.diagnosis.CommitMode;
+import io.nemcon.xa.diagnosis.Facts;
+import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Examinee;
+import io.nemcon.xa.spi.Mode;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+
+/** Lets the doctor examine H2. */
+final class H2Probe implements Examinee {
+
+    private final AdapterSettings settings;
+
+    H2Probe(AdapterSettings settings) {
+        this.settings = settings;
+    }
+
+    @Override
+    public CommitMode mode() {
+        return CommitMode.XA_RESOURCE;
+    }
+
+    @Override
+    public Facts facts() {
+        try (Connection connection = new H2XaDataSource(settings).plainConnection()) {
+            DatabaseMetaData data = connection.getMetaData();
+            int prepared = H2Prepared.names(connection).size();
+            Finding version = Finding.ok("server version", "H2 " + data.getDatabaseProductVersion());
+            return new Facts(
+                    "H2 " + data.getDatabaseProductVersion(),
+                    data.getDriverName() + " " + data.getDriverVersion(),
+                    true,
+                    settings.mode() == Mode.UNDO
+                            ? List.of(version)
+                            : List.of(
+                                    version,
+                                    Finding.ok("prepared transactions", prepared + " in doubt"),
+                                    Finding.note(
+                                            "prepared transactions",
+                                            H2Database.limits(settings.url()),
+                                            "use undo mode, PostgreSQL or MariaDB where a crash of the application must not"
+                                                    + " cost its transaction")));
+        } catch (SQLException e) {
+            boolean refused = "28000".equals(e.getSQLState());
+            Finding why = Finding.problem(
+                    "connection",
+                    JdbcPasswords.masked(settings.url())
+                            + (refused ? " cannot be used: " : " does not answer: ")
+                            + e.getMessage(),
+                    refused ? "check user and password" : "");
+            return new Facts("", "H2 JDBC Driver", false, List.of(why));
+        }
+    }
+
+    @Override
+    public void write(Connection handle) throws SQLException {
+        execute(handle, "select 1");
+    }
+
+    @Override
+    public void fail(Connection handle) throws SQLException {
+        execute(handle, "select 1/0");
+    }
+
+    @Override
+    public String session(Connection handle) throws SQLException {
+        try (Statement statement = handle.createStatement();
+                ResultSet rows = statement.executeQuery("select session_id()")) {
+            rows.next();
+            return Integer.toString(rows.getInt(1));
+        }
+    }
+
+    @Override
+    public void endSession(String session) throws SQLException {
+        try (Connection connection = new H2XaDataSource(settings).plainConnection()) {
+            execute(connection, "call abort_session(" + Integer.parseInt(session) + ")");
+        }
+    }
+
+    @Override
+    public boolean listsBranchesOfTrials() {
+        return false;
+    }
+
+    @Override
+    public boolean preparesAfterRefusedStatements() {
+        return true;
+    }
+
+    @Override
+    public void cleanUp(BranchId branch) {
+        // nothing was written
+    }
+
+    private static void execute(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+}

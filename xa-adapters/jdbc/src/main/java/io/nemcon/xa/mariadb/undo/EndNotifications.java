@@ -1,0 +1,136 @@
+package io.nemcon.xa.mariadb.undo;
+
+import io.nemcon.xa.undo.install.UndoSchema.Step;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Tells writers that wait for a branch of its end; see {@link GuardCheck}. Whoever ends branches writes a row with all
+ * of them, and after the commit raises a sequence to its number: a sequence is the one thing that every transaction
+ * reads as it is now, and without a lock. Rows up to that number never change any more, so a writer may read them with
+ * locks.
+ *
+ * <p>Each vote adds a row too, with the branch's number below zero: it stays locked as long as a writer works who
+ * looked there, and nobody has to change it. A branch without such a row is over. All of it is one table, for each that
+ * a trigger names costs every statement something.
+ *
+ * <p>{@code behind} is a number that was drawn when the row was written, from the sequence that branches have theirs
+ * from: so nobody looks for the end of a branch where it had not voted yet.
+ */
+final class EndNotifications {
+
+    /**
+     * A transaction that began before that does not wait for a branch that ended since, but takes it for one that never
+     * voted.
+     */
+    private static final int KEPT_MS = 3_600_000;
+
+    /** Number of rows that may be committed in another order than that of their numbers. */
+    private static final int UNDER_WAY_MAX = 20;
+
+    private EndNotifications() {}
+
+    static List<Step> tables(Dialect words) {
+        List<Step> steps = new ArrayList<>();
+        steps.add(words.told());
+        steps.add(new Step(
+                "for writers that wait: branches that ended, C committed and U being undone; and below zero each that has voted",
+                """
+                        CREATE TABLE IF NOT EXISTS nemcon_news (
+                          number BIGINT NOT NULL AUTO_INCREMENT PRIMARY KEY,
+                          behind BIGINT NOT NULL,
+                          ended MEDIUMTEXT CHARACTER SET ascii COLLATE ascii_bin NULL,
+                          at TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP
+                        ) ENGINE=InnoDB"""));
+        steps.addAll(words.startTelling());
+        return steps;
+    }
+
+    /** With the vote, before its commit, when its place was drawn. */
+    static String voted(Dialect words, String tx) {
+        return "INSERT INTO nemcon_news (number, behind) VALUES (-" + tx + ", " + words.mine() + ");";
+    }
+
+    /** A branch in such a row. */
+    static String entry(String tx, String what) {
+        return "' ', " + tx + ", '=" + what + "'";
+    }
+
+    /**
+     * Commits, and tells of it. Somebody who looked at the very moment may be in the way of one row, but not of the
+     * next; so the session should wait for a lock some seconds at most.
+     */
+    static String commitAndTell(Dialect words, String ended) {
+        return """
+                %2$sBEGIN
+                  DECLARE EXIT HANDLER FOR 1205
+                  BEGIN
+                    IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
+                    INSERT INTO nemcon_news (behind, ended) VALUES (%3$s, %1$s);
+                  END;
+                  INSERT INTO nemcon_news (behind, ended) VALUES (%3$s, %1$s);
+                END;
+                COMMIT;
+                %4$s""".formatted(ended, words.draw(), words.next(), words.tell());
+    }
+
+    /** Sets {@code nemcon_behind} to null if the branch {@code nemcon_guard} has not voted, or is over for long. */
+    static String begin() {
+        return "SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;";
+    }
+
+    /** What became of that branch, as the rows have it that were not looked at yet, the newest first: V if nothing. */
+    static String look(Dialect words) {
+        return """
+                %2$s
+                SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
+                WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < %1$d DO
+                  SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
+                      IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
+                    INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
+                  SET @nemcon_at = @nemcon_at - 1;
+                END WHILE;
+                SET @nemcon_known = @nemcon_told;""".formatted(UNDER_WAY_MAX, words.readTold());
+    }
+
+    /**
+     * Removes what no writer needs any more. Whoever begins to wait for a branch that has been undecided for long need
+     * not look through all that was told since.
+     */
+    static String clean(Dialect words) {
+        return """
+                %1$s
+                  DELETE FROM nemcon_news WHERE number = -%2$s;
+                  SET done = done + 1;
+                %3$s
+                %4$sSET settled = %5$s - 10 * %6$d;
+                SET settled_behind = (SELECT behind FROM nemcon_news WHERE number = settled);
+                %7$s
+                  BEGIN
+                    DECLARE EXIT HANDLER FOR 1205 IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF; -- somebody waits for it
+                    %8$s
+                  END;
+                %9$s
+                DELETE FROM nemcon_news WHERE number > 0 AND number < LEAST(settled, (SELECT * FROM (SELECT MIN(number) FROM nemcon_news WHERE number > 0) first) + branches_max)
+                  AND at < NOW() - INTERVAL 2 HOUR;%10$s""".formatted(
+                        words.each(
+                                "ended",
+                                List.of("tx"),
+                                "SELECT v.tx FROM (SELECT -number AS tx FROM nemcon_news WHERE number < 0 ORDER BY number DESC LIMIT branches_max) v LEFT JOIN nemcon_branch b ON b.tx = v.tx\n"
+                                        + "    WHERE b.tx IS NULL OR b.state NOT IN ('V', 'U') AND b.since < now_ms - "
+                                        + KEPT_MS),
+                        words.of("ended", "tx"),
+                        words.endEach("ended"),
+                        words.drawTold(),
+                        words.nextTold(),
+                        UNDER_WAY_MAX,
+                        words.each(
+                                "undecided",
+                                List.of("tx"),
+                                "SELECT b.tx FROM nemcon_branch b JOIN nemcon_news v ON v.number = -b.tx WHERE b.state IN ('V', 'U') AND v.behind < settled_behind LIMIT branches_max"),
+                        words.impatient("UPDATE nemcon_news SET behind = settled_behind WHERE number = -"
+                                + words.of("undecided", "tx") + ";"),
+                        words.endEach("undecided"),
+                        words.cleanOwn());
+    }
+}
