@@ -35,5 +35,6 @@ module io.nemcon.xa {
     provides io.nemcon.xa.spi.DatabaseAdapter with
             io.nemcon.xa.postgresql.PostgresAdapter,
             io.nemcon.xa.h2.H2Adapter,
-            io.nemcon.xa.mariadb.MariaDbAdapter;
+            io.nemcon.xa.mariadb.MariaDbAdapter,
+            io.nemcon.xa.mysql.MySqlAdapter;
 }

@@ -20,9 +20,7 @@ final class UnknownDatabase {
             "jdbc:sqlserver:",
             "EXEC sp_sqljdbc_xa_install, and the role SqlJDBCXAUser for its user",
             "jdbc:db2:",
-            "nothing on the server; list what is left in doubt with LIST INDOUBT TRANSACTIONS WITH PROMPTING",
-            "jdbc:mysql:",
-            "MySQL has no adapter yet; XA_RECOVER_ADMIN is needed for recovery, and xa_detach_on_prepare = ON");
+            "nothing on the server; list what is left in doubt with LIST INDOUBT TRANSACTIONS WITH PROMPTING");
 
     private UnknownDatabase() {}
 

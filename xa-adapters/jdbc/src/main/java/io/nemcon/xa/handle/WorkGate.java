@@ -29,7 +29,7 @@ public final class WorkGate {
     /** How long a row may take that another thread is reading. One that takes longer is like a running statement. */
     private static final long ROW_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /** SQLSTATEs of a statement that was cancelled: of the standard, and of MariaDB, ODBC and Derby. */
+    /** SQLSTATEs of a statement that was cancelled: of the standard, and of MariaDB, ODBC and Derby. Some drivers give none. */
     private static final Set<String> CANCELLED = Set.of("57014", "70100", "HY008", "XCL52");
 
     /** The first word of a single statement that does not end the transaction; empty for any other text. */
@@ -302,7 +302,8 @@ public final class WorkGate {
 
     /** Adds the transaction's reason to the error of a cancelled statement, which does not know it. */
     private SQLException explained(SQLException error) {
-        SQLException why = CANCELLED.contains(String.valueOf(error.getSQLState())) ? refusal() : null;
+        String state = error.getSQLState();
+        SQLException why = state == null || CANCELLED.contains(state) ? refusal() : null;
         return why == null
                 ? error
                 : new SQLException(

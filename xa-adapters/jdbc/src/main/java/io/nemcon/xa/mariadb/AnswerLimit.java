@@ -1,8 +1,8 @@
 package io.nemcon.xa.mariadb;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import org.mariadb.jdbc.Connection;
 
 /**
  * Limits how long commands of a branch may go unanswered on its own connection, and restores the limit that the

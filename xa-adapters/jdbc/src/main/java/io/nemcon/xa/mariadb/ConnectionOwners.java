@@ -1,13 +1,13 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.mariadb.undo.ServerKind;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
-import org.mariadb.jdbc.Connection;
 
 /** Identifies the pool's connections as the server does. Each is asked once, then remembered. Thread-safe. */
 final class ConnectionOwners {
@@ -28,7 +28,7 @@ final class ConnectionOwners {
     private final Map<Connection, Known> known = new WeakHashMap<>();
 
     /** {@link #SERVER_STARTED} in the words of the connected server. */
-    static String serverStarted(java.sql.Connection connection) throws SQLException {
+    static String serverStarted(Connection connection) throws SQLException {
         return ServerKind.isMySql(connection) ? MYSQL_STARTED : SERVER_STARTED;
     }
 
@@ -43,7 +43,7 @@ final class ConnectionOwners {
 
     private Known ask(Connection connection) throws SQLException {
         Known before = remembered(connection);
-        if (before != null && before.owner().connectionId() == connection.getThreadId()) {
+        if (before != null && !hasReconnected(connection, before.owner())) {
             return before;
         }
         try (Statement statement = connection.createStatement();
@@ -54,6 +54,12 @@ final class ConnectionOwners {
             remember(connection, now);
             return now;
         }
+    }
+
+    /** Connector/J is never allowed to reconnect. */
+    private static boolean hasReconnected(Connection connection, Owner before) {
+        return Drivers.isMariaDb(connection)
+                && ((org.mariadb.jdbc.Connection) connection).getThreadId() != before.connectionId();
     }
 
     private synchronized @Nullable Known remembered(Connection connection) {

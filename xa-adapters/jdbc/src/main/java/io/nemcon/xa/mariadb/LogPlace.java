@@ -1,6 +1,6 @@
 package io.nemcon.xa.mariadb;
 
-import org.mariadb.jdbc.Connection;
+import java.sql.Connection;
 
 /**
  * The database of the undo log, as text to write before the names of its procedures: a connection may be in another
@@ -34,6 +34,11 @@ final class LogPlace {
      * for a package that is called so, which costs as much as a vote's row.
      */
     String before(Connection connection) {
-        return told && database.equals(connection.getContext().getDatabase()) ? "" : prefix;
+        return told
+                        && database.equals(((org.mariadb.jdbc.Connection) connection)
+                                .getContext()
+                                .getDatabase())
+                ? ""
+                : prefix;
     }
 }

@@ -10,38 +10,17 @@ import io.nemcon.xa.undo.UndoExaminee;
 import io.nemcon.xa.undo.install.UndoSchema;
 import java.sql.SQLException;
 
-/** Adapter for MariaDB, and for MySQL in undo mode, over MariaDB's driver. In other modes MySQL is refused in words. */
+/** Adapter for MariaDB. The adapter for MySQL uses its undo mode too. */
 public final class MariaDbAdapter implements DatabaseAdapter {
 
     @Override
     public boolean accepts(String url) {
-        return url.startsWith("jdbc:mariadb:") || url.startsWith("jdbc:mysql:");
+        return Drivers.isMariaDb(url);
     }
 
     @Override
     public AdaptedDatabase open(AdapterSettings settings) throws SQLException {
-        return settings.mode() == Mode.UNDO
-                ? MariaDbUndoDatabase.check(forDriver(settings))
-                : MariaDbDatabase.check(settings);
-    }
-
-    /** MariaDB's driver speaks to MySQL too, but wants its own scheme. */
-    @Override
-    public String urlForDriver(String url) {
-        return url.startsWith(MariaDbFacts.MYSQL) ? "jdbc:mariadb:" + url.substring(MariaDbFacts.MYSQL.length()) : url;
-    }
-
-    private AdapterSettings forDriver(AdapterSettings settings) {
-        return new AdapterSettings(
-                settings.name(),
-                urlForDriver(settings.url()),
-                settings.user(),
-                settings.password(),
-                settings.properties(),
-                settings.verifyTimeout(),
-                settings.answerTimeout(),
-                settings.onePhaseWitness(),
-                settings.login());
+        return settings.mode() == Mode.UNDO ? MariaDbUndoDatabase.check(settings) : MariaDbDatabase.check(settings);
     }
 
     @Override
@@ -49,8 +28,7 @@ public final class MariaDbAdapter implements DatabaseAdapter {
         if (settings.mode() != Mode.UNDO) {
             return new MariaDbProbe(settings);
         }
-        AdapterSettings own = forDriver(settings);
-        return new UndoExaminee(own, new MariaDbProbe(own), undoSchema(), new MariaDbUndoLog(own));
+        return new UndoExaminee(settings, new MariaDbProbe(settings), undoSchema(), new MariaDbUndoLog(settings));
     }
 
     @Override

@@ -67,7 +67,9 @@ final class MariaDbDatabase implements AdaptedDatabase {
         pool.setPassword(settings.password());
         pool.setAutoCommit(true);
         settings.optionsOfDriver().forEach(pool::addDataSourceProperty);
-        OverlappingSockets.useIn(pool, org.mariadb.jdbc.Driver.class);
+        if (Drivers.isMariaDb(settings.url())) {
+            OverlappingSockets.useIn(pool, org.mariadb.jdbc.Driver.class);
+        }
         pool.setExceptionOverride(new KeepOnUnsupported());
     }
 

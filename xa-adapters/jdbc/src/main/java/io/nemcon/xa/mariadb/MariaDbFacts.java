@@ -21,8 +21,6 @@ final class MariaDbFacts {
 
     private static final Logger LOG = LoggerFactory.getLogger(MariaDbDatabase.class);
 
-    static final String MYSQL = "jdbc:mysql:";
-
     private static final String ENCRYPTED =
             "append sslMode=trust to the URL, or better sslMode=verify-full with serverSslCert, the file of the certificate";
 
@@ -88,7 +86,10 @@ final class MariaDbFacts {
         return readsMayWrite;
     }
 
-    private static String driver() {
+    private String driver() {
+        if (!Drivers.isMariaDb(settings.url())) {
+            return "MySQL Connector/J";
+        }
         Driver driver = new Driver();
         return "MariaDB Connector/J " + driver.getMajorVersion() + "." + driver.getMinorVersion();
     }
@@ -150,7 +151,7 @@ final class MariaDbFacts {
             readsMayWrite = viewsCallFunctions(server);
             isMySql = server.isMySql();
             if (undo) {
-                if (isMySql) {
+                if (isMySql && Drivers.isMariaDb(settings.url())) {
                     lastingLogin(server);
                 }
                 if (server.text("SELECT DATABASE()") == null) {
@@ -180,12 +181,8 @@ final class MariaDbFacts {
      * never lead to another server.
      */
     private boolean namesOneServer() throws SQLException {
-        if (settings.url().startsWith(MYSQL)) {
-            findings.add(Finding.unableToPrepare(
-                    "server",
-                    "MySQL takes part in undo mode only",
-                    "set that mode, or use MariaDB 10.5.2 or later, with a URL that begins with jdbc:mariadb:"));
-            return false;
+        if (!Drivers.isMariaDb(settings.url())) {
+            return true; // the adapter for MySQL has checked it
         }
         Configuration url = Configuration.parse(settings.url(), settings.driverProperties());
         if (url != null && url.haMode() == HaMode.NONE && url.addresses().size() == 1) {

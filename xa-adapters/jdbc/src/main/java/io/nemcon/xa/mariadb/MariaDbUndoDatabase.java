@@ -87,7 +87,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
             settler.settle();
         }
         try {
-            org.mariadb.jdbc.Connection connection = borrowed.connection().unwrap(org.mariadb.jdbc.Connection.class);
+            Connection connection = Drivers.own(borrowed.connection(), settings.url());
             rowLogging.prefer(connection);
             MariaDbWork work = new MariaDbWork(readsMayWrite, this::beforeDecidedRows, log.newTables());
             MariaDbUndoSession session = new MariaDbUndoSession(
@@ -118,7 +118,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     @Override
     public void useAlone(Connection connection) throws SQLException {
         settler.settle();
-        org.mariadb.jdbc.Connection own = connection.unwrap(org.mariadb.jdbc.Connection.class);
+        Connection own = Drivers.own(connection, settings.url());
         rowLogging.prefer(own);
         MariaDbUndoSession.leave(own, place);
         connection.setAutoCommit(true);
@@ -128,8 +128,8 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     public @Nullable String lifeOf(Connection connection) throws SQLException {
         return ServerKind.isMySql(connection)
                 ? null
-                : Long.toString(owners.of(connection.unwrap(org.mariadb.jdbc.Connection.class))
-                        .serverStarted());
+                : Long.toString(
+                        owners.of(Drivers.own(connection, settings.url())).serverStarted());
     }
 
     @Override

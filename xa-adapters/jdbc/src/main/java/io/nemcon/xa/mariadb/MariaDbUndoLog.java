@@ -11,7 +11,9 @@ import io.nemcon.xa.mariadb.undo.NewTables;
 import io.nemcon.xa.redo.ReachedNumber;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.undo.UndoLog;
+import java.net.URLDecoder;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -73,6 +75,10 @@ final class MariaDbUndoLog implements UndoLog {
     }
 
     static String databaseOf(AdapterSettings settings) {
+        if (!Drivers.isMariaDb(settings.url())) {
+            String path = settings.url().replaceFirst("(?s)[?#].*", "").replaceFirst("^jdbc:mysql://[^/]*/?", "");
+            return URLDecoder.decode(path, StandardCharsets.UTF_8);
+        }
         try {
             Configuration url = Configuration.parse(settings.url());
             String database = url == null ? null : url.database();

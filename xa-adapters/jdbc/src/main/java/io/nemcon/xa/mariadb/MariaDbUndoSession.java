@@ -5,12 +5,12 @@ import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DriverCalls;
 import io.nemcon.xa.undo.UndoSession;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.mariadb.jdbc.Connection;
 import org.mariadb.jdbc.util.constants.ServerStatus;
 
 /**
@@ -78,6 +78,7 @@ final class MariaDbUndoSession implements UndoSession {
         if (connection.getAutoCommit()) {
             answers.set();
             execute("CALL " + place.prefix() + "nemcon_join()");
+            connection.setAutoCommit(false); // Connector/J does not learn that from the server
             answers.lift();
         }
     }
@@ -191,7 +192,7 @@ final class MariaDbUndoSession implements UndoSession {
     }
 
     @Override
-    public void end(java.sql.Connection other) throws SQLException {
+    public void end(Connection other) throws SQLException {
         if (isMySql) {
             endInMySql(other);
             return;
@@ -205,7 +206,7 @@ final class MariaDbUndoSession implements UndoSession {
                         + "; END IF; END");
     }
 
-    private void endInMySql(java.sql.Connection other) throws SQLException {
+    private void endInMySql(Connection other) throws SQLException {
         boolean sameServer = DriverCalls.answer(() -> {
             try (Statement statement = other.createStatement();
                     ResultSet row = statement.executeQuery("SELECT ABS(" + ConnectionOwners.serverStarted(other) + " - "
@@ -238,7 +239,10 @@ final class MariaDbUndoSession implements UndoSession {
     /** Also ends a read that came after the vote: the next branch would see no more than that. */
     @Override
     public void reset() throws SQLException {
-        if (!isMySql && (connection.getContext().getServerStatus() & ServerStatus.IN_TRANSACTION) != 0) {
+        if (!isMySql
+                && (((org.mariadb.jdbc.Connection) connection).getContext().getServerStatus()
+                                & ServerStatus.IN_TRANSACTION)
+                        != 0) {
             endRead();
         }
         answers.lift();
@@ -246,7 +250,11 @@ final class MariaDbUndoSession implements UndoSession {
 
     @Override
     public boolean refused(SQLException error) {
-        return MariaDbErrors.isRefusal(error) && !connection.isClosed();
+        try {
+            return MariaDbErrors.isRefusal(error) && !connection.isClosed();
+        } catch (SQLException broken) {
+            return false;
+        }
     }
 
     @Override
@@ -258,7 +266,7 @@ final class MariaDbUndoSession implements UndoSession {
         execute(connection, command);
     }
 
-    private static void execute(java.sql.Connection connection, String command) throws SQLException {
+    private static void execute(Connection connection, String command) throws SQLException {
         DriverCalls.run(() -> {
             try (Statement statement = connection.createStatement()) {
                 statement.execute(command);

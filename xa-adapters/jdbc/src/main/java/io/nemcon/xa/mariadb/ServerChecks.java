@@ -93,7 +93,9 @@ final class ServerChecks {
         if (!(version + comment).contains("MariaDB") && !comment.contains("mariadb")) {
             product = comment + " " + version;
             unableToPrepare(
-                    "server version", product + " is no MariaDB, and not tested yet", "use MariaDB 10.5.2 or later");
+                    "server version",
+                    product + " is no MariaDB",
+                    "use MariaDB 10.5.2 or later; for MySQL begin the URL with jdbc:mysql:");
             return;
         }
         product = "MariaDB " + version;

@@ -15,6 +15,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -186,6 +187,10 @@ public abstract class WorkConformance extends Conformance {
 
     // ---- other threads
 
+    private void assertCancelled(SQLException error) {
+        assertThat(Objects.toString(error.getSQLState(), "")).startsWith(database.stateOfCancelled());
+    }
+
     @Test
     void aRunningStatementIsCancelledFromAnotherThread() throws Exception {
         NemconDataSource orders = open("orders");
@@ -195,7 +200,7 @@ public abstract class WorkConformance extends Conformance {
 
         branch.cancel();
 
-        assertThat(sleeper.get(60, TimeUnit.SECONDS).getSQLState()).startsWith(database.stateOfCancelled());
+        assertCancelled(sleeper.get(60, TimeUnit.SECONDS));
         ending(transaction);
         assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
         branch.release();
@@ -213,7 +218,7 @@ public abstract class WorkConformance extends Conformance {
         ending(transaction).rollback();
 
         SQLException stopped = sleeper.get(60, TimeUnit.SECONDS);
-        assertThat(stopped.getSQLState()).startsWith(database.stateOfCancelled());
+        assertCancelled(stopped);
         assertThat((Throwable) stopped)
                 .hasMessageContaining(transaction.gtrid + " takes no more work; the statement was cancelled")
                 .hasCauseInstanceOf(SQLException.class);
@@ -232,7 +237,7 @@ public abstract class WorkConformance extends Conformance {
 
         assertThat(answer.vote()).isEqualTo(Vote.NO);
         assertThat(answer.why()).contains("still running");
-        assertThat(sleeper.get(60, TimeUnit.SECONDS).getSQLState()).startsWith(database.stateOfCancelled());
+        assertCancelled(sleeper.get(60, TimeUnit.SECONDS));
         assertThat(database.prepared()).isEmpty();
         assertThat(balance(1)).isEqualTo(100);
         assertPoolIsSound(orders);

@@ -30,11 +30,6 @@ class MariaDbRegistrationTest extends MariaDbTest {
         assertThat(registrar.isEmpty()).isTrue();
     }
 
-    @Test
-    void aMySqlUrlIsRefusedInWords() {
-        assertRefused("jdbc:mysql://localhost/orders", "MySQL takes part in undo mode only", "jdbc:mariadb:");
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {

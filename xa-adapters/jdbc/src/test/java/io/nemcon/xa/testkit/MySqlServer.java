@@ -51,6 +51,10 @@ public final class MySqlServer extends ServerProcess {
         require(command("--initialize-insecure").start().onExit().join().exitValue() == 0, "could not be installed");
     }
 
+    public static boolean isInstalled() {
+        return program().isPresent();
+    }
+
     private static Optional<Path> program() {
         String named = System.getenv(WHERE);
         if (named == null || named.isEmpty()) {

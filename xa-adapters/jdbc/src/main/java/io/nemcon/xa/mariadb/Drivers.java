@@ -1,0 +1,26 @@
+package io.nemcon.xa.mariadb;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/**
+ * Tells MariaDB's driver from MySQL Connector/J, over which undo mode runs too. Code that is shared by both must not
+ * touch a class of MariaDB's driver before it has asked here, because that driver may be missing.
+ */
+final class Drivers {
+
+    private Drivers() {}
+
+    static boolean isMariaDb(String url) {
+        return url.startsWith("jdbc:mariadb:");
+    }
+
+    static boolean isMariaDb(Connection own) {
+        return own.getClass().getName().startsWith("org.mariadb.");
+    }
+
+    /** Returns the driver's own connection beneath that of a pool. */
+    static Connection own(Connection pooled, String url) throws SQLException {
+        return isMariaDb(url) ? pooled.unwrap(org.mariadb.jdbc.Connection.class) : pooled.unwrap(Connection.class);
+    }
+}

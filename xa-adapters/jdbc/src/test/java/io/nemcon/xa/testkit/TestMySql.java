@@ -1,0 +1,93 @@
+package io.nemcon.xa.testkit;
+
+import static org.awaitility.Awaitility.await;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+
+/** One MySQL server for the tests of a JVM, with its binary log on. It is started when it is first needed. */
+public final class TestMySql {
+
+    public static final String USER = "app";
+    public static final String PASSWORD = "s3cret";
+
+    private static MySqlServer server;
+
+    private TestMySql() {}
+
+    private static synchronized MySqlServer server() {
+        if (server == null) {
+            server = MySqlServer.start("--log-bin=binlog", "--server-id=1").orElseThrow();
+        }
+        return server;
+    }
+
+    public static int port() {
+        return server().port();
+    }
+
+    /** Returns a URL without TLS, so that a proxy can read the commands. */
+    public static String url(String database, int port) {
+        return "jdbc:mysql://127.0.0.1:" + port + "/" + database + "?sslMode=DISABLED&allowPublicKeyRetrieval=true";
+    }
+
+    /** Creates the database anew, and a user who has all privileges in it, and {@code XA_RECOVER_ADMIN}. */
+    public static void empty(String database) throws SQLException {
+        execute("create user if not exists " + USER + " identified by '" + PASSWORD + "'");
+        String sessions =
+                ask("select group_concat(id) from information_schema.processlist where user = '" + USER + "'");
+        for (String session : sessions == null ? new String[0] : sessions.split(",")) {
+            kill(session);
+        }
+        execute(
+                "drop database if exists " + database,
+                "create database " + database,
+                "grant all on " + database + ".* to " + USER,
+                "grant xa_recover_admin on *.* to " + USER);
+    }
+
+    /** Ends a session, and waits until it is gone. */
+    public static void kill(String session) throws SQLException {
+        String there = "select 1 from information_schema.processlist where id = " + session;
+        try {
+            execute("kill " + session);
+        } catch (SQLException e) {
+            if (ask(there) != null) {
+                throw e;
+            }
+        }
+        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5)).until(() -> ask(there) == null);
+    }
+
+    /** Kills the server with SIGKILL, and starts it again. */
+    public static void crash() {
+        server().crash();
+    }
+
+    /** Runs statements as the administrator. */
+    public static void execute(String... statements) throws SQLException {
+        try (Connection connection = asAdministrator();
+                Statement statement = connection.createStatement()) {
+            for (String one : statements) {
+                statement.execute(one);
+            }
+        }
+    }
+
+    /** Returns the first value of a query as the administrator; null if there is none. */
+    public static String ask(String query) throws SQLException {
+        try (Connection connection = asAdministrator();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(query)) {
+            return rows.next() ? rows.getString(1) : null;
+        }
+    }
+
+    private static Connection asAdministrator() throws SQLException {
+        return DriverManager.getConnection(url("", port()), "root", "");
+    }
+}
