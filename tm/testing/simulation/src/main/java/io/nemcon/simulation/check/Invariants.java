@@ -480,7 +480,8 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
         if (decided == null || withoutWitness.contains(branch.database)) {
             return;
         }
-        boolean against = (decided.decision() == Decision.COMMIT) != (branch.fate == Fate.COMMITTED);
+        boolean committed = decided.decision() == Decision.COMMIT || fates.of(gtrid).decidedIn != null;
+        boolean against = committed != (branch.fate == Fate.COMMITTED);
         boolean named = decided.command().branches().stream()
                 .anyMatch(one -> isThat(gtrid, one, branch) && one.witness().isPresent());
         if (against && named && !Unrest.wasForAPerson(ledger, branch.id)) {

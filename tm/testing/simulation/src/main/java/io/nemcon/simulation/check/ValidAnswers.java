@@ -58,6 +58,7 @@ final class ValidAnswers {
         }
         return result instanceof Result.Done
                 || command instanceof DeciderCommand.DecidesIn && result instanceof Result.NotApplicable
+                || command instanceof DeciderCommand.DecidesNoMore && result instanceof Result.Duplicate
                 || command instanceof DeciderCommand.KeepsLocks && result instanceof Result.NotApplicable
                 || command instanceof DeciderCommand.Committed && result instanceof Result.Suspended;
     }

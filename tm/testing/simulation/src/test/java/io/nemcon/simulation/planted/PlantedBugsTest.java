@@ -59,15 +59,15 @@ class PlantedBugsTest {
     /** The search for a bug that few worlds show begins near one that does: it would take minutes else. */
     private static long firstSeed(Plant plant) {
         return switch (plant) {
-            case LOST_ONE_PHASE_IS_ROLLED_BACK -> 860;
-            case SESSION_READS_GO_BACK -> 690;
-            case UNDO_IS_REPORTED_UNSEEN -> 775;
-            case NOTHING_IS_ANNOUNCED -> 380;
-            case LATE_CLAIM_COUNTS -> 240;
-            case UNSETTLED_IS_COMMITTED -> 210;
-            case GUARD_GOES_BEFORE_THE_UNDO -> 200;
-            case NUMBER_OF_A_FORMER_LIFE_IS_BELIEVED -> 150;
-            case UNKNOWN_VOTES_READ_ONLY -> 130;
+            case VISIBLE_DECISION_IS_BELIEVED -> 5_620;
+            case MISSING_ROW_PROVES_A_ROLLBACK, NEW_TIMELINE_IS_TRUSTED -> 1_210;
+            case NUMBER_OF_A_FORMER_LIFE_IS_BELIEVED -> 960;
+            case UNDO_IS_REPORTED_UNSEEN -> 905;
+            case ABORTED_ROW_GOES_EARLY -> 760;
+            case LOCK_GOES_UNSEARCHED -> 1;
+            case GUARD_GOES_BEFORE_THE_UNDO -> 160;
+            case LOCKS_ARE_NOT_LOOKED_AT -> 135;
+            case SESSION_READS_GO_BACK -> 95;
             case LOCK_PASSES_BEFORE_THE_UNDO -> 40;
             default -> 1;
         };
