@@ -99,8 +99,10 @@ final class SimDecisionTable {
         return work.xid;
     }
 
+    /** Every other row lacks the branches, as it does in a table of an earlier release. */
     private void rememberCommit(Gtrid gtrid, List<DecidedBranch> prepared) {
-        rows().put(gtrid, new Store.Noted(true, database.scheduler().nowNs(), prepared, null));
+        List<DecidedBranch> stored = gtrid.sequence() % 2 == 0 ? prepared : List.of();
+        rows().put(gtrid, new Store.Noted(true, database.scheduler().nowNs(), stored, null));
     }
 
     private boolean isRefused(BranchId branch) {

@@ -64,7 +64,7 @@ class PlantedBugsTest {
             case NUMBER_OF_A_FORMER_LIFE_IS_BELIEVED -> 960;
             case UNDO_IS_REPORTED_UNSEEN -> 905;
             case ABORTED_ROW_GOES_EARLY -> 760;
-            case LOCK_GOES_UNSEARCHED -> 1;
+            case LOCK_GOES_UNSEARCHED -> 338_580;
             case GUARD_GOES_BEFORE_THE_UNDO -> 160;
             case LOCKS_ARE_NOT_LOOKED_AT -> 135;
             case SESSION_READS_GO_BACK -> 95;
