@@ -88,7 +88,13 @@ final class MySqlChecks implements VendorDialect {
     }
 
     @Override
-    public String privileges() {
-        return "GRANT XA_RECOVER_ADMIN ON *.* TO its user. Without that privilege it can take part in local mode";
+    public boolean votesReadOnly() {
+        return false;
+    }
+
+    @Override
+    public String privileges(String user) {
+        return "GRANT XA_RECOVER_ADMIN ON *.* TO " + user + ". Without that privilege it can take part in local mode:"
+                + " mode(Mode.LOCAL) on the builder, or nemcon.datasource.NAME.mode=local in Spring Boot";
     }
 }

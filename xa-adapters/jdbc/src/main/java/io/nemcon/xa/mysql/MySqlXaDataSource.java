@@ -20,6 +20,9 @@ public final class MySqlXaDataSource implements XADataSource {
 
     private final XADataSource driver;
 
+    /** The driver forgets it, and the pool waits this long for connections that are being opened when it closes. */
+    private volatile int loginTimeoutSeconds;
+
     public MySqlXaDataSource(XADataSource driver) {
         this.driver = driver;
     }
@@ -46,12 +49,12 @@ public final class MySqlXaDataSource implements XADataSource {
 
     @Override
     public int getLoginTimeout() throws SQLException {
-        return driver.getLoginTimeout();
+        return loginTimeoutSeconds;
     }
 
     @Override
     public void setLoginTimeout(int seconds) throws SQLException {
-        driver.setLoginTimeout(seconds);
+        loginTimeoutSeconds = seconds;
     }
 
     @Override

@@ -149,6 +149,30 @@ public abstract class VotesConformance extends Conformance {
         assertPoolIsSound(orders);
     }
 
+    /** Without one, an agent that finds the branch gone after its owner's crash would report it as lost. */
+    @Test
+    void aReaderThatIsPreparedLeavesAWitness() throws SQLException {
+        require(Trait.WITNESS, "no branch leaves one");
+        NemconDataSource orders = open("orders");
+        PrepareAnswer answer = null;
+        for (int i = 0; i < 2; i++) { // the first one may have to show that the driver never votes read-only
+            Transaction transaction = transactions.begin();
+            assertThat(query(orders, "select balance from account where id = 1"))
+                    .isEqualTo("100");
+            Branch branch = ending(transaction);
+            answer = branch.endReadOnly();
+            if (answer.vote() == Vote.YES) {
+                answer = branch.prepare();
+                assertThat(branch.commit()).isEqualTo(BranchEnd.COMMITTED);
+            }
+            branch.release();
+        }
+
+        assertThat(answer.vote() == Vote.READ_ONLY || answer.witness().isPresent())
+                .as("%s", answer)
+                .isTrue();
+    }
+
     @Test
     void aBranchThatOnlyReadAndLeftIsRolledBackForWhoeverMissedItsAnswer() throws SQLException {
         NemconDataSource orders = open("orders");
