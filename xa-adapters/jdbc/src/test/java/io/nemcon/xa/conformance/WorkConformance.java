@@ -15,7 +15,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -188,7 +187,12 @@ public abstract class WorkConformance extends Conformance {
     // ---- other threads
 
     private void assertCancelled(SQLException error) {
-        assertThat(Objects.toString(error.getSQLState(), "")).startsWith(database.stateOfCancelled());
+        if (database.stateOfCancelled().isEmpty()) {
+            assertThat(error.getSQLState()).isNull();
+            assertThat(error.getMessage()).contains("Statement cancelled");
+        } else {
+            assertThat(error.getSQLState()).startsWith(database.stateOfCancelled());
+        }
     }
 
     @Test
