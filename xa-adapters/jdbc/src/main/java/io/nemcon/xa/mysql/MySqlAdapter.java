@@ -113,7 +113,7 @@ public final class MySqlAdapter implements DatabaseAdapter {
                         : MySqlUrls.forMariaDbDriver(settings.url()),
                 settings.user(),
                 settings.password(),
-                settings.properties(),
+                MySqlUrls.withForcedOptions(settings.properties()),
                 settings.verifyTimeout(),
                 settings.answerTimeout(),
                 settings.onePhaseWitness(),

@@ -47,6 +47,13 @@ final class MySqlUrls {
         return all.toString();
     }
 
+    /** Overrides the same options among a pool's properties, which Connector/J prefers to those of the URL. */
+    static Map<String, String> withForcedOptions(Map<String, String> properties) {
+        Map<String, String> forced = new TreeMap<>(properties);
+        FORCED.forEach(forced::replace);
+        return forced;
+    }
+
     private static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
