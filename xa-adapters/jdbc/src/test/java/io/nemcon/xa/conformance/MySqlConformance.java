@@ -129,10 +129,9 @@ final class MySqlConformance extends VendorConformance {
         return "select 1 from account where sleep(600)";
     }
 
-    /** Connector/J reports a cancelled statement without an SQLState. */
     @Override
     public String stateOfCancelled() {
-        return "";
+        return "70100";
     }
 
     @Override

@@ -187,8 +187,8 @@ public abstract class WorkConformance extends Conformance {
     // ---- other threads
 
     private void assertCancelled(SQLException error) {
-        if (database.stateOfCancelled().isEmpty()) {
-            assertThat(error.getSQLState()).isNull();
+        if (error.getSQLState() == null) {
+            // Connector/J replaces the server's error with one of its own if its cancel() has returned by then.
             assertThat(error.getMessage()).contains("Statement cancelled");
         } else {
             assertThat(error.getSQLState()).startsWith(database.stateOfCancelled());
