@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.PropertyAccessor;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
@@ -24,6 +26,9 @@ final class PoolSettingsReader {
 
     private static final String DRUID = "com.alibaba.druid.pool.DruidDataSource";
     private static final String TOMCAT = "org.apache.tomcat.jdbc.pool.DataSourceProxy";
+    private static final String DBCP = "org.apache.commons.dbcp2.BasicDataSource";
+    private static final String TOMCAT_DBCP = "org.apache.tomcat.dbcp.dbcp2.BasicDataSource";
+    private static final String C3P0 = "com.mchange.v2.c3p0.impl.AbstractPoolBackedDataSource";
     private static final String POSTGRESQL = "org.postgresql.ds.common.BaseDataSource";
     private static final String H2 = "org.h2.jdbcx.JdbcDataSource";
 
@@ -46,6 +51,11 @@ final class PoolSettingsReader {
             "org.sqlite.",
             DRUID);
 
+    /** Interceptors of Tomcat's pool that only do housekeeping which HikariCP does too, or does not need. */
+    private static final Pattern HOUSEKEEPING =
+            Pattern.compile("(?:org\\.apache\\.tomcat\\.jdbc\\.pool\\.interceptor\\.)?"
+                    + "(?:ConnectionState|StatementFinalizer|StatementCache|ResetAbandonedTimer)(?:\\(.*\\))?");
+
     private PoolSettingsReader() {}
 
     /** Returns the settings of an equivalent pool; null if the data source does anything that they would not cover. */
@@ -67,6 +77,8 @@ final class PoolSettingsReader {
         return switch (implementer(source)) {
             case DRUID -> ofDruid(bean);
             case TOMCAT -> ofTomcat(bean);
+            case DBCP, TOMCAT_DBCP -> ofDbcp(bean);
+            case C3P0 -> ofC3p0(bean);
             case POSTGRESQL, H2 -> ofDriversOwn(bean);
             default -> null;
         };
@@ -121,21 +133,36 @@ final class PoolSettingsReader {
 
     /** Druid's filters and callbacks work only on its own connections. */
     private static @Nullable HikariConfig ofDruid(BeanWrapper druid) {
-        if (isAnySet(
-                druid,
-                "proxyFilters",
-                "connectionInitSqls",
-                "passwordCallback",
-                "userCallback",
-                "defaultTransactionIsolation",
-                "defaultReadOnly")) {
+        return isAnySet(druid, "proxyFilters", "passwordCallback", "userCallback")
+                ? null
+                : ofPool(druid, druid.getPropertyValue("connectProperties"), "connectionInitSqls");
+    }
+
+    /** DBCP2 has no public getter for its connection properties. If their field can't be read, nothing is guessed. */
+    private static @Nullable HikariConfig ofDbcp(BeanWrapper dbcp) {
+        PropertyAccessor fields = PropertyAccessorFactory.forDirectFieldAccess(dbcp.getWrappedInstance());
+        if (!fields.isReadableProperty("connectionProperties")
+                || isAnySet(dbcp, "connectionFactoryClassName", "driverClassLoader", "defaultQueryTimeout")) {
             return null;
         }
-        HikariConfig pool = login(druid, "username");
-        pool.setCatalog((String) druid.getPropertyValue("defaultCatalog"));
-        if (druid.getPropertyValue("connectProperties") instanceof Properties properties) {
-            pool.setDataSourceProperties(properties);
+        HikariConfig pool = ofPool(dbcp, fields.getPropertyValue("connectionProperties"), "connectionInitSqls");
+        if (pool != null) {
+            pool.setSchema((String) dbcp.getPropertyValue("defaultSchema"));
         }
+        return pool;
+    }
+
+    private static @Nullable HikariConfig ofC3p0(BeanWrapper c3p0) {
+        if (!c3p0.isReadableProperty("jdbcUrl")
+                || isAnySet(c3p0, "connectionCustomizerClassName", "overrideDefaultUser")) {
+            return null;
+        }
+        HikariConfig pool = new HikariConfig();
+        pool.setJdbcUrl((String) c3p0.getPropertyValue("jdbcUrl"));
+        pool.setUsername((String) c3p0.getPropertyValue("user"));
+        pool.setPassword((String) c3p0.getPropertyValue("password"));
+        pool.setMaximumPoolSize(sizeOf(c3p0));
+        copyProperties(c3p0.getPropertyValue("properties"), pool);
         return pool;
     }
 
@@ -143,22 +170,55 @@ final class PoolSettingsReader {
     private static @Nullable HikariConfig ofTomcat(BeanWrapper source) {
         BeanWrapper tomcat = PropertyAccessorFactory.forBeanPropertyAccess(
                 Objects.requireNonNull(source.getPropertyValue("poolProperties")));
-        if (isAnySet(tomcat, "jdbcInterceptors", "dataSource", "dataSourceJNDI", "defaultReadOnly")
-                || !Objects.equals(tomcat.getPropertyValue("defaultTransactionIsolation"), -1)
-                || Objects.equals(tomcat.getPropertyValue("defaultAutoCommit"), false)
-                || Objects.equals(tomcat.getPropertyValue("alternateUsernameAllowed"), true)) {
+        String interceptors = Objects.toString(tomcat.getPropertyValue("jdbcInterceptors"), "");
+        boolean onlyHousekeeping = Stream.of(interceptors.split(";"))
+                .map(String::strip)
+                .allMatch(one -> one.isEmpty() || HOUSEKEEPING.matcher(one).matches());
+        return !onlyHousekeeping
+                        || isAnySet(tomcat, "dataSource", "dataSourceJNDI")
+                        || Objects.equals(tomcat.getPropertyValue("alternateUsernameAllowed"), true)
+                ? null
+                : ofPool(tomcat, tomcat.getPropertyValue("dbProperties"), "initSQL");
+    }
+
+    /**
+     * Reads the settings that Druid, DBCP2 and Tomcat's pool all have under the same names.
+     *
+     * @param initSql the name of the property with one or more statements for each new connection
+     */
+    private static @Nullable HikariConfig ofPool(BeanWrapper source, @Nullable Object properties, String initSql) {
+        Object sql = source.getPropertyValue(initSql);
+        Collection<?> statements =
+                sql instanceof Collection<?> all ? all : Stream.ofNullable(sql).toList();
+        if (statements.size() > 1 // HikariCP takes one
+                || Objects.equals(source.getPropertyValue("defaultReadOnly"), true)
+                || Objects.equals(source.getPropertyValue("defaultAutoCommit"), false)) {
             return null;
         }
-        HikariConfig pool = login(tomcat, "username");
-        pool.setCatalog((String) tomcat.getPropertyValue("defaultCatalog"));
-        pool.setConnectionInitSql((String) tomcat.getPropertyValue("initSQL"));
-        if (tomcat.getPropertyValue("dbProperties") instanceof Properties properties) {
-            pool.setDataSourceProperties(properties);
+        HikariConfig pool = login(source, "username");
+        pool.setCatalog((String) source.getPropertyValue("defaultCatalog"));
+        statements.forEach(statement -> pool.setConnectionInitSql(statement.toString()));
+        copyProperties(properties, pool);
+        if (source.getPropertyValue("defaultTransactionIsolation") instanceof Integer level && level > 0) {
+            pool.setTransactionIsolation(level.toString());
         }
-        if (tomcat.getPropertyValue("minIdle") instanceof Integer idle && idle >= 0) {
+        if (source.getPropertyValue("minIdle") instanceof Integer idle && idle >= 0) {
             pool.setMinimumIdle(Math.min(idle, pool.getMaximumPoolSize()));
         }
         return pool;
+    }
+
+    /** Pools keep their login among the properties too. It is left out, because it is set apart from them. */
+    private static void copyProperties(@Nullable Object properties, HikariConfig pool) {
+        if (properties instanceof Properties all) {
+            all.forEach((name, value) -> pool.addDataSourceProperty(name.toString(), value));
+            if (pool.getUsername() != null) {
+                pool.getDataSourceProperties().remove("user");
+            }
+            if (pool.getPassword() != null) {
+                pool.getDataSourceProperties().remove("password");
+            }
+        }
     }
 
     private static boolean isAnySet(BeanWrapper pool, String... properties) {

@@ -9,6 +9,7 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 
 import com.alibaba.druid.pool.DruidDataSource;
 import com.baomidou.dynamic.datasource.DynamicRoutingDataSource;
+import com.mchange.v2.c3p0.ComboPooledDataSource;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.boot.comparison.Comparison.Run;
@@ -27,6 +28,7 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.naming.spi.InitialContextFactory;
 import javax.sql.DataSource;
+import org.apache.commons.dbcp2.BasicDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -65,6 +67,8 @@ class OwnDataSourcesTest {
     private static DruidDataSource druid(String url) {
         DruidDataSource pool = new DruidDataSource();
         pool.setUrl(url);
+        pool.setConnectionProperties("ApplicationName=till");
+        pool.setConnectionInitSqls(List.of("set work_mem = '5MB'"));
         return pool;
     }
 
@@ -76,6 +80,26 @@ class OwnDataSourcesTest {
         pool.setMaxActive(3);
         pool.setConnectionProperties("ApplicationName=till");
         pool.setInitSQL("set work_mem = '5MB'");
+        pool.setJdbcInterceptors("ConnectionState; org.apache.tomcat.jdbc.pool.interceptor.StatementFinalizer");
+        return pool;
+    }
+
+    private static BasicDataSource dbcp(String url) {
+        BasicDataSource pool = new BasicDataSource();
+        pool.setUrl(url);
+        pool.setConnectionProperties("ApplicationName=till");
+        pool.setConnectionInitSqls(List.of("set work_mem = '5MB'"));
+        pool.setDefaultTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+        return pool;
+    }
+
+    private static ComboPooledDataSource c3p0(String url) {
+        Properties properties = new Properties();
+        properties.putAll(Map.of("ApplicationName", "till", "options", "-c work_mem=5MB"));
+        ComboPooledDataSource pool = new ComboPooledDataSource();
+        pool.setJdbcUrl(url);
+        pool.setProperties(properties);
+        pool.setMaxPoolSize(3);
         return pool;
     }
 
@@ -152,8 +176,14 @@ class OwnDataSourcesTest {
                 }
                 case "tomcat with an interceptor" -> {
                     org.apache.tomcat.jdbc.pool.DataSource pool = tomcat(url);
-                    pool.setJdbcInterceptors("StatementFinalizer");
+                    pool.setJdbcInterceptors("SlowQueryReport");
                     return pool;
+                }
+                case "dbcp" -> {
+                    return dbcp(url);
+                }
+                case "c3p0" -> {
+                    return c3p0(url);
                 }
                 case "jndi" -> {
                     JndiDataSourceLookup lookup = new JndiDataSourceLookup();
@@ -247,16 +277,7 @@ class OwnDataSourcesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "running hikari",
-                "druid",
-                "tomcat with an interceptor",
-                "jndi",
-                "driver",
-                "lazy",
-                "routing",
-                "dynamic"
-            })
+            strings = {"running hikari", "tomcat with an interceptor", "jndi", "driver", "lazy", "routing", "dynamic"})
     void aMethodThatFailsIsRolledBackAsWithoutNemcon(String kind) {
         try (Comparison both = Comparison.of(OnePool.class, Applications.WITHOUT_JPA, "kind=" + kind)) {
             both.expect(
@@ -265,7 +286,7 @@ class OwnDataSourcesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tomcat", "driver's own"})
+    @ValueSource(strings = {"tomcat", "druid", "dbcp", "c3p0", "driver's own"})
     void aDataSourceWhoseSettingsCanBeReadKeepsThemAndCanPrepare(String kind) throws SQLException {
         try (Comparison both = Comparison.of(OnePool.class, Applications.WITHOUT_JPA, "kind=" + kind)) {
             both.expect(
