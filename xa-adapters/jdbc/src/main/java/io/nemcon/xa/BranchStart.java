@@ -25,7 +25,7 @@ final class BranchStart {
             if (isolated && !inTransaction) {
                 borrowed.connection().setTransactionIsolation(settings.isolation());
             }
-            if (settings.readOnly() && database.allowsReadOnlyBranches()) {
+            if (settings.readOnly()) {
                 setReadOnly(borrowed.connection());
             }
         } catch (SQLException e) {

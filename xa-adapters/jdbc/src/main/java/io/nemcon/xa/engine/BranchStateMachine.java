@@ -122,6 +122,9 @@ public class BranchStateMachine implements Branch {
         if (phase == Phase.PREPARED) {
             return PrepareAnswer.yes(witness);
         }
+        if (transaction.isReadOnly()) {
+            return endReadOnly();
+        }
         Optional<String> obstacle = closeForWork();
         if (obstacle.isPresent()) {
             return voteNo(obstacle.get(), failure());

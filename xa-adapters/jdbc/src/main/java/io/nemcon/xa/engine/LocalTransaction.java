@@ -37,6 +37,11 @@ public interface LocalTransaction {
     /** Whether anything but reads was seen. */
     boolean mayHaveWritten();
 
+    /** Whether the server refuses all writes of this transaction, so that a vote could not write either. */
+    default boolean isReadOnly() {
+        return false;
+    }
+
     /** Returns why the work can't be committed, if it can't. */
     Optional<String> obstacle();
 

@@ -169,11 +169,6 @@ public final class LocalDatabase implements AdaptedDatabase {
     }
 
     @Override
-    public boolean allowsReadOnlyBranches() {
-        return true;
-    }
-
-    @Override
     public void useAlone(Connection pooled) throws SQLException {
         pooled.setAutoCommit(true);
     }

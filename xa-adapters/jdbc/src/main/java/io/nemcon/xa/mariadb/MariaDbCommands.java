@@ -84,6 +84,11 @@ final class MariaDbCommands implements BranchCommands, TwoPhasePort {
     }
 
     @Override
+    public boolean isReadOnly() {
+        return work.isReadOnly();
+    }
+
+    @Override
     public Optional<String> obstacle() {
         return Optional.empty(); // the server itself says what is wrong when the branch is ended
     }

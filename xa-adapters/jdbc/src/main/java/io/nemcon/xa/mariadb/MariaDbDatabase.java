@@ -32,6 +32,7 @@ final class MariaDbDatabase implements AdaptedDatabase {
     private final Departures departures = new Departures();
     private final WitnessTableMaker tableMaker;
     private final ConnectionOwners owners = new ConnectionOwners();
+    private final ReadOnlyHint readOnlyHint = new ReadOnlyHint();
     private final MariaDbKeeping keeping;
 
     /** Why a branch could not write its witness; empty if it can, or can create the table for it. */
@@ -90,11 +91,12 @@ final class MariaDbDatabase implements AdaptedDatabase {
             if (!hindrance.isEmpty()) {
                 requireTable(connection);
             }
-            MariaDbKeeping.Words kept = keeping.wordsOf(id, connection);
+            boolean readOnly = readOnlyHint.isEnforced(context, borrowed);
+            MariaDbKeeping.Words kept = readOnly ? null : keeping.wordsOf(id, connection);
             MariaDbSession session =
                     new MariaDbSession(connection, owners.of(connection), table, id, settings.answerTimeout(), kept);
-            session.start();
-            MariaDbWork work = new MariaDbWork(readsMayWrite);
+            session.start(readOnly);
+            MariaDbWork work = new MariaDbWork(readOnly, readsMayWrite);
             WorkGate gate = new WorkGate(id, borrowed.connection(), context, work);
             MariaDbCommands commands = new MariaDbCommands(
                     id,

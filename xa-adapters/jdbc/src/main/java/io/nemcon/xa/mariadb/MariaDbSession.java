@@ -84,9 +84,14 @@ final class MariaDbSession {
         return MariaDbErrors.isRefusal(error) && !connection.isClosed();
     }
 
-    void start() throws SQLException {
+    void start(boolean readOnly) throws SQLException {
+        String start = "XA START " + xid;
         answers.set();
-        execute(kept == null ? "XA START " + xid : compound("XA START " + xid + ";" + kept.begin()));
+        if (readOnly) {
+            execute(compound("SET TRANSACTION READ ONLY; " + start + ";"));
+        } else {
+            execute(kept == null ? start : compound(start + ";" + kept.begin()));
+        }
         answers.lift();
     }
 

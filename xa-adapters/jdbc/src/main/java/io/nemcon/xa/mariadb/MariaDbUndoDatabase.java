@@ -38,6 +38,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     private final Settler settler;
     private final LogPlace place;
     private final ConnectionOwners owners = new ConnectionOwners();
+    private final ReadOnlyHint readOnlyHint = new ReadOnlyHint();
     private final VoteNumbers numbers;
     private final RowLogging rowLogging = new RowLogging();
 
@@ -89,7 +90,11 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
         try {
             Connection connection = Drivers.own(borrowed.connection(), settings.url());
             rowLogging.prefer(connection);
-            MariaDbWork work = new MariaDbWork(readsMayWrite, this::beforeDecidedRows, log.newTables());
+            MariaDbWork work = new MariaDbWork(
+                    readOnlyHint.isEnforced(context, borrowed),
+                    readsMayWrite,
+                    this::beforeDecidedRows,
+                    log.newTables());
             MariaDbUndoSession session = new MariaDbUndoSession(
                     id,
                     connection,

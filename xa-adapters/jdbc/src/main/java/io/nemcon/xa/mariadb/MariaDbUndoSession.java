@@ -75,7 +75,13 @@ final class MariaDbUndoSession implements UndoSession {
 
     /** Costs a message only if the connection was used alone before, or not at all. */
     void begin() throws SQLException {
-        if (connection.getAutoCommit()) {
+        if (work.isReadOnly()) {
+            answers.set();
+            leave(connection, place); // there is nothing to capture, and no number could be drawn
+            connection.setAutoCommit(true);
+            execute("START TRANSACTION READ ONLY");
+            answers.lift();
+        } else if (connection.getAutoCommit()) {
             answers.set();
             execute("CALL " + place.prefix() + "nemcon_join()");
             connection.setAutoCommit(false); // Connector/J does not learn that from the server
@@ -98,6 +104,11 @@ final class MariaDbUndoSession implements UndoSession {
     @Override
     public boolean mayHaveWritten() {
         return work.mayHaveWritten();
+    }
+
+    @Override
+    public boolean isReadOnly() {
+        return work.isReadOnly();
     }
 
     /** Statements that came after it were let through, in a transaction of their own. */
@@ -124,7 +135,9 @@ final class MariaDbUndoSession implements UndoSession {
             return false;
         }
         answers.set();
-        if (isMySql) {
+        if (work.isReadOnly()) {
+            execute("COMMIT");
+        } else if (isMySql) {
             execute("COMMIT");
             execute("SAVEPOINT nemcon");
         } else {
@@ -150,6 +163,10 @@ final class MariaDbUndoSession implements UndoSession {
 
     @Override
     public void vote(BranchId branch, boolean decided) throws SQLException {
+        if (decided && work.isReadOnly()) {
+            endedReadOnly();
+            return;
+        }
         answers.set();
         int how = decided ? DECIDED : triggersCount && work.isPlain() ? COUNTED : VOTED;
         String vote = vote(branch, how);
@@ -183,7 +200,10 @@ final class MariaDbUndoSession implements UndoSession {
     @Override
     public void rollback() throws SQLException {
         answers.set();
-        execute("CALL " + place.prefix() + "nemcon_rollback(" + MariaDbXid.pair(id) + ")");
+        execute(
+                work.isReadOnly()
+                        ? "ROLLBACK"
+                        : "CALL " + place.prefix() + "nemcon_rollback(" + MariaDbXid.pair(id) + ")");
     }
 
     @Override

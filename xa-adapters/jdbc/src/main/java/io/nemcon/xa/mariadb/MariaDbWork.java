@@ -38,6 +38,7 @@ final class MariaDbWork implements WorkListener {
     /** Null where all committed work is seen at once. */
     private final @Nullable Runnable beforeDecidedRows;
 
+    private final boolean readOnly;
     private final boolean readsMayWrite;
     private final NewTables newTables;
 
@@ -50,13 +51,17 @@ final class MariaDbWork implements WorkListener {
     private volatile @Nullable SQLException firstFailure;
     private volatile @Nullable SQLException rolledBackBy;
 
-    /** @param readsMayWrite whether even a plain SELECT may write in this database */
-    MariaDbWork(boolean readsMayWrite) {
-        this(readsMayWrite, null, NewTables.NONE);
+    /**
+     * @param readOnly whether the transaction is READ ONLY, so that the server refuses all writes
+     * @param readsMayWrite whether even a plain SELECT may write in this database
+     */
+    MariaDbWork(boolean readOnly, boolean readsMayWrite) {
+        this(readOnly, readsMayWrite, null, NewTables.NONE);
     }
 
     /** @param beforeDecidedRows called before a statement that reads a view of decided rows */
-    MariaDbWork(boolean readsMayWrite, @Nullable Runnable beforeDecidedRows, NewTables newTables) {
+    MariaDbWork(boolean readOnly, boolean readsMayWrite, @Nullable Runnable beforeDecidedRows, NewTables newTables) {
+        this.readOnly = readOnly;
         this.newTables = newTables;
         this.readsMayWrite = readsMayWrite;
         this.beforeDecidedRows = beforeDecidedRows;
@@ -184,13 +189,17 @@ final class MariaDbWork implements WorkListener {
         return plain;
     }
 
+    boolean isReadOnly() {
+        return readOnly;
+    }
+
     boolean mayHaveWritten() {
-        return readsMayWrite || moreThanReads;
+        return !readOnly && (readsMayWrite || moreThanReads);
     }
 
     /** Whether any statement was more than a plain read. */
     boolean didMoreThanRead() {
-        return moreThanReads;
+        return !readOnly && moreThanReads;
     }
 
     /** The error at which the server rolled back all the work; null if there was none. */

@@ -93,6 +93,14 @@ final class MySqlChecks implements VendorDialect {
     }
 
     @Override
+    public boolean isReadOnly(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT @@transaction_read_only")) {
+            return row.next() && row.getBoolean(1);
+        }
+    }
+
+    @Override
     public String privileges(String user) {
         return "GRANT XA_RECOVER_ADMIN ON *.* TO " + user + ". Without that privilege it can take part in local mode:"
                 + " mode(Mode.LOCAL) on the builder, or nemcon.datasource.NAME.mode=local in Spring Boot";

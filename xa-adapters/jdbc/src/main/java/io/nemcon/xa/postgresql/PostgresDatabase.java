@@ -259,11 +259,6 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
     }
 
     @Override
-    public boolean allowsReadOnlyBranches() {
-        return true;
-    }
-
-    @Override
     public void useAlone(Connection connection) throws SQLException {
         connection.setAutoCommit(true);
     }

@@ -155,11 +155,6 @@ final class PostgresUndoDatabase implements AdaptedDatabase, ChangingServer {
     }
 
     @Override
-    public boolean allowsReadOnlyBranches() {
-        return true;
-    }
-
-    @Override
     public void useAlone(Connection connection) throws SQLException {
         settler.settle();
         plain.useAlone(connection);

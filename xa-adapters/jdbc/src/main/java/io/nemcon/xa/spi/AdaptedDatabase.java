@@ -38,11 +38,6 @@ public interface AdaptedDatabase {
         return false;
     }
 
-    /** Whether a branch may run on a read-only connection. It may not if its vote has to write a row there. */
-    default boolean allowsReadOnlyBranches() {
-        return false;
-    }
-
     /** Puts a connection of the pool into auto-commit mode, for use outside of transactions. */
     void useAlone(Connection connection) throws SQLException;
 

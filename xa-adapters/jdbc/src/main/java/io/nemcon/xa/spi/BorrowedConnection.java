@@ -44,6 +44,11 @@ public final class BorrowedConnection {
         }
     }
 
+    /** Whether the pool makes all its connections read-only. */
+    public boolean hasReadOnlyPool() {
+        return pool.isReadOnly();
+    }
+
     /** Whether its thread can begin another call while it waits for the database. */
     public boolean overlaps() {
         return OverlappingSockets.areUsedIn(pool);

@@ -89,6 +89,11 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
     }
 
     @Override
+    public boolean isReadOnly() {
+        return session.isReadOnly();
+    }
+
+    @Override
     public Optional<String> obstacle() {
         return Optional.ofNullable(session.trouble());
     }

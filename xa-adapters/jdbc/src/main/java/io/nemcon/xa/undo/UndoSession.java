@@ -19,6 +19,11 @@ public interface UndoSession {
 
     boolean mayHaveWritten();
 
+    /** See {@link io.nemcon.xa.engine.LocalTransaction#isReadOnly}. */
+    default boolean isReadOnly() {
+        return false;
+    }
+
     /** Says in words why the work can't be committed; null if it can. */
     @Nullable
     String trouble();

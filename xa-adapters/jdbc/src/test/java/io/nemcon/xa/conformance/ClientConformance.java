@@ -2,6 +2,7 @@ package io.nemcon.xa.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.DecidedBy;
@@ -177,6 +178,60 @@ public abstract class ClientConformance extends Conformance {
         transaction.commit();
 
         assertThat(balance(1)).isEqualTo(90);
+    }
+
+    @Test
+    void theSettingsOfAReadOnlyTransactionRefuseAWriteExactlyWhereAPlainConnectionDoes() throws Exception {
+        require(Trait.ISOLATION_OF_DATA_SOURCE, "its driver sets the level and the access mode of each branch");
+        NemconDataSource orders = open(ofClient("orders", database.url()).maximumPoolSize(1));
+        NemconDataSource stock = open(ofClient("stock", database.url()).maximumPoolSize(1));
+        String deposit = "update account set balance = balance + 10 where id = 2";
+        boolean refused;
+        try (Connection plain = orders.getConnection();
+                Statement statement = plain.createStatement()) {
+            plain.setReadOnly(true);
+            plain.setAutoCommit(false);
+            refused = catchThrowable(() -> statement.executeUpdate(WITHDRAW_TEN)) != null;
+            plain.rollback();
+        }
+
+        beginWithSettings(BranchSettings.DEFAULT_ISOLATION, true);
+        assertThat(catchThrowable(() -> update(orders, WITHDRAW_TEN)) != null).isEqualTo(refused);
+        assertThat(catchThrowable(() -> update(stock, deposit)) != null).isEqualTo(refused);
+        if (refused && can(Trait.FAILED_STATEMENT_ENDS_WORK)) {
+            transaction.rollback();
+        } else {
+            transaction.commit();
+        }
+
+        assertThat(List.of(balance(1), balance(2))).isEqualTo(refused ? List.of(100L, 100L) : List.of(90L, 110L));
+        transaction.begin();
+        update(orders, WITHDRAW_TEN);
+        update(stock, deposit);
+        transaction.commit();
+        assertThat(balance(1)).isEqualTo(refused ? 90 : 80);
+    }
+
+    @Test
+    void theSettingsOfATransactionDecideWhetherItSeesLaterCommits() throws Exception {
+        require(Trait.ISOLATION_OF_DATA_SOURCE, "its driver sets the level of each branch");
+        require(Trait.READS_DO_NOT_WAIT, "a reader's locks would keep the other writer waiting");
+        NemconDataSource orders = open(ofClient("orders", database.url()).maximumPoolSize(1));
+        boolean usually = seesLaterCommits(orders, BranchSettings.DEFAULT_ISOLATION);
+
+        int other = usually ? Connection.TRANSACTION_REPEATABLE_READ : Connection.TRANSACTION_READ_COMMITTED;
+        assertThat(seesLaterCommits(orders, other)).isEqualTo(!usually);
+        assertThat(seesLaterCommits(orders, BranchSettings.DEFAULT_ISOLATION)).isEqualTo(usually);
+    }
+
+    private boolean seesLaterCommits(NemconDataSource source, int isolation) throws Exception {
+        beginWithSettings(isolation, false);
+        String before = query(source, "select balance from account where id = 2");
+        execute("update account set balance = balance + 1 where id = 2");
+        String after = query(source, "select balance from account where id = 2");
+        update(source, WITHDRAW_TEN);
+        transaction.commit();
+        return !before.equals(after);
     }
 
     @Test
