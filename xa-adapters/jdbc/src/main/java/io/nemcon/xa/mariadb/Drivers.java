@@ -2,6 +2,7 @@ package io.nemcon.xa.mariadb;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells MariaDB's driver from MySQL Connector/J, over which undo mode runs too. Code that is shared by both must not
@@ -17,6 +18,15 @@ final class Drivers {
 
     static boolean isMariaDb(Connection own) {
         return own.getClass().getName().startsWith("org.mariadb.");
+    }
+
+    /** Returns the current database as the driver knows it, without asking the server; null if it knows none. */
+    static @Nullable String databaseOf(Connection own) throws SQLException {
+        if (isMariaDb(own)) {
+            return ((org.mariadb.jdbc.Connection) own).getContext().getDatabase();
+        }
+        String catalog = own.getCatalog();
+        return catalog == null ? own.getSchema() : catalog; // by its option databaseTerm
     }
 
     /** Returns the driver's own connection beneath that of a pool. */

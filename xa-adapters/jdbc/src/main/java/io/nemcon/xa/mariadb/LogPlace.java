@@ -24,6 +24,11 @@ final class LogPlace {
         told = now;
     }
 
+    /** Returns the database's name; empty if the URL names none. */
+    String database() {
+        return database;
+    }
+
     /** Returns the database's name, followed by a dot. */
     String prefix() {
         return prefix;

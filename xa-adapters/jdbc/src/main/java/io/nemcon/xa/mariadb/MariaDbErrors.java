@@ -25,6 +25,7 @@ final class MariaDbErrors {
     static final int WAITED_TOO_LONG = 1205;
     static final int DEADLOCK = 1213;
     static final int PRIVILEGE_MISSING = 1227;
+    static final int NOT_SUPPORTED = 1235;
     static final int READ_ONLY = 1290;
     static final int NO_SUCH_ROUTINE = 1305;
     static final int ROUTINE_REFUSED = 1370;

@@ -94,7 +94,8 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
                     readOnlyHint.isEnforced(context, borrowed),
                     readsMayWrite,
                     this::beforeDecidedRows,
-                    log.newTables());
+                    log.newTables(),
+                    new OtherDatabases(connection, place.database()));
             MariaDbUndoSession session = new MariaDbUndoSession(
                     id,
                     connection,

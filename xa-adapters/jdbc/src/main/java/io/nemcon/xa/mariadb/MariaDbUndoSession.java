@@ -167,6 +167,9 @@ final class MariaDbUndoSession implements UndoSession {
             endedReadOnly();
             return;
         }
+        if (!decided) {
+            work.requireUndoable();
+        }
         answers.set();
         int how = decided ? DECIDED : triggersCount && work.isPlain() ? COUNTED : VOTED;
         String vote = vote(branch, how);

@@ -41,6 +41,8 @@ final class MariaDbWork implements WorkListener {
     private final boolean readOnly;
     private final boolean readsMayWrite;
     private final NewTables newTables;
+    /** Null unless the branch is in undo mode. */
+    private final @Nullable OtherDatabases otherDatabases;
 
     /** Whether a query has named a new table, which an updatable result set could then change without any text. */
     private volatile boolean readsNewTable;
@@ -56,11 +58,17 @@ final class MariaDbWork implements WorkListener {
      * @param readsMayWrite whether even a plain SELECT may write in this database
      */
     MariaDbWork(boolean readOnly, boolean readsMayWrite) {
-        this(readOnly, readsMayWrite, null, NewTables.NONE);
+        this(readOnly, readsMayWrite, null, NewTables.NONE, null);
     }
 
     /** @param beforeDecidedRows called before a statement that reads a view of decided rows */
-    MariaDbWork(boolean readOnly, boolean readsMayWrite, @Nullable Runnable beforeDecidedRows, NewTables newTables) {
+    MariaDbWork(
+            boolean readOnly,
+            boolean readsMayWrite,
+            @Nullable Runnable beforeDecidedRows,
+            NewTables newTables,
+            @Nullable OtherDatabases otherDatabases) {
+        this.otherDatabases = otherDatabases;
         this.readOnly = readOnly;
         this.newTables = newTables;
         this.readsMayWrite = readsMayWrite;
@@ -135,6 +143,9 @@ final class MariaDbWork implements WorkListener {
         if (readsNewTable && text.sql().isEmpty() && !text.onlyReads()) {
             throw newTableRefusal();
         }
+        if (otherDatabases != null && !text.onlyReads()) {
+            otherDatabases.starting(text.sql());
+        }
         if (beforeDecidedRows == null) {
             return;
         }
@@ -177,6 +188,13 @@ final class MariaDbWork implements WorkListener {
         String state = error.getSQLState();
         return MariaDbErrors.is(error, MariaDbErrors.RECORD_CHANGED)
                 || (state != null && state.startsWith(ROLLED_BACK_CLASS));
+    }
+
+    /** Throws if some of the work is known to be beyond the reach of an undo. */
+    void requireUndoable() throws SQLException {
+        if (otherDatabases != null) {
+            otherDatabases.requireNoneWritten();
+        }
     }
 
     /** Whether anything was done at all. */

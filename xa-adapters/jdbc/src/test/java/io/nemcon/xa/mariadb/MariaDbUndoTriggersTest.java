@@ -1,6 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
@@ -113,6 +114,57 @@ class MariaDbUndoTriggersTest extends MariaDbUndoBank {
         assertThat(ask("select count(*) from entry"))
                 .as("a commit in one phase is never undone")
                 .isEqualTo("2");
+    }
+
+    @Test
+    void aTriggerThatNeedsTheApplicationsSessionIsFoundBeforeTheVote() throws Exception {
+        execute(
+                ENTRIES,
+                "insert into entry values (1, 1)",
+                "create table journal (id int auto_increment primary key, who varchar(20) not null)",
+                "create procedure sign_journal () insert into journal (who) values (@app_user)",
+                "create trigger signed after update on entry for each row call sign_journal()");
+        install();
+        NemconDataSource orders = open(builder("orders").maximumPoolSize(1));
+
+        assertThat(refusalOf(orders, "set @app_user = 'clerk'", "update entry set state = 2"))
+                .contains("signed", "'who' cannot be null");
+
+        assertThat(ask("select state from entry")).isEqualTo("1");
+        assertThat(query(orders, "select @app_user")).isEqualTo("clerk");
+    }
+
+    @Test
+    void aBranchThatWroteToAnotherDatabaseCannotPrepareButCommitsAlone() throws Exception {
+        NemconDataSource orders = watched(ENTRIES);
+        execute("create database audit", "create table audit.entry (id int primary key)");
+        try {
+            String home = ask("select database()");
+            assertThat(refusalOf(orders, WITHDRAW_TEN, "insert into audit.entry values (1)"))
+                    .contains("the database audit");
+            assertThat(refusalOf(orders, "use audit", "insert into entry values (1)", "use " + home))
+                    .contains("the database audit");
+            assertThat(ask("select count(*) from audit.entry")).isEqualTo("0");
+
+            Transaction alone = transactions.begin();
+            execute(orders, "insert into audit.entry values (1)");
+            ending(alone).commitOnePhase();
+            alone.branch("orders").release();
+            commit(voted(orders, "insert into entry select e.id, 1 from audit.entry e"));
+            assertThat(ask("select count(*) from entry")).isEqualTo("1");
+        } finally {
+            execute("drop database audit");
+        }
+    }
+
+    @Test
+    void aTriggerThatWritesToAnotherDatabaseIsRefusedAtTheInstallation() throws Exception {
+        execute(
+                ENTRIES,
+                "create procedure report () insert into audit.entry values (1)",
+                "create trigger reported after insert on entry for each row call report()");
+
+        assertThatThrownBy(this::install).hasMessageContaining("its trigger reported writes to the database audit");
     }
 
     @Test

@@ -1,12 +1,17 @@
 package io.nemcon.xa.mariadb.undo;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A trigger of the application.
@@ -15,8 +20,9 @@ import java.util.stream.Collectors;
  * @param event INSERT, UPDATE or DELETE
  * @param code its body in lower case, without comments and string literals
  * @param uses the tables, views and routines of the database whose names occur in the code
+ * @param withRoutines its code, followed by that of the routines which it calls, directly or through others
  */
-record AppTrigger(String name, String timing, String event, String code, Set<String> uses) {
+record AppTrigger(String name, String timing, String event, String code, Set<String> uses, String withRoutines) {
 
     /** Quoted names in the first group, which are kept, and then string literals and comments. */
     private static final Pattern NO_CODE =
@@ -30,16 +36,50 @@ record AppTrigger(String name, String timing, String event, String code, Set<Str
     private static final Pattern MAY_FAIL =
             Pattern.compile("\\b(?:signal|call|update|delete|select)\\b|\\.\\s*[\\w$`]+\\s*\\(");
 
+    private static final Pattern SESSION_VARIABLE = Pattern.compile("(?<![@\\w`])@(?!nemcon_)(?:[\\w$.]+|`[^`]+`)");
+
     AppTrigger {
         uses = Set.copyOf(uses);
     }
 
-    /** @param objects the names of the database's tables, views and routines */
-    static AppTrigger of(String name, String timing, String event, String body, Collection<String> objects) {
-        String code = NO_CODE.matcher(body.toLowerCase(Locale.ROOT))
-                .replaceAll(found -> found.group(1) == null ? " " : Matcher.quoteReplacement(found.group(1)));
+    /**
+     * @param objects the names of the database's tables, views and routines
+     * @param routines the definitions of its routines, by name
+     */
+    static AppTrigger of(
+            String name,
+            String timing,
+            String event,
+            String body,
+            Collection<String> objects,
+            Map<String, String> routines) {
+        String code = codeOf(body);
         Set<String> uses = objects.stream().filter(one -> names(code, one)).collect(Collectors.toSet());
-        return new AppTrigger(name, timing, event, code, uses);
+        return new AppTrigger(name, timing, event, code, uses, withRoutines(code, routines));
+    }
+
+    private static String codeOf(String body) {
+        return NO_CODE.matcher(body.toLowerCase(Locale.ROOT))
+                .replaceAll(found -> found.group(1) == null ? " " : Matcher.quoteReplacement(found.group(1)));
+    }
+
+    private static String withRoutines(String code, Map<String, String> routines) {
+        List<String> reached = new ArrayList<>(List.of(code));
+        Set<String> seen = new HashSet<>();
+        for (int i = 0; i < reached.size(); i++) {
+            String caller = reached.get(i);
+            routines.forEach((routine, definition) -> {
+                if (names(caller, routine) && seen.add(routine)) {
+                    reached.add(codeOf(definition));
+                }
+            });
+        }
+        return String.join(";\n", reached);
+    }
+
+    /** Returns the user variables that it names. The session that runs an undo may have none of them. */
+    Stream<String> sessionVariables() {
+        return SESSION_VARIABLE.matcher(withRoutines).results().map(MatchResult::group);
     }
 
     private static boolean names(String code, String object) {
@@ -52,7 +92,7 @@ record AppTrigger(String name, String timing, String event, String code, Set<Str
 
     /**
      * Whether this trigger may make an undo fail. It can't if it skips its work then, or if it only sets columns of its
-     * own row and appends to journals. In doubt the answer is yes, which costs a rehearsal and refuses nothing.
+     * own row and appends to journals what does not come from the session. In doubt the answer is yes, which costs a rehearsal and refuses nothing.
      *
      * @param guarded all guarded tables
      */
@@ -61,6 +101,7 @@ record AppTrigger(String name, String timing, String event, String code, Set<Str
             return false;
         }
         return MAY_FAIL.matcher(code).find()
+                || !uses.isEmpty() && sessionVariables().findAny().isPresent()
                 || !uses.stream().allMatch(used -> guarded.stream()
                         .anyMatch(table -> table.name().equals(used) && isJournal(table)));
     }

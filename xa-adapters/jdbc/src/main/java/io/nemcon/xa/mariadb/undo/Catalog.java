@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -27,6 +28,7 @@ final class Catalog {
     /** The names of tables, views and routines; read when the first trigger of the application is. */
     private @Nullable List<String> objects;
 
+    private @Nullable Map<String, String> routines;
     /** All foreign keys; read once, because the server opens every table to find those that refer to one. */
     private @Nullable List<Reference> references;
 
@@ -276,7 +278,8 @@ final class Catalog {
                 "SELECT TRIGGER_NAME, ACTION_TIMING, EVENT_MANIPULATION, ACTION_STATEMENT FROM information_schema.TRIGGERS"
                         + " WHERE TRIGGER_SCHEMA = DATABASE() AND EVENT_OBJECT_TABLE = ? AND TRIGGER_NAME NOT LIKE"
                         + " 'nemcon\\\\_%' ORDER BY ACTION_ORDER",
-                row -> AppTrigger.of(row.getString(1), row.getString(2), row.getString(3), row.getString(4), objects()),
+                row -> AppTrigger.of(
+                        row.getString(1), row.getString(2), row.getString(3), row.getString(4), objects(), routines()),
                 table);
     }
 
@@ -285,10 +288,21 @@ final class Catalog {
             objects = new ArrayList<>(query(
                     "SELECT TABLE_NAME FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE()",
                     row -> row.getString(1)));
-            objects.addAll(query(
-                    "SELECT ROUTINE_NAME FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA = DATABASE()",
-                    row -> row.getString(1)));
+            objects.addAll(routines().keySet());
         }
         return objects;
+    }
+
+    /** Returns the definitions of the application's routines, by name. Those that this user may not read are empty. */
+    Map<String, String> routines() throws SQLException {
+        if (routines == null) {
+            Map<String, String> read = new TreeMap<>();
+            query(
+                    "SELECT ROUTINE_NAME, IFNULL(ROUTINE_DEFINITION, '') FROM information_schema.ROUTINES"
+                            + " WHERE ROUTINE_SCHEMA = DATABASE() AND ROUTINE_NAME NOT LIKE 'nemcon\\\\_%'",
+                    row -> read.merge(row.getString(1), row.getString(2), (one, other) -> one + ";\n" + other));
+            routines = read;
+        }
+        return routines;
     }
 }

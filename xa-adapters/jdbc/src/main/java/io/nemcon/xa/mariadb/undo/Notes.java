@@ -3,6 +3,7 @@ package io.nemcon.xa.mariadb.undo;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Notes for the DBA, shown before an installation is run. */
@@ -19,6 +20,15 @@ final class Notes {
         return "table " + table.name() + " is left out: it has no primary key, so "
                 + (redoOnly ? "the redo log lacks its changes" : "transactions in undo mode can't write to it")
                 + "; ALTER TABLE " + table.quoted() + " ADD PRIMARY KEY (...), and install again";
+    }
+
+    /** Names the routines that write to other databases. A branch that calls one does not show that in its SQL. */
+    static List<String> ofRoutines(String database, Map<String, String> routines) {
+        List<String> notes = new ArrayList<>();
+        routines.forEach((name, definition) -> WriteTargets.otherThan(database, database, definition)
+                .ifPresent(other -> notes.add("the routine " + name + " writes to the database " + other
+                        + ", where nothing can be undone: do not call it in a transaction over several databases")));
+        return notes;
     }
 
     static List<String> of(Catalog catalog, List<WatchedTable> tables) throws SQLException {

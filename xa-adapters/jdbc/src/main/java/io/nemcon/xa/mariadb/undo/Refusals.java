@@ -82,6 +82,23 @@ final class Refusals {
                 .toList();
     }
 
+    /** Triggers of these tables that write to another database, themselves or through routines. */
+    static List<Difference> ofTriggers(String database, List<WatchedTable> tables) {
+        List<Difference> refusals = new ArrayList<>();
+        for (WatchedTable table : tables) {
+            for (AppTrigger trigger : table.triggers()) {
+                WriteTargets.otherThan(database, database, trigger.withRoutines())
+                        .ifPresent(other -> refusals.add(new Difference(
+                                table.name(),
+                                "its trigger " + trigger.name() + " writes to the database " + other
+                                        + ", where nothing can be undone",
+                                "move the table that it writes to into " + database + ", or leave " + table.name()
+                                        + " out")));
+            }
+        }
+        return refusals;
+    }
+
     private static boolean isSetByServer(WatchedTable parent, Reference reference) {
         return reference.parentColumns().stream()
                 .map(parent::column)

@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * SQL by which a branch tries its own undo before it votes, if that undo would fire a trigger of the application that
  * may fail: one that keeps a table append-only, for example. The attempt is rolled back to a savepoint. If it fails,
- * the branch votes no while its work can still be rolled back by the server.
+ * the branch votes no while its work can still be rolled back by the server. The user variables that such triggers name
+ * are NULL meanwhile, as they are in the session of an agent.
  */
 final class Rehearsal {
 
@@ -24,8 +25,23 @@ final class Rehearsal {
 
     /** Returns the part of the vote. A branch that commits in one phase is never undone, and needs no rehearsal. */
     static String inVote(List<WatchedTable> all) {
-        if (all.stream().flatMap(table -> table.triggers().stream()).noneMatch(trigger -> trigger.mayFailUndo(all))) {
+        List<AppTrigger> mayFail = all.stream()
+                .flatMap(table -> table.triggers().stream())
+                .filter(trigger -> trigger.mayFailUndo(all))
+                .toList();
+        if (mayFail.isEmpty()) {
             return "";
+        }
+        StringBuilder hide = new StringBuilder();
+        StringBuilder restore = new StringBuilder();
+        List<String> variables = mayFail.stream()
+                .flatMap(AppTrigger::sessionVariables)
+                .distinct()
+                .sorted()
+                .toList();
+        for (int i = 0; i < variables.size(); i++) {
+            hide.append("SET @nemcon_saved_%d = %2$s; SET %2$s = NULL; ".formatted(i, variables.get(i)));
+            restore.append(" SET %2$s = @nemcon_saved_%1$d;".formatted(i, variables.get(i)));
         }
         return """
 
@@ -34,12 +50,12 @@ final class Rehearsal {
                   IF how <> 1 THEN
                     BEGIN
                       DECLARE unused LONGTEXT CHARACTER SET utf8mb4;
-                      DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ROLLBACK; RESIGNAL; END;
-                      SAVEPOINT nemcon_rehearsal;
+                      DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ROLLBACK;%2$s RESIGNAL; END;
+                      %1$sSAVEPOINT nemcon_rehearsal;
                       CALL nemcon_restore(me, me, FALSE, unused);
-                      ROLLBACK TO SAVEPOINT nemcon_rehearsal;
+                      ROLLBACK TO SAVEPOINT nemcon_rehearsal;%2$s
                     END;
                   END IF;
-                END IF;""".replace("\n", "\n  ");
+                END IF;""".formatted(hide, restore).replace("\n", "\n  ");
     }
 }

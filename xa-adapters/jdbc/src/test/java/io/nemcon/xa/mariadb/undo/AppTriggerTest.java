@@ -3,6 +3,7 @@ package io.nemcon.xa.mariadb.undo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Which triggers of the application make a branch rehearse its undo. */
@@ -19,7 +20,8 @@ class AppTriggerTest {
     }
 
     private static boolean mayFail(String body) {
-        return AppTrigger.of("trigger", "AFTER", "UPDATE", body, OBJECTS).mayFailUndo(GUARDED);
+        return AppTrigger.of("trigger", "AFTER", "UPDATE", body, OBJECTS, Map.of())
+                .mayFailUndo(GUARDED);
     }
 
     @Test
@@ -37,6 +39,7 @@ class AppTriggerTest {
                         "begin /* it's final */ signal sqlstate '45000'; end",
                         "insert into Mirror values (new.id)",
                         "insert into unguarded values (new.id)",
+                        "insert into journal (who) values (@app_user)",
                         "update journal set n = n - 1",
                         "set new.n = checked(new.n)",
                         "set new.n = other.limited(new.n)",

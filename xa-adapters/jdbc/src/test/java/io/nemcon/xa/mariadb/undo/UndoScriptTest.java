@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -60,7 +61,8 @@ class UndoScriptTest {
                     List.of(key("PRIMARY", 1, ID)),
                     List.of(OWNED),
                     List.of(),
-                    List.of(AppTrigger.of("stamp", "BEFORE", "UPDATE", "call stamp(new.changed)", List.of("stamp")))));
+                    List.of(AppTrigger.of(
+                            "stamp", "BEFORE", "UPDATE", "call stamp(new.changed)", List.of("stamp"), Map.of()))));
 
     @Test
     void whatMariaDbGetsIsWhatWasProved() throws Exception {
