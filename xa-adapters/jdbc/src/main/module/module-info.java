@@ -29,12 +29,17 @@ module io.nemcon.xa {
             com.h2database;
 
     uses io.nemcon.xa.spi.DatabaseAdapter;
+    uses io.nemcon.xa.undo.install.ScriptFormat;
 
     provides io.nemcon.agent.ResourceAdapter with
             io.nemcon.xa.DatabaseResourceAdapter;
     provides io.nemcon.xa.spi.DatabaseAdapter with
             io.nemcon.xa.postgresql.PostgresAdapter,
             io.nemcon.xa.h2.H2Adapter,
+            io.nemcon.xa.mariadb.MariaDbAdapter,
+            io.nemcon.xa.mysql.MySqlAdapter;
+    provides io.nemcon.xa.undo.install.ScriptFormat with
+            io.nemcon.xa.postgresql.PostgresAdapter,
             io.nemcon.xa.mariadb.MariaDbAdapter,
             io.nemcon.xa.mysql.MySqlAdapter;
 }

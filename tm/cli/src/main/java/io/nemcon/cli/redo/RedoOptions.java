@@ -9,6 +9,7 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.xa.redo.Redo;
 import io.nemcon.xa.redo.file.RedoFiles;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;
 import java.io.IOException;
@@ -107,7 +108,8 @@ final class RedoOptions {
         AdapterSettings settings = login.settings(Mode.UNDO, TIMEOUT);
         try {
             return new Redo(
-                    Connecting.connect(settings.url(), settings.driverProperties(), TIMEOUT.toMillis()),
+                    Connecting.connect(
+                            Adapters.urlForDriver(settings.url()), settings.driverProperties(), TIMEOUT.toMillis()),
                     settings.url());
         } catch (SQLException e) {
             if (CommandAnswer.isSilent(e)) {

@@ -1,5 +1,7 @@
 package io.nemcon.xa.h2;
 
+import io.nemcon.xa.local.LocalDialect;
+import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DatabaseAdapter;
@@ -8,9 +10,10 @@ import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.UndoExaminee;
 import io.nemcon.xa.undo.install.UndoSchema;
 import java.sql.SQLException;
+import java.util.Locale;
 
 /** Adapter for H2: embedded, in memory or as a server. */
-public final class H2Adapter implements DatabaseAdapter {
+public final class H2Adapter implements DatabaseAdapter, RedoDialect.Provider, LocalDialect {
 
     @Override
     public boolean accepts(String url) {
@@ -43,5 +46,26 @@ public final class H2Adapter implements DatabaseAdapter {
     @Override
     public UndoSchema undoSchema() {
         return new H2UndoSchema();
+    }
+
+    @Override
+    public RedoDialect redoDialect() {
+        return new H2Redo();
+    }
+
+    @Override
+    public String productName() {
+        return "H2";
+    }
+
+    @Override
+    public String localLimits(String url) {
+        boolean writesLate = accepts(url)
+                && !url.startsWith("jdbc:h2:mem:")
+                && !url.toUpperCase(Locale.ROOT).contains(";WRITE_DELAY=0");
+        return writesLate
+                ? "H2 writes a commit to its file half a second later: append ;WRITE_DELAY=0 to the URL, or it may lose a"
+                        + " decision when its process is killed, which the other databases have carried out by then."
+                : "";
     }
 }

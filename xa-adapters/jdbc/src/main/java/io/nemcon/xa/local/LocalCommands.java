@@ -11,7 +11,6 @@ import io.nemcon.xa.engine.BranchStatus;
 import io.nemcon.xa.engine.Inspector;
 import io.nemcon.xa.engine.LastResourcePort;
 import io.nemcon.xa.handle.WorkGate;
-import io.nemcon.xa.postgresql.PlainPostgresNumbers;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.DriverCalls;
@@ -48,7 +47,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     private final LocalWork work;
     private final SharedConnection other;
     private final Decision decision;
-    private final @Nullable PlainPostgresNumbers numbers;
+    private final @Nullable TransactionNumbers numbers;
     private Witness decidedBy = Witness.NONE;
     /** Whether the deciding COMMIT was sent, and answered by an error. */
     private boolean decisionFailed;
@@ -67,7 +66,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
             LocalWork work,
             SharedConnection other,
             Decision decision,
-            @Nullable PlainPostgresNumbers numbers) {
+            @Nullable TransactionNumbers numbers) {
         this.numbers = numbers;
         this.id = id;
         this.settings = settings;
@@ -157,7 +156,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     public Witness decide(List<DecidedBranch> prepared) throws SQLException {
         limitAnswers();
         decision.store(prepared);
-        PlainPostgresNumbers.Insert numbered = numbers == null ? null : numbers.insert();
+        TransactionNumbers.Insert numbered = numbers == null ? null : numbers.insert();
         try {
             DriverCalls.run(() -> insertDecision(numbered));
         } catch (SQLException e) {
@@ -177,7 +176,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         return decidedBy;
     }
 
-    private void insertDecision(PlainPostgresNumbers.@Nullable Insert numbered) throws SQLException {
+    private void insertDecision(TransactionNumbers.@Nullable Insert numbered) throws SQLException {
         String sql = numbered == null ? decision.insert() : decision.insert() + numbered.returning();
         try (PreparedStatement insert = connection.prepareStatement(sql)) {
             decision.bind(insert);
@@ -187,7 +186,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         }
     }
 
-    private boolean insertNumbered(PreparedStatement insert, PlainPostgresNumbers.Insert numbered) throws SQLException {
+    private boolean insertNumbered(PreparedStatement insert, TransactionNumbers.Insert numbered) throws SQLException {
         try (ResultSet row = insert.executeQuery()) {
             boolean inserted = row.next();
             decidedBy = inserted ? numbered.read(row) : Witness.NONE;

@@ -13,7 +13,6 @@ import io.nemcon.xa.decision.Door;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.handle.WorkGate;
-import io.nemcon.xa.postgresql.PlainPostgresNumbers;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
@@ -24,7 +23,6 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -45,10 +43,6 @@ public final class LocalDatabase implements AdaptedDatabase {
     private static final String LIMITS =
             "A transaction can have only one database that can't prepare, beside others that can. A stored procedure that commits is not noticed.";
 
-    private static final String H2_IS_LATE =
-            " H2 writes a commit to its file half a second later: append ;WRITE_DELAY=0 to the URL, or it may lose a"
-                    + " decision when its process is killed, which the other databases have carried out by then.";
-
     private final AdapterSettings settings;
     private final @Nullable ReservingDataSource source;
     private final SharedConnection connection;
@@ -57,8 +51,9 @@ public final class LocalDatabase implements AdaptedDatabase {
     private final Finding decidedBy;
 
     /** Null if the database has no transaction numbers that show a restore. */
-    private final @Nullable PlainPostgresNumbers numbers;
+    private final @Nullable TransactionNumbers numbers;
 
+    private final String limits;
     private final Decisions decisions;
 
     private LocalDatabase(
@@ -68,7 +63,9 @@ public final class LocalDatabase implements AdaptedDatabase {
             DecisionTable table,
             boolean definitionsCommit,
             Finding decidedBy,
-            @Nullable PlainPostgresNumbers numbers) {
+            @Nullable TransactionNumbers numbers,
+            String ownLimits) {
+        this.limits = (LIMITS + " " + ownLimits).strip();
         this.numbers = numbers;
         this.decidedBy = decidedBy;
         this.settings = settings;
@@ -97,7 +94,8 @@ public final class LocalDatabase implements AdaptedDatabase {
                 if (!facts.supportsTransactions()) {
                     throw new SQLException(facts.getDatabaseProductName() + " has no transactions", "0A000");
                 }
-                DecisionTable table = LocalTables.of(connection);
+                LocalDialect dialect = LocalDialect.of(connection);
+                DecisionTable table = dialect.decisionTable(connection);
                 return new LocalDatabase(
                         settings,
                         reserving,
@@ -105,7 +103,8 @@ public final class LocalDatabase implements AdaptedDatabase {
                         table,
                         facts.dataDefinitionCausesTransactionCommit(),
                         DecisionCheck.decidedBy(table, connection, true),
-                        PlainPostgresNumbers.of(settings.name(), connection));
+                        dialect.transactionNumbers(settings.name(), connection),
+                        dialect.localLimits(settings.url()));
             });
             if (reserving != null
                     && !reserving.hasAnother(settings.verifyTimeout().toMillis())) {
@@ -133,7 +132,7 @@ public final class LocalDatabase implements AdaptedDatabase {
         if (!connection.getMetaData().supportsTransactions()) {
             return List.of(Finding.problem("transactions", "this database has none", ""));
         }
-        DecisionTable table = LocalTables.of(connection);
+        DecisionTable table = LocalDialect.of(connection).decisionTable(connection);
         return List.of(
                 Finding.ok("transactions", "its own commit decides, beside databases that prepare"),
                 DecisionCheck.of(table, connection, settings.userInWords()),
@@ -197,13 +196,7 @@ public final class LocalDatabase implements AdaptedDatabase {
 
     @Override
     public String limits() {
-        return isLate(settings.url()) ? LIMITS + H2_IS_LATE : LIMITS;
-    }
-
-    private static boolean isLate(String url) {
-        return url.startsWith("jdbc:h2:")
-                && !url.startsWith("jdbc:h2:mem:")
-                && !url.toUpperCase(Locale.ROOT).contains(";WRITE_DELAY=0");
+        return limits;
     }
 
     @Override

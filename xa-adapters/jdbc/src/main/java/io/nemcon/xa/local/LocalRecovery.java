@@ -14,7 +14,6 @@ import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.SharedConnection;
-import io.nemcon.xa.postgresql.PlainPostgresNumbers;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.SQLException;
 import java.util.List;
@@ -32,7 +31,7 @@ final class LocalRecovery implements RecoverableResource {
     private final AgentsDecisions decisions;
 
     /** Null if the database has no transaction numbers that show a restore. */
-    private final @Nullable PlainPostgresNumbers numbers;
+    private final @Nullable TransactionNumbers numbers;
 
     private volatile boolean positionTold;
 
@@ -40,7 +39,7 @@ final class LocalRecovery implements RecoverableResource {
             AdapterSettings settings,
             SharedConnection connection,
             DecisionTable table,
-            @Nullable PlainPostgresNumbers numbers) {
+            @Nullable TransactionNumbers numbers) {
         this.numbers = numbers;
         this.settings = settings;
         this.connection = connection;

@@ -1,8 +1,8 @@
 package io.nemcon.xa.local;
 
+import io.nemcon.xa.handle.PlainReads;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
-import io.nemcon.xa.mariadb.MariaDbReads;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Set;
@@ -45,7 +45,7 @@ public final class LocalWork implements WorkListener {
     @Override
     public void starting(SqlText text) {
         any = true;
-        boolean reads = text.onlyReads() && (text.sql().isEmpty() || MariaDbReads.onlyReads(text.sql()));
+        boolean reads = text.onlyReads() && (text.sql().isEmpty() || PlainReads.onlyReads(text.sql()));
         if (!reads) {
             mayHaveWritten = true;
         }

@@ -1,17 +1,23 @@
 package io.nemcon.xa.mariadb;
 
+import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.local.LocalDialect;
+import io.nemcon.xa.mariadb.undo.BranchNumbers;
 import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
+import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.UndoExaminee;
+import io.nemcon.xa.undo.install.ScriptFormat;
 import io.nemcon.xa.undo.install.UndoSchema;
+import java.sql.Connection;
 import java.sql.SQLException;
 
 /** Adapter for MariaDB. The adapter for MySQL uses its undo mode too. */
-public final class MariaDbAdapter implements DatabaseAdapter {
+public final class MariaDbAdapter implements DatabaseAdapter, RedoDialect.Provider, LocalDialect, ScriptFormat {
 
     @Override
     public boolean accepts(String url) {
@@ -34,5 +40,25 @@ public final class MariaDbAdapter implements DatabaseAdapter {
     @Override
     public UndoSchema undoSchema() {
         return new MariaDbUndoSchema();
+    }
+
+    @Override
+    public boolean endsStatementsAtEachSemicolon() {
+        return true;
+    }
+
+    @Override
+    public RedoDialect redoDialect() {
+        return new MariaDbRedo(BranchNumbers.SEQUENCE);
+    }
+
+    @Override
+    public String productName() {
+        return "MariaDB";
+    }
+
+    @Override
+    public DecisionTable decisionTable(Connection connection) throws SQLException {
+        return new MariaDbDecisionTable(String.valueOf(connection.getCatalog()));
     }
 }

@@ -2,6 +2,7 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.redo.LeftReports;
+import io.nemcon.xa.redo.RedoCapture;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Trials;
 import java.sql.Connection;
@@ -15,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Knows whether changes of prepared branches are kept for a redo log here, as set up by
- * {@code nemcon undo install --capture redo}, and which SQL a branch needs for that. It is sent with other statements,
- * so it costs no message of its own. Thread-safe.
+ * {@code nemcon undo install --capture redo}, and which SQL a branch needs for that. On MariaDB it is sent with other
+ * statements, so it costs no message of its own. Thread-safe.
  */
-final class MariaDbKeeping {
+public final class MariaDbKeeping implements RedoCapture {
 
     private static final int CLEANED_AT_ONCE = 1_000;
 
@@ -31,7 +32,7 @@ final class MariaDbKeeping {
 
     private volatile boolean kept;
 
-    MariaDbKeeping(AdapterSettings settings) {
+    public MariaDbKeeping(AdapterSettings settings) {
         this.place = MariaDbUndoLog.placeOf(settings);
         this.question = "SELECT EXISTS (SELECT 1 FROM information_schema.ROUTINES WHERE ROUTINE_NAME = 'nemcon_keep'"
                 + " AND ROUTINE_SCHEMA = " + (place.isEmpty() ? "DATABASE()" : literal(place)) + ")";
@@ -43,8 +44,8 @@ final class MariaDbKeeping {
         return "'" + name.replace("\\", "\\\\").replace("'", "''") + "'";
     }
 
-    /** Whether changes are kept, as the newest connection found it. */
-    boolean isKept(Connection connection) throws SQLException {
+    @Override
+    public boolean isInstalled(Connection connection) throws SQLException {
         if (asked.putIfAbsent(connection, true) == null) {
             try (Statement statement = connection.createStatement();
                     ResultSet row = statement.executeQuery(question)) {
@@ -60,10 +61,8 @@ final class MariaDbKeeping {
      */
     @Nullable
     Words wordsOf(BranchId branch, Connection connection) throws SQLException {
-        return !Trials.isTrial(branch) && isKept(connection)
-                ? new Words(
-                        " CALL " + place + "nemcon_keep_begin();",
-                        "; CALL " + place + "nemcon_keep(" + MariaDbXid.pair(branch) + ")")
+        return !Trials.isTrial(branch) && isInstalled(connection)
+                ? new Words(" " + callBegin() + ";", "; " + callEnd(branch))
                 : null;
     }
 
@@ -75,13 +74,47 @@ final class MariaDbKeeping {
      */
     record Words(String begin, String end) {}
 
-    LeftReports reports() {
+    private String callBegin() {
+        return "CALL " + place + "nemcon_keep_begin()";
+    }
+
+    private String callEnd(BranchId branch) {
+        return "CALL " + place + "nemcon_keep(" + MariaDbXid.pair(branch) + ")";
+    }
+
+    @Override
+    public boolean begin(BranchId branch, Connection connection) throws SQLException {
+        boolean captured = wordsOf(branch, connection) != null;
+        if (captured) {
+            execute(connection, callBegin());
+        }
+        return captured;
+    }
+
+    @Override
+    public void end(BranchId branch, Connection connection) throws SQLException {
+        execute(connection, callEnd(branch));
+    }
+
+    @Override
+    public void discard(Connection connection) throws SQLException {
+        execute(connection, "SET @nemcon_keeps = NULL");
+    }
+
+    private static void execute(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    @Override
+    public LeftReports reports() {
         return reports;
     }
 
-    /** Removes some of what was kept. Returns whether there may be more. */
-    boolean tidy(Connection connection) throws SQLException {
-        if (!isKept(connection)) {
+    @Override
+    public boolean tidy(Connection connection) throws SQLException {
+        if (!isInstalled(connection)) {
             return false;
         }
         try (Statement statement = connection.createStatement();

@@ -239,7 +239,7 @@ final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
             Testimony testimony =
                     inspection.isPrepared(branch) ? Testimony.IN_PROGRESS : inspection.ask(table, branch, witness);
             boolean held = testimony == Testimony.COMMITTED
-                    && keeping.isKept(inspection.connection())
+                    && keeping.isInstalled(inspection.connection())
                     && keeping.reports().isHeldBack(inspection.connection(), branch);
             return held ? Testimony.IN_PROGRESS : testimony;
         });

@@ -7,7 +7,6 @@ import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.mariadb.undo.ServerKind;
-import io.nemcon.xa.redo.RedoSettings;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
@@ -70,10 +69,6 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     static MariaDbUndoDatabase check(AdapterSettings settings) throws SQLException {
         MariaDbFacts asked = MariaDbFacts.of(settings);
         asked.require(settings);
-        if (asked.isMySql() && RedoSettings.of(settings.properties()) != null) {
-            throw new SQLException(
-                    "resource " + settings.name() + ": there is no redo log for MySQL yet; leave redo.folder out");
-        }
         return new MariaDbUndoDatabase(settings, asked.readsMayWrite());
     }
 

@@ -1,5 +1,6 @@
 package io.nemcon.xa.mariadb;
 
+import io.nemcon.xa.handle.PlainReads;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
 import io.nemcon.xa.mariadb.undo.NewTables;
@@ -106,14 +107,14 @@ final class MariaDbWork implements WorkListener {
         if (!PLAIN.contains(firstWord) || hides(sql)) {
             plain = false;
         }
-        if (!sql.isEmpty() && !MariaDbReads.onlyReads(sql)) {
+        if (!sql.isEmpty() && !PlainReads.onlyReads(sql)) {
             moreThanReads = true;
         }
     }
 
     private void requireNoNewTable(String sql) throws SQLException {
         boolean named = newTables.isReachedByWriting(sql);
-        if (newTables.isReachedByCall(sql) || named && !MariaDbReads.onlyReads(sql)) {
+        if (newTables.isReachedByCall(sql) || named && !PlainReads.onlyReads(sql)) {
             throw newTableRefusal();
         }
         if (named) {

@@ -1,24 +1,30 @@
 package io.nemcon.xa.mysql;
 
 import io.nemcon.agent.internal.DriverObjects;
+import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.local.LocalDialect;
+import io.nemcon.xa.local.QualifiedTable;
 import io.nemcon.xa.mariadb.MariaDbAdapter;
+import io.nemcon.xa.mariadb.MariaDbKeeping;
 import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
-import io.nemcon.xa.redo.RedoSettings;
+import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.undo.install.ScriptFormat;
 import io.nemcon.xa.undo.install.UndoSchema;
 import io.nemcon.xa.vendor.VendorAdapter;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
 import javax.sql.XADataSource;
 
 /** Adapter for MySQL 8.0.30 and later. */
-public final class MySqlAdapter implements DatabaseAdapter {
+public final class MySqlAdapter implements DatabaseAdapter, RedoDialect.Provider, LocalDialect, ScriptFormat {
 
     /** The property that makes undo mode use Connector/J although MariaDB's driver is on the class path. */
     public static final String USE_CONNECTOR_J = "nemcon.useConnectorJ";
@@ -26,7 +32,7 @@ public final class MySqlAdapter implements DatabaseAdapter {
     private static final String XA_DATA_SOURCE = "com.mysql.cj.jdbc.MysqlXADataSource";
     private static final String MARIADB_DRIVER = "org.mariadb.jdbc.Driver";
 
-    private final DatabaseAdapter undoMode = new MariaDbAdapter();
+    private final MariaDbAdapter undoMode = new MariaDbAdapter();
 
     @Override
     public boolean accepts(String url) {
@@ -69,10 +75,6 @@ public final class MySqlAdapter implements DatabaseAdapter {
 
     /** Returns what rules these settings out before any connection is tried. */
     private static Optional<Finding> problem(AdapterSettings settings) {
-        if (RedoSettings.of(settings.properties()) != null) {
-            return Optional.of(
-                    Finding.problem("redo log", "there is no redo log for MySQL yet", "leave redo.folder out"));
-        }
         if (!MySqlUrls.namesOneServer(settings.url())) {
             return Optional.of(Finding.problem(
                     "one server",
@@ -102,7 +104,7 @@ public final class MySqlAdapter implements DatabaseAdapter {
     private static VendorAdapter twoPhase(AdapterSettings settings) {
         String url = MySqlUrls.forConnectorJ(settings.url(), settings.optionsOfDriver());
         XADataSource driver = DriverObjects.make(XADataSource.class, XA_DATA_SOURCE, url, Map.of());
-        return new VendorAdapter(new MySqlXaDataSource(driver), new MySqlChecks());
+        return new VendorAdapter(new MySqlXaDataSource(driver), new MySqlChecks(new MariaDbKeeping(settings)));
     }
 
     private static AdapterSettings forUndoMode(AdapterSettings settings) {
@@ -118,5 +120,25 @@ public final class MySqlAdapter implements DatabaseAdapter {
                 settings.answerTimeout(),
                 settings.onePhaseWitness(),
                 settings.login());
+    }
+
+    @Override
+    public boolean endsStatementsAtEachSemicolon() {
+        return true;
+    }
+
+    @Override
+    public RedoDialect redoDialect() {
+        return undoMode.redoDialect();
+    }
+
+    @Override
+    public String productName() {
+        return "MySQL";
+    }
+
+    @Override
+    public DecisionTable decisionTable(Connection connection) throws SQLException {
+        return new QualifiedTable(connection, connection.getCatalog());
     }
 }

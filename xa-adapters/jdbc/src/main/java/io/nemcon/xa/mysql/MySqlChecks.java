@@ -2,6 +2,7 @@ package io.nemcon.xa.mysql;
 
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.mariadb.undo.ServerKind;
+import io.nemcon.xa.redo.RedoCapture;
 import io.nemcon.xa.vendor.VendorDialect;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -62,6 +63,17 @@ final class MySqlChecks implements VendorDialect {
                             "sync_binlog is not 1; after a power failure the server may roll back what it has committed"
                                     + " or prepared",
                             "SET PERSIST sync_binlog = 1")));
+
+    private final RedoCapture redoCapture;
+
+    MySqlChecks(RedoCapture redoCapture) {
+        this.redoCapture = redoCapture;
+    }
+
+    @Override
+    public RedoCapture redoCapture() {
+        return redoCapture;
+    }
 
     @Override
     public List<Finding> check(Connection connection) throws SQLException {

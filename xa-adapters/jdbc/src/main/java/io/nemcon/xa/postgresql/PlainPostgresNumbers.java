@@ -3,6 +3,7 @@ package io.nemcon.xa.postgresql;
 import io.nemcon.agent.Position;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
+import io.nemcon.xa.local.TransactionNumbers;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * its id to the group, and a restarted server is compared with the highest one before new work begins, so a restore or
  * a lagging standby is noticed as it is for a database that is given by its URL. Thread-safe.
  */
-public final class PlainPostgresNumbers {
+final class PlainPostgresNumbers implements TransactionNumbers {
 
     private static final Logger LOG = LoggerFactory.getLogger(PlainPostgresNumbers.class);
 
@@ -30,25 +31,23 @@ public final class PlainPostgresNumbers {
     private volatile long timeline = PostgresTimelines.UNKNOWN;
 
     /** The insert of one decision, which returns its transaction id and its position in the log. */
-    public final class Insert {
+    private final class NumberedInsert implements Insert {
 
         private final NewestCommit.OfBranch newest = newestCommit.ofBranch(timeline);
         private @Nullable String position;
 
-        private Insert() {}
-
-        /** Returns what is appended to its SQL. */
+        @Override
         public String returning() {
             return " returning pg_catalog.txid_current(), " + newest.expression();
         }
 
-        /** Reads the row that it has returned, and returns the witness of the decision. */
+        @Override
         public Witness read(ResultSet row) throws SQLException {
             position = row.getString(2);
             return stranger ? Witness.NONE : new Witness(Long.toString(row.getLong(1)));
         }
 
-        /** Called when its transaction is committed. */
+        @Override
         public void committed() {
             newest.committed(stranger ? null : position);
         }
@@ -58,14 +57,12 @@ public final class PlainPostgresNumbers {
         this.resource = resource;
     }
 
-    /** Returns null if the connection, which is in auto-commit mode, leads to no PostgreSQL that tells its history. */
-    public static @Nullable PlainPostgresNumbers of(ResourceName resource, Connection connection) throws SQLException {
-        boolean tells = connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")
-                && !PostgresServerState.of(connection, false).run().isEmpty();
-        return tells ? new PlainPostgresNumbers(resource) : null;
+    /** Returns null if the server does not tell its history. The connection is in auto-commit mode. */
+    static @Nullable PlainPostgresNumbers of(ResourceName resource, Connection connection) throws SQLException {
+        return PostgresServerState.of(connection, false).run().isEmpty() ? null : new PlainPostgresNumbers(resource);
     }
 
-    /** See {@link io.nemcon.xa.spi.AdaptedDatabase#lifeOf}. */
+    @Override
     public String lifeOf(Connection pooled) throws SQLException {
         String question =
                 "select pg_postmaster_start_time()::text, " + PostgresTimelines.TIMELINE + ", " + NewestCommit.ALLOWED;
@@ -74,12 +71,12 @@ public final class PlainPostgresNumbers {
         return answer[0] + " " + answer[1];
     }
 
-    /** Begins the insert of a decision. */
+    @Override
     public Insert insert() {
-        return new Insert();
+        return new NumberedInsert();
     }
 
-    /** See {@link io.nemcon.xa.spi.AdaptedDatabase#whereaboutsOf}. */
+    @Override
     public Position<SQLException> whereaboutsOf(Connection connection) {
         PostgresIdentity.Answers server = question -> {
             boolean autoCommit = connection.getAutoCommit();
@@ -131,6 +128,7 @@ public final class PlainPostgresNumbers {
     }
 
     /** A data source of the application is not refused for being another database, as tests often use a new one. */
+    @Override
     public boolean goesOnAsStranger(String why) {
         if (!stranger) {
             stranger = true;

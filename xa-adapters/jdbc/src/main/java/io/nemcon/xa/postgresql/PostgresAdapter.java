@@ -1,17 +1,25 @@
 package io.nemcon.xa.postgresql;
 
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.local.LocalDialect;
+import io.nemcon.xa.local.TransactionNumbers;
 import io.nemcon.xa.postgresql.undo.PostgresUndoSchema;
+import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.UndoExaminee;
+import io.nemcon.xa.undo.install.ScriptFormat;
 import io.nemcon.xa.undo.install.UndoSchema;
+import java.sql.Connection;
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 
 /** Adapter for PostgreSQL, and for what speaks its protocol and has its two-phase commit. */
-public final class PostgresAdapter implements DatabaseAdapter {
+public final class PostgresAdapter implements DatabaseAdapter, RedoDialect.Provider, LocalDialect, ScriptFormat {
 
     @Override
     public boolean accepts(String url) {
@@ -39,5 +47,31 @@ public final class PostgresAdapter implements DatabaseAdapter {
     @Override
     public UndoSchema undoSchema() {
         return new PostgresUndoSchema();
+    }
+
+    @Override
+    public String frame(String statements) {
+        return "\\set ON_ERROR_STOP on\nBEGIN;\n" + statements + "\nCOMMIT;\n";
+    }
+
+    @Override
+    public RedoDialect redoDialect() {
+        return new PostgresRedo();
+    }
+
+    @Override
+    public String productName() {
+        return "PostgreSQL";
+    }
+
+    @Override
+    public DecisionTable decisionTable(Connection connection) {
+        return PostgresDecisionTable.overPlainJdbc();
+    }
+
+    @Override
+    public @Nullable TransactionNumbers transactionNumbers(ResourceName resource, Connection connection)
+            throws SQLException {
+        return PlainPostgresNumbers.of(resource, connection);
     }
 }

@@ -31,7 +31,7 @@ public final class LeftReports {
     private volatile long askedNanos = System.nanoTime() - ASK_EVERY_NANOS;
 
     public LeftReports(String url) {
-        this.dialect = RedoDialects.of(url);
+        this.dialect = RedoDialect.of(url);
     }
 
     /**

@@ -87,7 +87,7 @@ public final class Redo implements AutoCloseable {
      * @throws SQLException if that database has no undo log of Nemcon's, or there is no redo log for its kind
      */
     public Redo(Connection connection, String url) throws SQLException {
-        RedoDialect known = RedoDialects.of(url);
+        RedoDialect known = RedoDialect.of(url);
         if (known == null) {
             throw new SQLException("redo logs are not supported for this database");
         }
@@ -97,7 +97,7 @@ public final class Redo implements AutoCloseable {
                             + " session; name the server itself in the URL",
                     "0A000");
         }
-        this.dialect = known;
+        this.dialect = known.forServer(connection);
         this.connection = connection;
         for (String statement : known.setUp()) {
             execute(statement);

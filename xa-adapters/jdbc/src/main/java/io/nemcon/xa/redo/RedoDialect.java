@@ -1,7 +1,8 @@
 package io.nemcon.xa.redo;
 
-import io.nemcon.xa.redo.RowWriter.UnfitTableException;
+import io.nemcon.xa.redo.TargetTable.UnfitTableException;
 import io.nemcon.xa.redo.file.ChangedTable;
+import io.nemcon.xa.spi.Adapters;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -12,10 +13,22 @@ import org.jspecify.annotations.Nullable;
  * The SQL of a redo log for one kind of database. A value is kept as text from which the same database makes exactly
  * that value again. Thread-safe.
  */
-interface RedoDialect {
+public interface RedoDialect {
 
-    /** Whether this dialect is for databases with this JDBC URL. */
-    boolean accepts(String url);
+    /** Implemented by the {@link io.nemcon.xa.spi.DatabaseAdapter} of a database that can have a redo log. */
+    interface Provider {
+        RedoDialect redoDialect();
+    }
+
+    /** Returns the dialect for a URL; null if there is none. */
+    static @Nullable RedoDialect of(String url) {
+        return Adapters.forUrl(url) instanceof Provider adapter ? adapter.redoDialect() : null;
+    }
+
+    /** Returns the dialect that puts changes back over this connection, where one URL may lead to different servers. */
+    default RedoDialect forServer(Connection connection) throws SQLException {
+        return this;
+    }
 
     /** Statements to run once over each connection. After them the text of a value depends on nothing but the value. */
     List<String> setUp();

@@ -28,7 +28,7 @@ public final class RedoShipping {
         if (redo == null) {
             return null;
         }
-        RedoDialect dialect = RedoDialects.of(settings.url());
+        RedoDialect dialect = RedoDialect.of(settings.url());
         if (dialect == null) {
             throw new IllegalArgumentException("resource " + settings.name()
                     + ": redo.folder is set, but redo logs are not supported for this database");
@@ -41,7 +41,7 @@ public final class RedoShipping {
      * errors are left to the agent, which tries again.
      */
     public static void requireRights(AdapterSettings settings) throws SQLException {
-        RedoDialect dialect = RedoDialects.of(settings.url());
+        RedoDialect dialect = RedoDialect.of(settings.url());
         if (RedoSettings.of(settings.properties()) == null || dialect == null) {
             return;
         }

@@ -13,9 +13,9 @@ import java.util.Objects;
  * @param watched positions of the values whose change can violate it
  * @param after whether it applies to the row as the change left it, and not to the row as the change found it
  */
-record RowRule(String words, String sql, List<Integer> parameters, List<Integer> watched, boolean after) {
+public record RowRule(String words, String sql, List<Integer> parameters, List<Integer> watched, boolean after) {
 
-    RowRule {
+    public RowRule {
         parameters = List.copyOf(parameters);
         watched = List.copyOf(watched);
     }

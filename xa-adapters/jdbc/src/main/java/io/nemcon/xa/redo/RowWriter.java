@@ -1,6 +1,7 @@
 package io.nemcon.xa.redo;
 
 import io.nemcon.xa.redo.TargetTable.Column;
+import io.nemcon.xa.redo.TargetTable.UnfitTableException;
 import io.nemcon.xa.redo.file.ChangedRow;
 import io.nemcon.xa.redo.file.ChangedTable;
 import java.sql.Connection;
@@ -63,16 +64,6 @@ final class RowWriter implements AutoCloseable {
     private record Image(TargetTable table, List<@Nullable String> values) {}
 
     private record Check(RowRule rule, List<@Nullable Object> parameters, String table, String key) {}
-
-    /** A table has changed too much for its rows to be put back. */
-    static final class UnfitTableException extends Exception {
-
-        private static final long serialVersionUID = 1;
-
-        UnfitTableException(String words) {
-            super(words);
-        }
-    }
 
     /** Puts a change back. Returns null if that was done; otherwise the reason, and nothing was changed. */
     @Nullable

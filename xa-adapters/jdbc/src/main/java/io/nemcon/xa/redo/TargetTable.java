@@ -1,6 +1,5 @@
 package io.nemcon.xa.redo;
 
-import io.nemcon.xa.redo.RowWriter.UnfitTableException;
 import io.nemcon.xa.redo.file.ChangedTable;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -14,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param name quoted, with its schema
  * @param columns one for each value of a change, in their order
  */
-record TargetTable(String name, List<Column> columns) {
+public record TargetTable(String name, List<Column> columns) {
 
-    TargetTable {
+    public TargetTable {
         columns = List.copyOf(columns);
     }
 
@@ -30,7 +29,7 @@ record TargetTable(String name, List<Column> columns) {
      * @param fixed whether only an INSERT can set it, and no UPDATE
      * @param bytes whether the parameter of {@code value} is binary; the redo log has it as hexadecimal digits
      */
-    record Column(String name, String text, String value, boolean key, boolean fixed, boolean bytes) {
+    public record Column(String name, String text, String value, boolean key, boolean fixed, boolean bytes) {
 
         /** Converts a text of the redo log to the parameter of {@code value}. */
         @Nullable
@@ -39,8 +38,17 @@ record TargetTable(String name, List<Column> columns) {
         }
     }
 
+    /** A table has changed too much for its rows to be put back. */
+    public static final class UnfitTableException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        public UnfitTableException(String message) {
+            super(message);
+        }
+    }
+
     /** Returns the position of a column by its quoted name; -1 if a change has no value for it. */
-    int positionOf(String column) {
+    public int positionOf(String column) {
         return columns.stream().map(Column::name).toList().indexOf(column);
     }
 
@@ -50,7 +58,8 @@ record TargetTable(String name, List<Column> columns) {
      * @param found current columns by name; empty if there is no such table
      * @throws UnfitTableException if a column is missing, or there is no primary key that tells rows apart
      */
-    static TargetTable of(ChangedTable table, String name, Map<String, Column> found) throws UnfitTableException {
+    public static TargetTable of(ChangedTable table, String name, Map<String, Column> found)
+            throws UnfitTableException {
         if (found.isEmpty()) {
             throw new UnfitTableException("the table no longer exists");
         }

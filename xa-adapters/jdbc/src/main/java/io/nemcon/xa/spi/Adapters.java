@@ -2,6 +2,7 @@ package io.nemcon.xa.spi;
 
 import java.util.ServiceLoader;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the adapter for a database on the class path. */
@@ -22,11 +23,18 @@ public final class Adapters {
     /** The adapter for databases with this JDBC URL; null if there is none. */
     public static @Nullable DatabaseAdapter forUrl(String url) {
         String direct = direct(url);
-        for (DatabaseAdapter adapter : ServiceLoader.load(DatabaseAdapter.class, Adapters.class.getClassLoader())) {
-            if (adapter.accepts(direct)) {
-                return adapter;
-            }
-        }
-        return null;
+        return all().filter(adapter -> adapter.accepts(direct)).findFirst().orElse(null);
+    }
+
+    /** Returns the URL by which a driver on the class path accepts the database with this one. */
+    public static String urlForDriver(String url) {
+        DatabaseAdapter adapter = forUrl(url);
+        return adapter == null ? url : adapter.urlForDriver(url);
+    }
+
+    /** Returns all adapters on the class path. */
+    public static Stream<DatabaseAdapter> all() {
+        return ServiceLoader.load(DatabaseAdapter.class, Adapters.class.getClassLoader()).stream()
+                .map(ServiceLoader.Provider::get);
     }
 }

@@ -80,8 +80,7 @@ public final class Undo {
             all.putAll(schemaFor(url).driverProperties()); // fails before a driver is looked for
             properties.stringPropertyNames().forEach(name -> all.setProperty(name, properties.getProperty(name)));
             all.putAll(properties);
-            DatabaseAdapter adapter = Adapters.forUrl(url);
-            return Connecting.connect(adapter == null ? url : adapter.urlForDriver(url), all);
+            return Connecting.connect(Adapters.urlForDriver(url), all);
         };
         return new Undo(opening, false, Capture.UNDO, List.of(), step -> {});
     }

@@ -15,6 +15,7 @@ import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.handle.PlainReads;
 import io.nemcon.xa.testkit.TestMariaDb;
 import java.sql.SQLException;
 import java.util.List;
@@ -136,7 +137,7 @@ class MariaDbBranchTest extends MariaDbTest {
                 "",
             })
     void whatMayDoMoreThanReadIsNotTakenForARead(String sql) {
-        assertThat(MariaDbReads.onlyReads(sql)).isFalse();
+        assertThat(PlainReads.onlyReads(sql)).isFalse();
     }
 
     @ParameterizedTest
@@ -150,7 +151,7 @@ class MariaDbBranchTest extends MariaDbTest {
                 "values (1), (2)",
             })
     void plainReadsAreSeenAsSuch(String sql) {
-        assertThat(MariaDbReads.onlyReads(sql)).isTrue();
+        assertThat(PlainReads.onlyReads(sql)).isTrue();
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.mysql.cj.jdbc.JdbcConnection;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.mysql.MySqlAdapter;
+import io.nemcon.xa.testkit.MySqlLike;
 import io.nemcon.xa.undo.Undo;
 import java.sql.Connection;
 import java.sql.SQLException;

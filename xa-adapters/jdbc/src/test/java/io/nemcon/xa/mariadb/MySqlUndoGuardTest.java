@@ -2,6 +2,7 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
+import io.nemcon.xa.testkit.MySqlLike;
 import org.junit.jupiter.api.Tag;
 
 /** {@link MariaDbUndoGuardTest} with the SQL for MySQL. */

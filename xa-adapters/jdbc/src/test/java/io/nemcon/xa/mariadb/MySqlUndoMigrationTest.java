@@ -3,6 +3,7 @@ package io.nemcon.xa.mariadb;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.testkit.MySqlLike;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 

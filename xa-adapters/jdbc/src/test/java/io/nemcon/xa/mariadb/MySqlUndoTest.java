@@ -12,6 +12,7 @@ import io.nemcon.xa.diagnosis.Finding.Verdict;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
+import io.nemcon.xa.testkit.MySqlLike;
 import io.nemcon.xa.undo.Undo;
 import io.nemcon.xa.undo.UndoLog.State;
 import io.nemcon.xa.undo.install.UndoSchema.Step;

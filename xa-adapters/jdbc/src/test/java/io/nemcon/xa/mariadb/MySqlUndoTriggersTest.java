@@ -1,6 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.testkit.MySqlLike;
 import org.junit.jupiter.api.Tag;
 
 /** {@link MariaDbUndoTriggersTest} with the SQL for MySQL. */

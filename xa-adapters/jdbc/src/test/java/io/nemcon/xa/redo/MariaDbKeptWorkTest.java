@@ -6,6 +6,7 @@ import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.TestMariaDb;
 import io.nemcon.xa.undo.install.UndoSchema.Capture;
+import java.sql.SQLException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,16 @@ class MariaDbKeptWorkTest extends MariaDbLostWorkTest {
     @Override
     void create() throws Exception {
         super.create();
+        makeWitnessTable();
+    }
+
+    void makeWitnessTable() throws SQLException {
         TestMariaDb.makeWitnessTable("redo_lost");
+    }
+
+    @Override
+    void grantForTwoPhaseCommit(String user) throws SQLException {
+        dba("grant update on redo_lost.nemcon_witness to " + user);
     }
 
     @Override

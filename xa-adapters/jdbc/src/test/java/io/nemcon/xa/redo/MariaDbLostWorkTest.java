@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.xa.NemconDataSource;
-import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.MariaDbCopy;
 import io.nemcon.xa.testkit.TestMariaDb;
+import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,25 +20,31 @@ class MariaDbLostWorkTest extends LostWorkConformance {
     private static final String DATABASE = "redo_lost";
     private static final String BACKUP = "redo_backup";
 
+    int port() {
+        return TestMariaDb.port();
+    }
+
     @Override
     String url() {
-        return TestMariaDb.url(DATABASE, TestMariaDb.port());
+        return TestMariaDb.url(DATABASE, port());
     }
 
     @Override
     void create() throws Exception {
-        TestMariaDb.create(DATABASE);
-        TestMariaDb.create(BACKUP);
+        for (String database : List.of(DATABASE, BACKUP)) {
+            TestMariaDb.execute(
+                    TestMariaDb.url("", port()), "drop database if exists " + database, "create database " + database);
+        }
     }
 
     @Override
     void backUp() throws Exception {
-        MariaDbCopy.copy(DATABASE, BACKUP);
+        new MariaDbCopy(port()).copy(DATABASE, BACKUP);
     }
 
     @Override
     void restore() throws Exception {
-        MariaDbCopy.copy(BACKUP, DATABASE);
+        new MariaDbCopy(port()).copy(BACKUP, DATABASE);
     }
 
     @Override
@@ -114,15 +120,16 @@ class MariaDbLostWorkTest extends LostWorkConformance {
         assertThat(contents()).isEqualTo(before);
     }
 
+    void grantForTwoPhaseCommit(String user) throws SQLException {}
+
     @Test
     void anApplicationThatMayNotCopyItsChangesDoesNotStart() throws Exception {
         dba(
-                "create or replace user clerk",
+                "drop user if exists clerk",
+                "create user clerk",
                 "grant select, insert, delete, execute on redo_lost.* to clerk",
                 "grant update on redo_lost.account to clerk");
-        if (mode() == Mode.TWO_PHASE) {
-            dba("grant update on redo_lost.nemcon_witness to clerk");
-        }
+        grantForTwoPhaseCommit("clerk");
 
         assertThatThrownBy(() -> builder("orders")
                         .url(url().replace("user=root", "user=clerk"))
@@ -133,7 +140,7 @@ class MariaDbLostWorkTest extends LostWorkConformance {
 
     @Test
     void anAgentNeedsNoMoreRightsThanThePageGives() throws Exception {
-        dba("create or replace user recovery");
-        shipAsRecovery(url().replace("user=root", "user=recovery"), "MariaDB");
+        dba("drop user if exists recovery", "create user recovery");
+        shipAsRecovery(url().replace("user=root", "user=recovery"), "MariaDB and MySQL");
     }
 }

@@ -13,13 +13,18 @@ import java.util.List;
 /** Copies rows between databases of the server, as a backup and its restoration do. */
 public final class MariaDbCopy {
 
-    private MariaDbCopy() {}
+    private final int port;
 
-    private static String url(String database) {
-        return TestMariaDb.url(database, TestMariaDb.port());
+    /** @param port of a MariaDB or MySQL server */
+    public MariaDbCopy(int port) {
+        this.port = port;
     }
 
-    private static List<String> ask(String database, String query, int column) throws SQLException {
+    private String url(String database) {
+        return TestMariaDb.url(database, port);
+    }
+
+    private List<String> ask(String database, String query, int column) throws SQLException {
         List<String> found = new ArrayList<>();
         try (Connection connection = DriverManager.getConnection(url(database));
                 Statement statement = connection.createStatement();
@@ -32,7 +37,7 @@ public final class MariaDbCopy {
     }
 
     /** Makes the tables of {@code to} like those of {@code from}, row by row. Its triggers rest meanwhile. */
-    public static void copy(String from, String to) throws SQLException {
+    public void copy(String from, String to) throws SQLException {
         List<String> made = new ArrayList<>();
         for (String trigger : ask(to, "show triggers", 1)) {
             made.addAll(ask(to, "show create trigger `" + trigger + "`", 3));
@@ -46,7 +51,8 @@ public final class MariaDbCopy {
             String columns = ask(
                             from,
                             "select group_concat('`', column_name, '`') from information_schema.columns where table_schema = '"
-                                    + from + "' and table_name = '" + table + "' and generation_expression is null",
+                                    + from + "' and table_name = '" + table
+                                    + "' and ifnull(generation_expression, '') = ''",
                             1)
                     .get(0);
             execute(

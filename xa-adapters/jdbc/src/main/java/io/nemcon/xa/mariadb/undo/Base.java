@@ -31,31 +31,12 @@ final class Base {
     static List<Step> tables(Dialect words) {
         return List.of(
                 words.numbers(),
-                new Step("branches: V voted, U being undone, C committed, O committed in one phase, R undone", """
-                        CREATE TABLE IF NOT EXISTS nemcon_branch (
-                          tx BIGINT NOT NULL PRIMARY KEY,
-                          gtrid VARBINARY(28) NOT NULL,
-                          bqual VARBINARY(12) NOT NULL,
-                          state CHAR(1) CHARACTER SET ascii COLLATE ascii_bin NOT NULL,
-                          place BIGINT NOT NULL COMMENT 'in the order of their votes',
-                          application VARCHAR(128) CHARACTER SET utf8mb4 NOT NULL,
-                          since BIGINT NOT NULL COMMENT 'ms since 1970, UTC',
-                          worker BIGINT NULL COMMENT 'the connection that undoes it',
-                          shipped TINYINT NOT NULL DEFAULT 0 COMMENT 'images: 0 there, 1 shipped, 2 removed',
-                          images INT NULL COMMENT 'how many there were at its vote',
-                          UNIQUE KEY branch (gtrid, bqual),
-                          KEY state (state),
-                          KEY shipped (shipped, place)
-                        ) ENGINE=InnoDB"""),
-                new Step("tables that are watched", """
-                        CREATE TABLE IF NOT EXISTS nemcon_guarded_table (
-                          number INT NOT NULL PRIMARY KEY,
-                          name VARCHAR(64) CHARACTER SET utf8mb4 NOT NULL,
-                          image VARCHAR(64) CHARACTER SET utf8mb4 NOT NULL,
-                          capture VARCHAR(8) NOT NULL COMMENT 'UNDO, or REDO for images alone',
-                          manifest CHAR(32) NOT NULL DEFAULT '' COMMENT 'of its columns, keys and triggers',
-                          UNIQUE KEY name (name)
-                        ) ENGINE=InnoDB"""),
+                new Step(
+                        "branches: V voted, U being undone, C committed, O committed in one phase, R undone",
+                        SqlTemplate.of("tables.sql", "branches").text()),
+                new Step(
+                        "tables that are watched",
+                        SqlTemplate.of("tables.sql", "guardedTables").text()),
                 new Step("", """
                         CREATE TABLE IF NOT EXISTS nemcon_redo (
                           one TINYINT NOT NULL PRIMARY KEY,

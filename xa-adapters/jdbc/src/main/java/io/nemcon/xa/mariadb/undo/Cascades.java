@@ -58,22 +58,16 @@ final class Cascades {
     /** Nothing cascades while foreign keys are not checked, as in an undo. */
     private String guard(Reference reference, boolean deleted, String when) {
         CascadePath children = CascadePath.start(reference, deleted, all, column -> "OLD." + SqlPieces.name(column));
-        return """
-                IF @@foreign_key_checks%1$s THEN
-                  %2$s
-                  IF @nemcon_children > 0 AND @nemcon_capture IS NOT NULL THEN
-                    SIGNAL SQLSTATE '27000' SET MESSAGE_TEXT = %3$s;
-                  ELSEIF @nemcon_children > 0 THEN
-                %4$s
-                  END IF;
-                END IF;
-                """.formatted(
-                        when,
-                        children.count("@nemcon_children"),
-                        SqlPieces.message(refusal(reference)),
+        return SqlTemplate.of("guards.sql", "refuseCascade")
+                .with("condition", when)
+                .with("countChildren", children.count("@nemcon_children"))
+                .with("message", SqlPieces.message(refusal(reference)))
+                .with(
+                        "waitForChildren",
                         "    CALL " + procedureName(reference, deleted) + "("
                                 + SqlPieces.join(parameters(reference), ", ", column -> "OLD." + column.quoted())
-                                + ");");
+                                + ");")
+                .lines();
     }
 
     /** Returns the procedures that wait for the branches which a cascade reaches: one for each foreign key and event. */
@@ -148,29 +142,18 @@ final class Cascades {
             opens.append("  OPEN " + cursor + ";\n");
             fetches.append("    WHEN " + number + " THEN FETCH " + cursor + " INTO nemcon_found;\n");
         }
-        return """
-                BEGIN
-                  DECLARE nemcon_found, nemcon_beyond BIGINT DEFAULT 0;
-                  DECLARE nemcon_query INT DEFAULT 1;
-                %1$s  DECLARE CONTINUE HANDLER FOR NOT FOUND SET nemcon_found = NULL;
-                %2$s  WHILE nemcon_query <= %3$d DO
-                    CASE nemcon_query
-                %4$s    END CASE;
-                    IF nemcon_found IS NULL THEN
-                      SET nemcon_query = nemcon_query + 1;
-                    ELSE
-                      SET @nemcon_guard = nemcon_found;
-                %5$s
-                    END IF;
-                  END WHILE;
-                END""".formatted(
-                cursors,
-                opens,
-                number,
-                fetches,
-                SqlPieces.indented(
-                        6,
-                        GuardCheck.call(SqlPieces.text("a row that the cascade from " + table.name() + " reaches"))));
+        return SqlTemplate.of("guards.sql", "waitForCascade")
+                .with("declareCursors", cursors)
+                .with("openCursors", opens)
+                .with("number", number)
+                .with("fetch", fetches)
+                .with(
+                        "waitForBranch",
+                        SqlPieces.indented(
+                                6,
+                                GuardCheck.call(
+                                        SqlPieces.text("a row that the cascade from " + table.name() + " reaches"))))
+                .text();
     }
 
     /** Returns a path for all rows of each table that these paths reach or lead to. */

@@ -45,46 +45,31 @@ final class Cleaning {
     static Step procedure(Dialect words, List<WatchedTable> tables, boolean guards) {
         String old = words.of("old", "tx");
         String late = words.of("late", "tx");
-        return new Step("what is over is cleaned up, some branches at a time", """
-                CREATE OR REPLACE PROCEDURE nemcon_clean (IN branches_max INT) MODIFIES SQL DATA SQL SECURITY DEFINER
-                BEGIN
-                  DECLARE done, now_ms, newest, highest, settled, settled_behind BIGINT DEFAULT 0;
-                  DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ROLLBACK; RESIGNAL; END;
-                  SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
-                  START TRANSACTION;
-                  SET now_ms = UNIX_TIMESTAMP(SYSDATE(3)) * 1000;
-                %1$s
-                  SELECT MAX(last.since), MAX(last.place) INTO newest, highest FROM (
-                    (SELECT since, place FROM nemcon_branch WHERE shipped = 0 ORDER BY place DESC LIMIT 1) UNION ALL
-                    (SELECT since, place FROM nemcon_branch WHERE shipped = 1 ORDER BY place DESC LIMIT 1) UNION ALL
-                    (SELECT since, place FROM nemcon_branch WHERE shipped = 2 ORDER BY place DESC LIMIT 1)) last;
-                  %2$s
-                %3$s
-                    UPDATE nemcon_branch SET shipped = 2 WHERE tx = %4$s;
-                    UPDATE nemcon_redo SET floor = GREATEST(floor, %5$s);
-                    SET done = done + 1;
-                  %6$s
-                  %7$s
-                    DELETE FROM nemcon_branch WHERE tx = %8$s;
-                    %9$s
-                    SET done = done + 1;
-                  %10$s
-                %11$s
-                  COMMIT;
-                  SELECT LEAST(done, branches_max) AS done;
-                END""".formatted(
-                guards ? SqlPieces.join(tables, "\n", table -> SqlPieces.indented(2, keys(words, table))) : "",
-                words.each("old", List.of("tx", "place"), OLD),
-                SqlPieces.join(
-                        tables, "\n", table -> "    DELETE FROM " + Names.image(table) + " WHERE tx = " + old + ";"),
-                old,
-                words.of("old", "place"),
-                words.endEach("old"),
-                words.each("late", List.of("tx"), LATE),
-                late,
-                guards ? "DELETE FROM nemcon_news WHERE number = -" + late + ";" : "",
-                words.endEach("late"),
-                guards ? SqlPieces.indented(2, EndNotifications.clean(words)) : ""));
+        return new Step(
+                "what is over is cleaned up, some branches at a time",
+                SqlTemplate.of("cleaning.sql", "clean")
+                        .with(
+                                "cleanKeys",
+                                guards
+                                        ? SqlPieces.join(
+                                                tables, "\n", table -> SqlPieces.indented(2, keys(words, table)))
+                                        : "")
+                        .with("forEachOld", words.each("old", List.of("tx", "place"), OLD))
+                        .with(
+                                "deleteImages",
+                                SqlPieces.join(
+                                        tables,
+                                        "\n",
+                                        table -> "    DELETE FROM " + Names.image(table) + " WHERE tx = " + old + ";"))
+                        .with("oldTx", old)
+                        .with("oldPlace", words.of("old", "place"))
+                        .with("endOld", words.endEach("old"))
+                        .with("forEachLate", words.each("late", List.of("tx"), LATE))
+                        .with("lateTx", late)
+                        .with("deleteVote", guards ? "DELETE FROM nemcon_news WHERE number = -" + late + ";" : "")
+                        .with("endLate", words.endEach("late"))
+                        .with("cleanNotifications", guards ? SqlPieces.indented(2, EndNotifications.clean(words)) : "")
+                        .text());
     }
 
     /**
@@ -93,22 +78,19 @@ final class Cleaning {
      * otherwise a writer could become the victim of a deadlock. MySQL can't skip at once, and waits for a second.
      */
     private static String keys(Dialect words, WatchedTable table) {
-        return SqlPieces.join(kept(table), "\n", kept -> """
-                        %2$s
-                          BEGIN
-                            DECLARE EXIT HANDLER FOR 1205 IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
-                            %1$s
-                            SET done = done + 1;
-                          END;
-                        %3$s
-                        COMMIT; SET TRANSACTION ISOLATION LEVEL READ COMMITTED; START TRANSACTION;""".formatted(
-                        words.impatient("DELETE FROM " + kept + " WHERE nemcon_tx = " + words.of("kept", "tx") + ";"),
+        return SqlPieces.join(kept(table), "\n", kept -> SqlTemplate.of("cleaning.sql", "cleanKeys")
+                .with(
+                        "deleteKeys",
+                        words.impatient("DELETE FROM " + kept + " WHERE nemcon_tx = " + words.of("kept", "tx") + ";"))
+                .with(
+                        "forEachBranch",
                         words.each(
                                 "kept",
                                 List.of("tx"),
                                 "SELECT DISTINCT k.nemcon_tx AS tx FROM " + kept
-                                        + " k LEFT JOIN nemcon_branch b ON b.tx = k.nemcon_tx AND b.state IN ('V', 'U') WHERE b.tx IS NULL LIMIT branches_max"),
-                        words.endEach("kept")));
+                                        + " k LEFT JOIN nemcon_branch b ON b.tx = k.nemcon_tx AND b.state IN ('V', 'U') WHERE b.tx IS NULL LIMIT branches_max"))
+                .with("endBranch", words.endEach("kept"))
+                .text());
     }
 
     private static List<String> kept(WatchedTable table) {

@@ -15,6 +15,9 @@ interface Dialect {
     /** Creates the source of numbers. */
     Step numbers();
 
+    /** The numbers of branches whose changes are captured for the redo log alone. */
+    BranchNumbers redoNumbers();
+
     /** Statement that draws a number, which {@link #next} then returns; empty where that draws it itself. */
     String draw();
 

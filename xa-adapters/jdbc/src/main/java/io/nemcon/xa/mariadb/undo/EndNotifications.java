@@ -61,17 +61,12 @@ final class EndNotifications {
      * next; so the session should wait for a lock some seconds at most.
      */
     static String commitAndTell(Dialect words, String ended) {
-        return """
-                %2$sBEGIN
-                  DECLARE EXIT HANDLER FOR 1205
-                  BEGIN
-                    IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
-                    INSERT INTO nemcon_news (behind, ended) VALUES (%3$s, %1$s);
-                  END;
-                  INSERT INTO nemcon_news (behind, ended) VALUES (%3$s, %1$s);
-                END;
-                COMMIT;
-                %4$s""".formatted(ended, words.draw(), words.next(), words.tell());
+        return SqlTemplate.of("guards.sql", "commitAndNotify")
+                .with("ended", ended)
+                .with("drawNumber", words.draw())
+                .with("nextNumber", words.next())
+                .with("notify", words.tell())
+                .text();
     }
 
     /** Sets {@code nemcon_behind} to null if the branch {@code nemcon_guard} has not voted, or is over for long. */
@@ -81,16 +76,10 @@ final class EndNotifications {
 
     /** What became of that branch, as the rows have it that were not looked at yet, the newest first: V if nothing. */
     static String look(Dialect words) {
-        return """
-                %2$s
-                SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
-                WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < %1$d DO
-                  SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
-                      IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
-                    INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
-                  SET @nemcon_at = @nemcon_at - 1;
-                END WHILE;
-                SET @nemcon_known = @nemcon_told;""".formatted(UNDER_WAY_MAX, words.readTold());
+        return SqlTemplate.of("guards.sql", "lookUpState")
+                .with("underWayMax", UNDER_WAY_MAX)
+                .with("readNewest", words.readTold())
+                .text();
     }
 
     /**
@@ -98,39 +87,32 @@ final class EndNotifications {
      * not look through all that was told since.
      */
     static String clean(Dialect words) {
-        return """
-                %1$s
-                  DELETE FROM nemcon_news WHERE number = -%2$s;
-                  SET done = done + 1;
-                %3$s
-                %4$sSET settled = %5$s - 10 * %6$d;
-                SET settled_behind = (SELECT behind FROM nemcon_news WHERE number = settled);
-                %7$s
-                  BEGIN
-                    DECLARE EXIT HANDLER FOR 1205 IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF; -- somebody waits for it
-                    %8$s
-                  END;
-                %9$s
-                DELETE FROM nemcon_news WHERE number > 0 AND number < LEAST(settled, (SELECT * FROM (SELECT MIN(number) FROM nemcon_news WHERE number > 0) first) + branches_max)
-                  AND at < NOW() - INTERVAL 2 HOUR;%10$s""".formatted(
+        return SqlTemplate.of("cleaning.sql", "cleanNotifications")
+                .with(
+                        "forEachEnded",
                         words.each(
                                 "ended",
                                 List.of("tx"),
                                 "SELECT v.tx FROM (SELECT -number AS tx FROM nemcon_news WHERE number < 0 ORDER BY number DESC LIMIT branches_max) v LEFT JOIN nemcon_branch b ON b.tx = v.tx\n"
                                         + "    WHERE b.tx IS NULL OR b.state NOT IN ('V', 'U') AND b.since < now_ms - "
-                                        + KEPT_MS),
-                        words.of("ended", "tx"),
-                        words.endEach("ended"),
-                        words.drawTold(),
-                        words.nextTold(),
-                        UNDER_WAY_MAX,
+                                        + KEPT_MS))
+                .with("endedTx", words.of("ended", "tx"))
+                .with("endEnded", words.endEach("ended"))
+                .with("drawNewest", words.drawTold())
+                .with("nextNewest", words.nextTold())
+                .with("underWayMax", UNDER_WAY_MAX)
+                .with(
+                        "forEachUndecided",
                         words.each(
                                 "undecided",
                                 List.of("tx"),
-                                "SELECT b.tx FROM nemcon_branch b JOIN nemcon_news v ON v.number = -b.tx WHERE b.state IN ('V', 'U') AND v.behind < settled_behind LIMIT branches_max"),
+                                "SELECT b.tx FROM nemcon_branch b JOIN nemcon_news v ON v.number = -b.tx WHERE b.state IN ('V', 'U') AND v.behind < settled_behind LIMIT branches_max"))
+                .with(
+                        "advanceVote",
                         words.impatient("UPDATE nemcon_news SET behind = settled_behind WHERE number = -"
-                                + words.of("undecided", "tx") + ";"),
-                        words.endEach("undecided"),
-                        words.cleanOwn());
+                                + words.of("undecided", "tx") + ";"))
+                .with("endUndecided", words.endEach("undecided"))
+                .with("cleanDialect", words.cleanOwn())
+                .text();
     }
 }

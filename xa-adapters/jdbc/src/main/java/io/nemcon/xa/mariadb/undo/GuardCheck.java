@@ -51,36 +51,16 @@ final class GuardCheck {
     }
 
     private static String body(Dialect words, String isolation) {
-        return """
-            SET @nemcon_state = NULL;
-            IF %1$s <> 'SERIALIZABLE' THEN
-              SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-            END IF;
-            IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
-              SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
-              %8$s
-              look: WHILE @nemcon_behind IS NOT NULL DO
-            %7$s
-                IF @nemcon_state = 'C' THEN LEAVE look; END IF;
-                IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > %2$d, %3$d, @@innodb_lock_wait_timeout) THEN
-                  SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
-                    INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
-                  SET @nemcon_whose = %4$s;
-                  SIGNAL SQLSTATE '%5$s' SET MYSQL_ERRNO = %6$d, MESSAGE_TEXT = @nemcon_whose;
-                END IF;
-                SET @nemcon_waited = 1;
-                %9$s
-              END WHILE;
-            END IF;
-            """.formatted(
-                        isolation,
-                        WAIT_FOR_EVER_S,
-                        WAIT_DEFAULT_S,
-                        words.refusal("what"),
-                        STATE,
-                        ERROR,
-                        SqlPieces.indented(4, EndNotifications.look(words)),
-                        EndNotifications.begin(),
-                        words.pause());
+        return SqlTemplate.of("guards.sql", "waitForBranch")
+                .with("isolation", isolation)
+                .with("waitForEver", WAIT_FOR_EVER_S)
+                .with("waitByDefault", WAIT_DEFAULT_S)
+                .with("message", words.refusal("what"))
+                .with("sqlState", STATE)
+                .with("errorCode", ERROR)
+                .with("lookUpState", SqlPieces.indented(4, EndNotifications.look(words)))
+                .with("findVote", EndNotifications.begin())
+                .with("pause", words.pause())
+                .lines();
     }
 }

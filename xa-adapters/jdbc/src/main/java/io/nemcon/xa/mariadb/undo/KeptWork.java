@@ -21,22 +21,19 @@ final class KeptWork {
         steps.addAll(Base.tables(words));
         for (WatchedTable table : tables) {
             steps.add(new TableParts(table).images());
-            steps.addAll(triggers(words, table, tables));
+            steps.addAll(words.triggers(table, triggers(words, table, tables)));
         }
         steps.add(Base.VIEW);
         steps.add(Undoing.images(tables));
         steps.add(new Step("a branch begins", """
                 CREATE OR REPLACE PROCEDURE nemcon_keep_begin () MODIFIES SQL DATA SQL SECURITY DEFINER
-                  SET @nemcon_keeps = NEXTVAL(nemcon_number), @nemcon_kept = NULL"""));
-        steps.add(new Step("whose these images are", """
-                CREATE OR REPLACE PROCEDURE nemcon_keep (IN the_gtrid VARBINARY(28), IN the_bqual VARBINARY(12)) MODIFIES SQL DATA SQL SECURITY DEFINER
-                BEGIN
-                  IF @nemcon_kept IS NOT NULL THEN
-                    INSERT INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since)
-                      VALUES (@nemcon_keeps, the_gtrid, the_bqual, 'O', NEXTVAL(nemcon_number), SUBSTRING_INDEX(USER(), '@', 1), UNIX_TIMESTAMP(SYSDATE(3)) * 1000);
-                  END IF;
-                  SET @nemcon_keeps = NULL, @nemcon_kept = NULL;
-                END"""));
+                  SET @nemcon_keeps = %s, @nemcon_kept = NULL""".formatted(words.redoNumbers().unique())));
+        steps.add(new Step(
+                "whose these images are",
+                SqlTemplate.of("branches.sql", "keepForRedo")
+                        .with("drawPlace", words.redoNumbers().drawPlace())
+                        .with("place", words.redoNumbers().place())
+                        .text()));
         steps.add(Cleaning.procedure(words, tables, false));
         steps.add(Manifest.function(words));
         return steps;

@@ -30,35 +30,30 @@ final class Manifest {
 
     /** The name has the character set of the catalog. With another one the server reads the names of all tables. */
     static Step function(Dialect words) {
-        return new Step("columns, keys and triggers of a table, as a hash", """
-            CREATE OR REPLACE FUNCTION nemcon_manifest (the_table VARCHAR(64) CHARACTER SET utf8mb3 COLLATE utf8mb3_bin) RETURNS CHAR(32) READS SQL DATA SQL SECURITY DEFINER
-            BEGIN
-              DECLARE columns_now, keys_now, parents_now, triggers_now CHAR(32);
-              DECLARE length_before BIGINT DEFAULT @@group_concat_max_len;
-              SET SESSION group_concat_max_len = 100000000;
-              SELECT %1$s
-                INTO columns_now FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = the_table;
-              SELECT %2$s
-                INTO keys_now FROM information_schema.STATISTICS WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = the_table AND NON_UNIQUE = 0;
-              SELECT %3$s
-                INTO parents_now FROM information_schema.REFERENTIAL_CONSTRAINTS WHERE CONSTRAINT_SCHEMA = DATABASE() AND TABLE_NAME = the_table;
-              SELECT %4$s
-                INTO triggers_now FROM information_schema.TRIGGERS WHERE EVENT_OBJECT_SCHEMA = DATABASE() AND EVENT_OBJECT_TABLE = the_table;
-              SET SESSION group_concat_max_len = length_before;
-              RETURN %5$s;
-            END""".formatted(
-                        words.hash(
-                                "GROUP_CONCAT(COLUMN_NAME, ' ', COLUMN_TYPE, ' ', IFNULL(COLLATION_NAME, ''), ' ', IS_NULLABLE, "
-                                        + words.generated() + " ORDER BY ORDINAL_POSITION)"),
-                        words.hash(
-                                "GROUP_CONCAT(INDEX_NAME, ' ', COLUMN_NAME, ' ', IFNULL(SUB_PART, 0) ORDER BY INDEX_NAME, SEQ_IN_INDEX)"),
-                        words.hash(
-                                "GROUP_CONCAT(CONSTRAINT_NAME, ' ', REFERENCED_TABLE_NAME, ' ', UPDATE_RULE, DELETE_RULE ORDER BY CONSTRAINT_NAME)"),
-                        words.hash(
-                                "GROUP_CONCAT(TRIGGER_NAME, ' ', ACTION_TIMING, EVENT_MANIPULATION, ACTION_ORDER, IF(TRIGGER_NAME LIKE 'nemcon\\\\_%', ACTION_STATEMENT, "
-                                        + WITHOUT_COMMENTS + ")\n"
-                                        + "      ORDER BY ACTION_TIMING, EVENT_MANIPULATION, ACTION_ORDER)"),
-                        words.hash("CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now)")));
+        return new Step(
+                "columns, keys and triggers of a table, as a hash",
+                SqlTemplate.of("checks.sql", "manifest")
+                        .with(
+                                "hashColumns",
+                                words.hash(
+                                        "GROUP_CONCAT(COLUMN_NAME, ' ', COLUMN_TYPE, ' ', IFNULL(COLLATION_NAME, ''), ' ', IS_NULLABLE, "
+                                                + words.generated() + " ORDER BY ORDINAL_POSITION)"))
+                        .with(
+                                "hashKeys",
+                                words.hash(
+                                        "GROUP_CONCAT(INDEX_NAME, ' ', COLUMN_NAME, ' ', IFNULL(SUB_PART, 0) ORDER BY INDEX_NAME, SEQ_IN_INDEX)"))
+                        .with(
+                                "hashParents",
+                                words.hash(
+                                        "GROUP_CONCAT(CONSTRAINT_NAME, ' ', REFERENCED_TABLE_NAME, ' ', UPDATE_RULE, DELETE_RULE ORDER BY CONSTRAINT_NAME)"))
+                        .with(
+                                "hashTriggers",
+                                words.hash(
+                                        "GROUP_CONCAT(TRIGGER_NAME, ' ', ACTION_TIMING, EVENT_MANIPULATION, ACTION_ORDER, IF(TRIGGER_NAME LIKE 'nemcon\\\\_%', ACTION_STATEMENT, "
+                                                + WITHOUT_COMMENTS + ")\n"
+                                                + "      ORDER BY ACTION_TIMING, EVENT_MANIPULATION, ACTION_ORDER)"))
+                        .with("hashAll", words.hash("CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now)"))
+                        .text());
     }
 
     /**
@@ -70,26 +65,17 @@ final class Manifest {
     static Step damage(List<WatchedTable> tables, String release) {
         return new Step(
                 "why no branch can be undone for sure, and why none may begin besides; nothing if all is as it was installed",
-                """
-            CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '%1$s' MODIFIES SQL DATA SQL SECURITY DEFINER
-            BEGIN
-              DECLARE new_tables, written, called MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-              SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR ', ') INTO new_tables FROM (%3$s) d;
-              IF new_tables IS NOT NULL THEN
-                CALL nemcon_reaching(written, called);
-              END IF;
-              SELECT IFNULL((SELECT GROUP_CONCAT(g.name COLLATE utf8mb4_bin SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
-                  IF(EXISTS (SELECT 1 FROM nemcon_left_out), (%2$s), NULL)),
-                new_tables,
-                %4$s,
-                written, called;
-              COMMIT;
-              SAVEPOINT nemcon;
-            END""".formatted(
-                        release,
-                        LeftOut.TIED,
-                        LeftOut.UNKNOWN,
-                        tables.stream().allMatch(table -> table.triggers().isEmpty()) ? PLAIN : "FALSE"));
+                SqlTemplate.of("checks.sql", "damage")
+                        .with("release", release)
+                        .with("tiedTables", LeftOut.TIED)
+                        .with("newTables", LeftOut.UNKNOWN)
+                        .with(
+                                "triggersCount",
+                                tables.stream().allMatch(table -> table.triggers()
+                                                .isEmpty())
+                                        ? PLAIN
+                                        : "FALSE")
+                        .text());
     }
 
     /** Stands for the text of all these triggers and routines: another release may have others for the same tables. */

@@ -14,6 +14,11 @@ final class MariaDbDialect implements Dialect {
     }
 
     @Override
+    public BranchNumbers redoNumbers() {
+        return BranchNumbers.SEQUENCE;
+    }
+
+    @Override
     public String draw() {
         return "";
     }

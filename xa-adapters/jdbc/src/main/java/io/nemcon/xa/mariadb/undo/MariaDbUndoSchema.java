@@ -30,12 +30,6 @@ public final class MariaDbUndoSchema implements UndoSchema {
         List<String> there = catalog.tables();
         List<Difference> refusals = new ArrayList<>();
         boolean kept = choice.capture() == Capture.REDO;
-        if (kept && catalog.dialect() instanceof MySqlDialect) {
-            return new Script(
-                    List.of(),
-                    List.of(new Difference("", "there is no redo log for MySQL yet", "use it in undo mode")),
-                    List.of());
-        }
         if (!before.isEmpty() && isKept(catalog) != kept) {
             refusals.add(new Difference(
                     "",
@@ -128,21 +122,19 @@ public final class MariaDbUndoSchema implements UndoSchema {
 
     private static List<Step> steps(Catalog catalog, List<WatchedTable> tables, Choice choice) throws SQLException {
         Dialect words = catalog.dialect();
-        if (choice.capture() == Capture.REDO) {
-            List<Step> steps = new ArrayList<>(KeptWork.steps(words, tables));
-            steps.addAll(registered(tables, choice));
-            steps.addAll(rights(tables, choice.roles(), true));
-            return steps;
+        boolean kept = choice.capture() == Capture.REDO;
+        List<Step> steps =
+                new ArrayList<>(kept ? KeptWork.steps(words, tables) : guarding(words, tables, isolation(catalog)));
+        if (!kept) {
+            steps.addAll(LeftOut.steps(
+                    catalog,
+                    catalog.tables(),
+                    tables.stream().map(WatchedTable::name).collect(Collectors.toSet())));
         }
-        List<Step> steps = new ArrayList<>(guarding(words, tables, isolation(catalog)));
-        steps.addAll(LeftOut.steps(
-                catalog,
-                catalog.tables(),
-                tables.stream().map(WatchedTable::name).collect(Collectors.toSet())));
         steps.addAll(registered(tables, choice));
         Set<String> roles = new LinkedHashSet<>(choice.roles());
         roles.addAll(words.deprived(catalog));
-        steps.addAll(rights(tables, roles, false));
+        steps.addAll(rights(tables, roles, kept));
         return words.replacing(steps);
     }
 

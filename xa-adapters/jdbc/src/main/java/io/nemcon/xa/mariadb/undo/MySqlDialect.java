@@ -40,15 +40,14 @@ final class MySqlDialect implements Dialect {
 
     @Override
     public Step numbers() {
-        return new Step("the number that each connection drew last, for a branch", """
-                CREATE TABLE IF NOT EXISTS nemcon_number (
-                  server BIGINT NOT NULL,
-                  connection BIGINT NOT NULL,
-                  number BIGINT NOT NULL AUTO_INCREMENT,
-                  at TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP,
-                  PRIMARY KEY (server, connection),
-                  KEY (number)
-                ) ENGINE=InnoDB""");
+        return new Step(
+                "the number that each connection drew last, for a branch",
+                SqlTemplate.of("tables.sql", "mySqlNumbers").text());
+    }
+
+    @Override
+    public BranchNumbers redoNumbers() {
+        return BranchNumbers.AUTO_INCREMENT;
     }
 
     @Override
@@ -189,26 +188,20 @@ final class MySqlDialect implements Dialect {
      */
     @Override
     public String cleanOwn() {
-        return """
-
-                BEGIN
-                  DECLARE EXIT HANDLER FOR 1205 IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF; -- a transaction that has waited is still open
-                  DELETE FROM nemcon_told WHERE number = LAST_INSERT_ID(); -- which this cleaning has drawn
-                  %1$s
-                END;
-                %2$s
-                  DELETE FROM nemcon_number WHERE server = @@server_id AND connection = %3$s;
-                %4$s""".formatted(
-                        impatient("DELETE FROM nemcon_told WHERE number < settled * " + STEP + ";"),
+        return SqlTemplate.of("cleaning.sql", "cleanMySqlCounters")
+                .with("deleteOld", impatient("DELETE FROM nemcon_told WHERE number < settled * " + STEP + ";"))
+                .with(
+                        "forEachClosed",
                         each(
                                 "gone",
                                 List.of("connection"),
                                 "SELECT n.connection FROM nemcon_number n LEFT JOIN information_schema.PROCESSLIST p ON p.ID = n.connection"
                                         + " WHERE n.server = @@server_id AND n.at < NOW() - INTERVAL 1 DAY AND p.ID IS NULL AND EXISTS (SELECT 1 FROM"
                                         + " information_schema.USER_PRIVILEGES WHERE PRIVILEGE_TYPE = 'PROCESS' AND REPLACE(GRANTEE, '''', '') ="
-                                        + " CURRENT_USER()) LIMIT branches_max"),
-                        of("gone", "connection"),
-                        endEach("gone"));
+                                        + " CURRENT_USER()) LIMIT branches_max"))
+                .with("connection", of("gone", "connection"))
+                .with("endClosed", endEach("gone"))
+                .text();
     }
 
     // ---- definitions

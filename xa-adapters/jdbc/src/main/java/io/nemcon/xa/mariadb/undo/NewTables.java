@@ -18,42 +18,17 @@ public final class NewTables {
      * Lists the names, separated by bars: those to which no branch may write, and those that it may not use at all.
      * Both are null if a name has unusual characters or a definition can't be searched.
      */
-    static final Step PROCEDURE = new Step("names by which a statement could write to a new table", """
-            CREATE OR REPLACE PROCEDURE nemcon_reaching (OUT written MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin, OUT called MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin)
-              READS SQL DATA SQL SECURITY DEFINER
-            BEGIN
-              DECLARE new_ones, earlier, any_name, called_name MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-              DECLARE length_before BIGINT DEFAULT @@group_concat_max_len;
-              DECLARE EXIT HANDLER FOR SQLEXCEPTION, SQLWARNING SET written = NULL, called = NULL, SESSION group_concat_max_len = length_before;
-              SET SESSION group_concat_max_len = 16000000;
-              SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR '|') INTO new_ones FROM (%1$s) d;
-              SELECT CONCAT_WS('|', new_ones, GROUP_CONCAT(DISTINCT r.REFERENCED_TABLE_NAME SEPARATOR '|')) INTO new_ones FROM information_schema.REFERENTIAL_CONSTRAINTS r
-                WHERE r.CONSTRAINT_SCHEMA = DATABASE() AND LOCATE(CONCAT('|', r.TABLE_NAME, '|'), CONCAT('|', new_ones, '|')) > 0;
-              SET written = new_ones, called = 'execute';
-              REPEAT
-                SET earlier = CONCAT(written, '|', called);
-                IF earlier NOT REGEXP '^[A-Za-z0-9_]+([|][A-Za-z0-9_]+)*$' THEN SIGNAL SQLSTATE '45000'; END IF;
-                SET any_name = CONCAT('%2$s', earlier, '%3$s'), called_name = CONCAT('%2$s', called, '%3$s');
-                SET called = CONCAT_WS('|', 'execute',
-                  (SELECT GROUP_CONCAT(ROUTINE_NAME ORDER BY ROUTINE_NAME SEPARATOR '|') FROM information_schema.ROUTINES
-                    WHERE ROUTINE_SCHEMA NOT IN ('sys', 'mysql') AND ROUTINE_NAME NOT LIKE 'nemcon\\\\_%%' AND %4$s),
-                  (SELECT GROUP_CONCAT(TABLE_NAME ORDER BY TABLE_NAME SEPARATOR '|') FROM information_schema.VIEWS
-                    WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME NOT LIKE 'nemcon\\\\_%%' AND %5$s));
-                SET written = CONCAT_WS('|', new_ones,
-                  (SELECT GROUP_CONCAT(TABLE_NAME ORDER BY TABLE_NAME SEPARATOR '|') FROM information_schema.VIEWS
-                    WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME NOT LIKE 'nemcon\\\\_%%' AND %6$s),
-                  (SELECT GROUP_CONCAT(EVENT_OBJECT_TABLE ORDER BY EVENT_OBJECT_TABLE SEPARATOR '|') FROM information_schema.TRIGGERS
-                    WHERE EVENT_OBJECT_SCHEMA = DATABASE() AND TRIGGER_NAME NOT LIKE 'nemcon\\\\_%%' AND %7$s));
-              UNTIL LENGTH(earlier) >= LENGTH(CONCAT(written, '|', called)) END REPEAT;
-              SET SESSION group_concat_max_len = length_before;
-            END""".formatted(
-                    LeftOut.UNKNOWN,
-                    NewTables.BEFORE_NAME,
-                    NewTables.AFTER_NAME,
-                    mentions("ROUTINE_DEFINITION", "any_name"),
-                    mentions("VIEW_DEFINITION", "called_name"),
-                    mentions("VIEW_DEFINITION", "any_name"),
-                    mentions("ACTION_STATEMENT", "any_name")));
+    static final Step PROCEDURE = new Step(
+            "names by which a statement could write to a new table",
+            SqlTemplate.of("checks.sql", "reaching")
+                    .with("newTables", LeftOut.UNKNOWN)
+                    .with("beforeName", NewTables.BEFORE_NAME)
+                    .with("afterName", NewTables.AFTER_NAME)
+                    .with("routineMentions", mentions("ROUTINE_DEFINITION", "any_name"))
+                    .with("viewCalls", mentions("VIEW_DEFINITION", "called_name"))
+                    .with("viewMentions", mentions("VIEW_DEFINITION", "any_name"))
+                    .with("triggerMentions", mentions("ACTION_STATEMENT", "any_name"))
+                    .text());
 
     /** A digit may precede a name, as in a comment that is executed from some version on. */
     private static final String BEFORE_NAME = "(?i)(?<![a-z_])(";

@@ -43,19 +43,11 @@ final class Rehearsal {
             hide.append("SET @nemcon_saved_%d = %2$s; SET %2$s = NULL; ".formatted(i, variables.get(i)));
             restore.append(" SET %2$s = @nemcon_saved_%1$d;".formatted(i, variables.get(i)));
         }
-        return """
-
-                IF @nemcon_rehearse IS NOT NULL THEN
-                  SET @nemcon_rehearse = NULL;
-                  IF how <> 1 THEN
-                    BEGIN
-                      DECLARE unused LONGTEXT CHARACTER SET utf8mb4;
-                      DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ROLLBACK;%2$s RESIGNAL; END;
-                      %1$sSAVEPOINT nemcon_rehearsal;
-                      CALL nemcon_restore(me, me, FALSE, unused);
-                      ROLLBACK TO SAVEPOINT nemcon_rehearsal;%2$s
-                    END;
-                  END IF;
-                END IF;""".formatted(hide, restore).replace("\n", "\n  ");
+        return ("\n"
+                        + SqlTemplate.of("branches.sql", "rehearsal")
+                                .with("hideVariables", hide)
+                                .with("restoreVariables", restore)
+                                .text())
+                .replace("\n", "\n  ");
     }
 }

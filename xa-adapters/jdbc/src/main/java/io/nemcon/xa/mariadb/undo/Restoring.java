@@ -30,68 +30,30 @@ public final class Restoring {
     /** The procedure's parameter {@code me} is the number under which the session's changes are captured. */
     static Step procedure(List<WatchedTable> tables) {
         boolean triggers = tables.stream().anyMatch(table -> !table.triggers().isEmpty());
-        return new Step("restores the rows of a branch, and checks each of them", """
-                CREATE OR REPLACE PROCEDURE nemcon_restore (IN of_tx BIGINT, IN me BIGINT, IN leave_changed BOOLEAN, INOUT left_alone LONGTEXT CHARACTER SET utf8mb4)
-                  MODIFIES SQL DATA SQL SECURITY DEFINER
-                BEGIN
-                  DECLARE of_seq, started BIGINT UNSIGNED;
-                  DECLARE of_number INT;
-                  DECLARE caused INT DEFAULT 0;
-                  DECLARE problem TEXT CHARACTER SET utf8mb4;
-                  DECLARE capture_before INT DEFAULT @nemcon_capture;
-                  DECLARE keys_before INT DEFAULT @@foreign_key_checks;
-                  DECLARE zone_before VARCHAR(64) DEFAULT @@time_zone;
-                  DECLARE changes CURSOR FOR SELECT number, seq FROM nemcon_images WHERE tx = of_tx ORDER BY seq DESC;
-                  DECLARE CONTINUE HANDLER FOR NOT FOUND BEGIN END;
-                  DECLARE EXIT HANDLER FOR SQLEXCEPTION
-                  BEGIN
-                    %1$s
-                    RESIGNAL;
-                  END;
-                  SET @nemcon_capture = %2$s, @nemcon_undoing = 1, SESSION time_zone = '+00:00', SESSION foreign_key_checks = 0;
-                  OPEN changes;
-                  each_change: LOOP
-                    SET of_number = NULL, caused = caused + 1;
-                    IF @nemcon_capture = 2 AND started IS NOT NULL THEN
-                      SELECT number, seq INTO of_number, of_seq FROM nemcon_images WHERE tx = me AND seq > started ORDER BY seq DESC LIMIT 1;
-                    END IF;
-                    IF of_number IS NULL THEN
-                      FETCH changes INTO of_number, of_seq;
-                      IF of_number IS NULL THEN LEAVE each_change; END IF;
-                      SET caused = 0, started = UUID_SHORT();
-                    END IF;
-                    IF leave_changed THEN SAVEPOINT nemcon_change; END IF;
-                    IF caused > %3$d THEN
-                      SELECT CONCAT(MAX(g.name), ' | ? | %4$sthe triggers of the application fire each other without end'), NULL
-                        INTO problem, started FROM nemcon_guarded_table g WHERE g.number = of_number;
-                    ELSE
-                %5$s
-                    END IF;
-                    IF problem IS NOT NULL AND leave_changed THEN
-                      ROLLBACK TO SAVEPOINT nemcon_change;
-                      SET left_alone = CONCAT(left_alone, REPLACE(REPLACE(problem, '\\r', ' '), '\\n', ' '), '\\n');
-                    ELSEIF problem IS NOT NULL THEN
-                      SET @nemcon_problem = problem, problem = LEFT(problem, 500);
-                      SIGNAL SQLSTATE 'NU001' SET MYSQL_ERRNO = %6$d, MESSAGE_TEXT = problem;
-                    END IF;
-                    IF caused > 0 THEN
-                %7$s
-                    END IF;
-                  END LOOP;
-                  CLOSE changes;
-                  %1$s
-                END""".formatted(
-                "SET @nemcon_capture = capture_before, @nemcon_undoing = NULL, @nemcon_restores = NULL,"
-                        + " SESSION time_zone = zone_before, SESSION foreign_key_checks = keys_before;",
-                triggers ? "2" : "NULL",
-                CAUSED_MAX,
-                NOT_RESTORED,
-                byTable(
-                        tables,
-                        table ->
-                                "CALL " + TableUndo.procedure(table) + "(IF(caused > 0, me, of_tx), of_seq, problem);"),
-                ERROR,
-                byTable(tables, table -> "DELETE FROM " + Names.image(table) + " WHERE tx = me AND seq = of_seq;")));
+        return new Step(
+                "restores the rows of a branch, and checks each of them",
+                SqlTemplate.of("undo.sql", "restore")
+                        .with(
+                                "resetSession",
+                                "SET @nemcon_capture = capture_before, @nemcon_undoing = NULL, @nemcon_restores = NULL,"
+                                        + " SESSION time_zone = zone_before, SESSION foreign_key_checks = keys_before;")
+                        .with("capture", triggers ? "2" : "NULL")
+                        .with("causedMax", CAUSED_MAX)
+                        .with("notRestored", NOT_RESTORED)
+                        .with(
+                                "undoChange",
+                                byTable(
+                                        tables,
+                                        table -> "CALL " + TableUndo.procedure(table)
+                                                + "(IF(caused > 0, me, of_tx), of_seq, problem);"))
+                        .with("errorCode", ERROR)
+                        .with(
+                                "deleteImage",
+                                byTable(
+                                        tables,
+                                        table -> "DELETE FROM " + Names.image(table)
+                                                + " WHERE tx = me AND seq = of_seq;"))
+                        .text());
     }
 
     private static String byTable(List<WatchedTable> tables, Function<WatchedTable, String> statement) {

@@ -74,21 +74,15 @@ final class TableTriggers {
         return trigger(
                 timing,
                 event,
-                """
-                DECLARE EXIT HANDLER FOR %1$d, %3$d
-                BEGIN
-                  IF @nemcon_capture IS NULL THEN
-                    SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
-                  END IF;
-                  IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
-                    SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = %1$d, MESSAGE_TEXT = %2$s;
-                  END IF;
-                END;
-                """.formatted(
-                                UNKNOWN_COLUMN,
-                                SqlPieces.message("run nemcon undo install: a column was dropped or renamed in table "
-                                        + table.name() + " or a related one, or routines are missing"),
-                                UNKNOWN_ROUTINE)
+                SqlTemplate.of("guards.sql", "missingColumnHandler")
+                                .with("unknownColumn", UNKNOWN_COLUMN)
+                                .with(
+                                        "message",
+                                        SqlPieces.message(
+                                                "run nemcon undo install: a column was dropped or renamed in table "
+                                                        + table.name() + " or a related one, or routines are missing"))
+                                .with("unknownRoutine", UNKNOWN_ROUTINE)
+                                .lines()
                         + body);
     }
 
@@ -164,26 +158,18 @@ final class TableTriggers {
                 table.triggersOn(event).stream().anyMatch(one -> one.timing().equals("BEFORE"));
         return !changed
                 ? ""
-                : """
-                IF @nemcon_restores = %1$d THEN
-                  SELECT COUNT(*) INTO @nemcon_may FROM nemcon_branch b WHERE b.tx = @nemcon_of AND b.state = 'U' AND b.worker = CONNECTION_ID();
-                  IF @nemcon_may > 0 OR @nemcon_of = @nemcon_me THEN
-                    BEGIN
-                      %4$s
-                      %5$s FROM %2$s i WHERE i.tx = @nemcon_of AND i.seq = @nemcon_seq;
-                      SET %3$s;
-                    END;
-                  END IF;
-                END IF;
-                """.formatted(
-                                table.number(),
-                                Names.image(table),
+                : SqlTemplate.of("guards.sql", "keepRestoredValues")
+                        .with("tableNumber", table.number())
+                        .with("imageTable", Names.image(table))
+                        .with(
+                                "assignments",
                                 SqlPieces.join(
                                         table.written(),
                                         ", ",
-                                        column -> "NEW." + column.quoted() + " = " + words.image(column.oldName())),
-                                words.declareImage(table),
-                                words.selectImage(table));
+                                        column -> "NEW." + column.quoted() + " = " + words.image(column.oldName())))
+                        .with("declareImage", words.declareImage(table))
+                        .with("selectImage", words.selectImage(table))
+                        .lines();
     }
 
     private boolean isStamped() {

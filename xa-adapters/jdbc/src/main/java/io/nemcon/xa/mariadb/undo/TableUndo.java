@@ -32,46 +32,26 @@ final class TableUndo {
     }
 
     Step step() {
-        return new Step("", """
-                CREATE OR REPLACE PROCEDURE %1$s (IN of_tx BIGINT, IN of_seq BIGINT UNSIGNED, OUT problem TEXT CHARACTER SET utf8mb4)
-                  MODIFIES SQL DATA SQL SECURITY DEFINER
-                BEGIN
-                  %2$s
-                  DECLARE difference, failure TEXT CHARACTER SET utf8mb4;
-                  DECLARE as_before BOOLEAN DEFAULT FALSE;
-                  DECLARE CONTINUE HANDLER FOR NOT FOUND BEGIN END;
-                  %3$s FROM %4$s i WHERE i.tx = of_tx AND i.seq = of_seq;
-                  BEGIN
-                    DECLARE EXIT HANDLER FOR %5$s RESIGNAL;
-                    DECLARE EXIT HANDLER FOR SQLEXCEPTION GET DIAGNOSTICS CONDITION 1 failure = MESSAGE_TEXT;
-                %6$s
-                    IF difference IS NULL AND %7$s = 'I' OR as_before THEN -- IGNORE has left it as it was, after its triggers had run
-                      SET difference = '';
-                    ELSEIF IFNULL(difference, '') = '' THEN
-                      SET @nemcon_restores = %8$d, @nemcon_of = of_tx, @nemcon_seq = of_seq;
-                %9$s
-                    END IF;
-                  END;
-                  SET @nemcon_restores = NULL;
-                  IF failure <> '' THEN
-                    SET difference = CONCAT('%10$s', failure, %11$s);
-                  END IF;
-                  SET problem = IF(difference <> '', CONCAT(%13$s, ' | ', %14$s, ' | ', difference, IF(%7$s = 'I', '', %12$s)), NULL);
-                END""".formatted(
-                        procedure(table),
-                        words.declareImage(table),
-                        words.selectImage(table),
-                        Names.image(table),
-                        TRANSIENT_ERRORS,
-                        SqlPieces.indented(4, checkBefore()),
-                        words.image("op"),
-                        table.number(),
-                        SqlPieces.indented(6, restoreAndCheck()),
-                        Restoring.NOT_RESTORED,
-                        triggersThatRan(),
-                        "CONCAT('; its old values: ', " + listed(table.written(), this::old) + ")",
-                        SqlPieces.text(table.name()),
-                        listed(keyColumns(), column -> "IFNULL(" + young(column) + ", " + old(column) + ")")));
+        return new Step(
+                "",
+                SqlTemplate.of("undo.sql", "undoChange")
+                        .with("procedure", procedure(table))
+                        .with("declareImage", words.declareImage(table))
+                        .with("selectImage", words.selectImage(table))
+                        .with("imageTable", Names.image(table))
+                        .with("transientErrors", TRANSIENT_ERRORS)
+                        .with("checkBefore", SqlPieces.indented(4, checkBefore()))
+                        .with("op", words.image("op"))
+                        .with("tableNumber", table.number())
+                        .with("restoreAndCheck", SqlPieces.indented(6, restoreAndCheck()))
+                        .with("notRestored", Restoring.NOT_RESTORED)
+                        .with("triggersThatRan", triggersThatRan())
+                        .with("oldValues", "CONCAT('; its old values: ', " + listed(table.written(), this::old) + ")")
+                        .with("tableName", SqlPieces.text(table.name()))
+                        .with(
+                                "key",
+                                listed(keyColumns(), column -> "IFNULL(" + young(column) + ", " + old(column) + ")"))
+                        .text());
     }
 
     /**
@@ -84,22 +64,21 @@ final class TableUndo {
                 + Column.same(column, current(column), young(column)) + ", NULL, CONCAT(" + is(column)
                 + ", ', the branch had left ', " + shown(column, young(column)) + ", ' and found ', "
                 + shown(column, old(column)) + "))");
-        return """
-                IF %1$s <> 'D' THEN
-                  SET difference = IF(%1$s = 'I', NULL, 'it is gone');
-                  SELECT %2$s
-                    INTO difference FROM %3$s WHERE %4$s FOR UPDATE;
-                END IF;
-                IF %1$s <> 'I' AND IFNULL(difference, '-') <> '' OR %1$s = 'U' AND NOT (%5$s) THEN -- another row may have got what was meant for this one
-                  SELECT %6$s INTO as_before FROM %3$s WHERE %7$s FOR UPDATE;
-                END IF;""".formatted(
-                words.image("op"),
-                differences,
-                table.quoted(),
-                hasKey(this::young),
-                SqlPieces.join(keyColumns(), " AND ", column -> Column.same(column, young(column), old(column))),
-                SqlPieces.join(table.written(), " AND ", column -> Column.same(column, current(column), old(column))),
-                hasKey(this::old));
+        return SqlTemplate.of("undo.sql", "checkBefore")
+                .with("op", words.image("op"))
+                .with("differences", differences)
+                .with("table", table.quoted())
+                .with("hasNewKey", hasKey(this::young))
+                .with(
+                        "sameKey",
+                        SqlPieces.join(
+                                keyColumns(), " AND ", column -> Column.same(column, young(column), old(column))))
+                .with(
+                        "sameRow",
+                        SqlPieces.join(
+                                table.written(), " AND ", column -> Column.same(column, current(column), old(column))))
+                .with("hasOldKey", hasKey(this::old))
+                .text();
     }
 
     /** Sets {@code failure} unless the row is exactly as it was before the change. */
@@ -107,30 +86,16 @@ final class TableUndo {
         List<Column> written = table.written();
         String differences = described(column -> "IF(" + Column.same(column, current(column), old(column))
                 + ", NULL, CONCAT(" + is(column) + ", ' instead of ', " + shown(column, old(column)) + "))");
-        return """
-                CASE %1$s
-                WHEN 'I' THEN
-                  DELETE FROM %2$s WHERE %3$s;
-                WHEN 'U' THEN
-                  UPDATE %2$s SET %4$s WHERE %3$s;
-                ELSE
-                  INSERT INTO %2$s (%5$s) VALUES (%6$s);
-                END CASE;
-                IF %1$s = 'I' THEN
-                  SELECT 'it is still there after it was deleted' INTO failure FROM %2$s WHERE %3$s FOR UPDATE;
-                ELSE
-                  SET failure = 'it is missing after it was written';
-                  SELECT %7$s
-                    INTO failure FROM %2$s WHERE %8$s FOR UPDATE;
-                END IF;""".formatted(
-                        words.image("op"),
-                        table.quoted(),
-                        hasKey(this::young),
-                        SqlPieces.join(written, ", ", column -> column.quoted() + " = " + old(column)),
-                        SqlPieces.join(written, ", ", Column::quoted),
-                        SqlPieces.join(written, ", ", this::old),
-                        differences,
-                        hasKey(this::old));
+        return SqlTemplate.of("undo.sql", "restoreAndCheck")
+                .with("op", words.image("op"))
+                .with("table", table.quoted())
+                .with("hasNewKey", hasKey(this::young))
+                .with("assignments", SqlPieces.join(written, ", ", column -> column.quoted() + " = " + old(column)))
+                .with("columns", SqlPieces.join(written, ", ", Column::quoted))
+                .with("oldValues", SqlPieces.join(written, ", ", this::old))
+                .with("differences", differences)
+                .with("hasOldKey", hasKey(this::old))
+                .text();
     }
 
     /** Names the application's triggers that the undo of this change fires: an error rarely says where it arose. */

@@ -4,6 +4,7 @@ import io.nemcon.xa.undo.install.UndoSchema.Difference;
 import io.nemcon.xa.undo.install.UndoSchema.Script;
 import io.nemcon.xa.undo.install.UndoSchema.Step;
 import java.util.List;
+import java.util.ServiceLoader;
 
 /**
  * Formats a script as text that a DBA can read, keep, and run with the database's own tool: {@code psql -f},
@@ -18,8 +19,11 @@ public final class ScriptText {
 
     /** @param url of the database; determines the tool */
     public static String of(Script script, String url) {
-        boolean postgres = url.startsWith("jdbc:postgresql:");
-        boolean delimited = url.startsWith("jdbc:mariadb:") || url.startsWith("jdbc:mysql:");
+        ScriptFormat format = ServiceLoader.load(ScriptFormat.class, ScriptText.class.getClassLoader()).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(one -> one.accepts(url))
+                .findFirst()
+                .orElse(any -> true);
         StringBuilder text = new StringBuilder();
         script.notes().forEach(note -> comment(text, note));
         for (Difference refusal : script.refusals()) {
@@ -29,18 +33,13 @@ public final class ScriptText {
             comment(text, script.refusals().isEmpty() ? "nothing has to be done" : "");
             return text.toString();
         }
-        if (postgres) {
-            text.append("\\set ON_ERROR_STOP on\nBEGIN;\n");
-        }
+        StringBuilder statements = new StringBuilder();
         for (Step step : script.steps()) {
-            text.append('\n');
-            comment(text, step.why());
-            statement(text, step.sql().strip(), delimited);
+            statements.append('\n');
+            comment(statements, step.why());
+            statement(statements, step.sql().strip(), format.endsStatementsAtEachSemicolon());
         }
-        if (postgres) {
-            text.append("\nCOMMIT;\n");
-        }
-        return text.toString();
+        return text + format.frame(statements.toString());
     }
 
     private static void comment(StringBuilder text, String words) {

@@ -32,6 +32,6 @@ class MariaDbSetBackTest extends SetBackConformance {
             execute(to, "create table account like " + named(from) + ".account", "alter table account drop nemcon_tx");
             Undo.in(url(to), null, null).install("account");
         }
-        MariaDbCopy.copy(named(from), named(to));
+        new MariaDbCopy(TestMariaDb.port()).copy(named(from), named(to));
     }
 }

@@ -1,6 +1,8 @@
-package io.nemcon.xa.redo;
+package io.nemcon.xa.h2;
 
-import io.nemcon.xa.redo.RowWriter.UnfitTableException;
+import io.nemcon.xa.redo.RedoDialect;
+import io.nemcon.xa.redo.TargetTable;
+import io.nemcon.xa.redo.TargetTable.UnfitTableException;
 import io.nemcon.xa.redo.file.ChangedTable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -31,11 +33,6 @@ final class H2Redo implements RedoDialect {
                     + " on u.constraint_schema = k.constraint_schema and u.constraint_name = k.constraint_name where k.constraint_type = 'PRIMARY KEY'"
                     + " and k.table_schema = c.table_schema and k.table_name = c.table_name and u.column_name = c.column_name)"
                     + " from information_schema.columns c where table_schema = ? and table_name = ? and is_generated = 'NEVER' order by ordinal_position";
-
-    @Override
-    public boolean accepts(String url) {
-        return url.startsWith("jdbc:h2:");
-    }
 
     @Override
     public List<String> setUp() {

@@ -1,6 +1,10 @@
-package io.nemcon.xa.redo;
+package io.nemcon.xa.mariadb;
 
-import io.nemcon.xa.redo.RowWriter.UnfitTableException;
+import io.nemcon.xa.mariadb.undo.BranchNumbers;
+import io.nemcon.xa.mariadb.undo.ServerKind;
+import io.nemcon.xa.redo.RedoDialect;
+import io.nemcon.xa.redo.TargetTable;
+import io.nemcon.xa.redo.TargetTable.UnfitTableException;
 import io.nemcon.xa.redo.file.ChangedTable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -15,8 +19,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The redo log in MariaDB. The undo log is in the same database as the tables. A table with a trigger of the
- * application is refused: MariaDB can't turn triggers off, so it would do its work a second time.
+ * The redo log in MariaDB and MySQL. The undo log is in the same database as the tables. A table with a trigger of the
+ * application is refused: the server can't turn triggers off, so it would do its work a second time.
  */
 final class MariaDbRedo implements RedoDialect {
 
@@ -39,7 +43,7 @@ final class MariaDbRedo implements RedoDialect {
     /** Columns of a table, without generated ones and without Nemcon's own, which says who wrote a row. */
     private static final String COLUMNS =
             "select column_name, lower(data_type), column_key = 'PRI' from information_schema.columns"
-                    + " where table_schema = database() and table_name = ? and generation_expression is null and column_name <> 'nemcon_tx'"
+                    + " where table_schema = database() and table_name = ? and ifnull(generation_expression, '') = '' and column_name <> 'nemcon_tx'"
                     + " order by ordinal_position";
 
     /**
@@ -49,9 +53,15 @@ final class MariaDbRedo implements RedoDialect {
             "select if(column_comment = '', substring(column_name, 5), column_comment), substring(column_name, 5)"
                     + " from information_schema.columns where table_schema = database() and table_name = ? and column_name like 'old\\_%'";
 
+    private final BranchNumbers numbers;
+
+    MariaDbRedo(BranchNumbers numbers) {
+        this.numbers = numbers;
+    }
+
     @Override
-    public boolean accepts(String url) {
-        return url.startsWith("jdbc:mariadb:");
+    public RedoDialect forServer(Connection connection) throws SQLException {
+        return ServerKind.isMySql(connection) ? new MariaDbRedo(BranchNumbers.AUTO_INCREMENT) : this;
     }
 
     @Override
@@ -62,7 +72,8 @@ final class MariaDbRedo implements RedoDialect {
 
     @Override
     public String database() {
-        return "select concat('MariaDB ', substring_index(version(), '-', 1), ', database ', database())";
+        return "select concat(if(version() like '%MariaDB%', 'MariaDB ', 'MySQL '),"
+                + " substring_index(version(), '-', 1), ', database ', database())";
     }
 
     @Override
@@ -93,8 +104,8 @@ final class MariaDbRedo implements RedoDialect {
 
     @Override
     public String insertBranch() {
-        return "insert into nemcon_branch (tx, state, since, shipped, gtrid, bqual, place, application)"
-                + " values (nextval(nemcon_number), 'C', " + nowMs() + ", 1, ?, ?, ?, ?)";
+        return "insert into nemcon_branch (tx, state, since, shipped, gtrid, bqual, place, application)" + " values ("
+                + numbers.unique() + ", 'C', " + nowMs() + ", 1, ?, ?, ?, ?)";
     }
 
     @Override
@@ -189,7 +200,7 @@ final class MariaDbRedo implements RedoDialect {
      */
     @Override
     public List<String> end(Connection connection, Set<TargetTable> touched, long place) {
-        return List.of("do setval(nemcon_number, " + place + ")"); // does nothing if the sequence is beyond that
+        return numbers.raiseTo(place);
     }
 
     @Override

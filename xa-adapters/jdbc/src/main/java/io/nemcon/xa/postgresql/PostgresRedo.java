@@ -1,6 +1,9 @@
-package io.nemcon.xa.redo;
+package io.nemcon.xa.postgresql;
 
-import io.nemcon.xa.redo.RowWriter.UnfitTableException;
+import io.nemcon.xa.redo.RedoDialect;
+import io.nemcon.xa.redo.RowRule;
+import io.nemcon.xa.redo.TargetTable;
+import io.nemcon.xa.redo.TargetTable.UnfitTableException;
 import io.nemcon.xa.redo.file.ChangedTable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -57,11 +60,6 @@ final class PostgresRedo implements RedoDialect {
 
     /** Numbers from here on are never those of transactions, nor those that an undo log from another server gets. */
     private static final long NO_TRANSACTION = 3L << 61;
-
-    @Override
-    public boolean accepts(String url) {
-        return url.startsWith("jdbc:postgresql:");
-    }
 
     @Override
     public List<String> setUp() {
