@@ -132,8 +132,8 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
                 Adapters.forUrl(settings.url()) == null
                         ? ""
                         : "to let " + settings.name()
-                                + " prepare give its url, user and password to the builder, and no"
-                                + " data source or Mode.LOCAL");
+                                + " prepare, configure it by its url, user and password, without a data"
+                                + " source of your own and without local mode");
     }
 
     @Override

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ReservingDataSource implements DataSource, Door {
 
     private final DataSource source;
+    private volatile int loginTimeoutSeconds;
 
     /** This and the fields below are guarded by this object. */
     private @Nullable Connection reserved;
@@ -169,14 +170,15 @@ final class ReservingDataSource implements DataSource, Door {
         source.setLogWriter(out);
     }
 
+    /** The application's data source keeps its own timeout; DBCP2 even refuses both calls. */
     @Override
-    public void setLoginTimeout(int seconds) throws SQLException {
-        source.setLoginTimeout(seconds);
+    public void setLoginTimeout(int seconds) {
+        loginTimeoutSeconds = seconds;
     }
 
     @Override
-    public int getLoginTimeout() throws SQLException {
-        return source.getLoginTimeout();
+    public int getLoginTimeout() {
+        return loginTimeoutSeconds;
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.nemcon.spring.boot;
 
 import com.zaxxer.hikari.HikariDataSource;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
@@ -69,6 +71,7 @@ final class BootMigrations implements BeanPostProcessor {
         Database guarded = database;
         if (guarded != null && name.equals(FLYWAY) && WithFlyway.hasPending(beans)) {
             makeWay(guarded);
+            WithFlyway.ignoreUndoLog(beans);
         } else if (guarded != null && name.equals(LIQUIBASE)) {
             WithLiquibase.beforeChanges(bean, () -> makeWay(guarded));
         }
@@ -106,6 +109,42 @@ final class BootMigrations implements BeanPostProcessor {
         static boolean hasPending(BeanFactory beans) {
             return beans.getBeanProvider(Flyway.class).stream()
                     .anyMatch(flyway -> flyway.info().pending().length > 0);
+        }
+
+        /**
+         * Flyway refuses a schema that has tables and no history, or takes it for migrated. On MariaDB and MySQL the undo
+         * log is in the application's schema. If nothing else is there, the history begins before all migrations.
+         */
+        static void ignoreUndoLog(BeanFactory beans) {
+            beans.getBeanProvider(Flyway.class).stream()
+                    .filter(WithFlyway::hasOnlyUndoLog)
+                    .forEach(
+                            flyway -> Flyway.configure(flyway.getConfiguration().getClassLoader())
+                                    .configuration(flyway.getConfiguration())
+                                    .baselineVersion("-1")
+                                    .baselineDescription("Nemcon undo log")
+                                    .load()
+                                    .baseline());
+        }
+
+        private static boolean hasOnlyUndoLog(Flyway flyway) {
+            try (Connection connection =
+                            flyway.getConfiguration().getDataSource().getConnection();
+                    ResultSet tables = connection
+                            .getMetaData()
+                            .getTables(connection.getCatalog(), connection.getSchema(), "%", null)) {
+                boolean any = false;
+                while (tables.next()) {
+                    if (!tables.getString("TABLE_NAME").startsWith("nemcon_")) {
+                        return false;
+                    }
+                    any = true;
+                }
+                return any;
+            } catch (SQLException failed) {
+                throw new IllegalStateException(
+                        "the tables could not be listed before the migrations: " + failed.getMessage(), failed);
+            }
         }
     }
 

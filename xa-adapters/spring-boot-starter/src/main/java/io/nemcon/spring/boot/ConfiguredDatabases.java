@@ -142,9 +142,11 @@ final class ConfiguredDatabases {
     }
 
     /** Opens a database that takes its connections from a pool of the application, and so can't prepare. */
-    NemconDataSource over(DataSource pool, int size, String resource, String prefix) {
+    NemconDataSource over(DataSource pool, String resource, String prefix) {
         return build(
-                resource, prefix, builder(resource, prefix).dataSource(pool).maximumPoolSize(size));
+                resource,
+                prefix,
+                builder(resource, prefix).dataSource(pool).pool(own -> PoolSettingsReader.copyLimits(pool, own)));
     }
 
     private NemconDataSource create(

@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.FatalBeanException;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
@@ -31,6 +33,8 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
  * it may choose its database by the calling thread, and a pool above it would hand that connection to other threads.
  */
 final class DataSourceEnlister {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DataSourceEnlister.class);
 
     private final Nemcon nemcon;
     private final ConfiguredDatabases databases;
@@ -126,15 +130,14 @@ final class DataSourceEnlister {
     private DataSource replace(DataSource source, String name, boolean local) throws SQLException {
         String resource = names.ofDataSource(name);
         String prefix = NamedDatabases.prefixOf(name);
-        HikariConfig settings = PoolSettingsReader.settingsOf(source);
+        HikariConfig settings = settingsOf(source, name);
         if (settings != null) {
             NemconDataSource database = databases.inPlaceOf(settings, resource, prefix);
             return DataSourceProxies.of(
                     source instanceof HikariDataSource pool ? retire(pool, database) : source, database);
         }
         if (local || PoolSettingsReader.isPlain(source)) {
-            int size = PoolSettingsReader.sizeOf(source);
-            return DataSourceProxies.of(source, databases.over(source, size, resource, prefix));
+            return DataSourceProxies.of(source, databases.over(source, resource, prefix));
         }
         if (connectsThroughNemcon(source)) {
             return source;
@@ -145,6 +148,21 @@ final class DataSourceEnlister {
                 "Nemcon does not know where its connections lead",
                 "Declare the pool behind it as a bean. If all its connections lead to one database and may be shared"
                         + " between threads, set " + prefix + ".mode=local instead.");
+    }
+
+    private static @Nullable HikariConfig settingsOf(DataSource source, String name) throws SQLException {
+        try {
+            return PoolSettingsReader.settingsOf(source);
+        } catch (PoolSettingsReader.UnsupportedSettingException e) {
+            LOG.warn(
+                    "The data source '{}' takes part in local mode, without two-phase commit, because of its setting {}."
+                            + " If transactions are to use two such data sources, remove that setting, or declare the"
+                            + " database by {}.url instead of a bean.",
+                    name,
+                    e.getMessage(),
+                    NamedDatabases.prefixOf(name));
+            return null;
+        }
     }
 
     /** Lets the application's pool give up its connections. Returns Nemcon's, which is to answer for it. */

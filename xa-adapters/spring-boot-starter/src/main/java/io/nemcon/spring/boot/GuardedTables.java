@@ -41,7 +41,7 @@ final class GuardedTables {
     void install() throws SQLException {
         if (!tables.isEmpty()) {
             List<String> notes = tables.contains("*") ? undo.installAll() : undo.install(tables.toArray(String[]::new));
-            notes.forEach(LOG::debug);
+            notes.forEach(LOG::info);
         }
     }
 }

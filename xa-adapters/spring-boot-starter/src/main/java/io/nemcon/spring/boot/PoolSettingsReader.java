@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,6 +24,9 @@ import org.springframework.util.ClassUtils;
 
 /** Reads from a data source of the application how it connects. Other pools than HikariCP are read by their getters. */
 final class PoolSettingsReader {
+
+    /** The shortest wait for a connection that HikariCP accepts. */
+    private static final long WAIT_MIN_MS = 250;
 
     private static final String DRUID = "com.alibaba.druid.pool.DruidDataSource";
     private static final String TOMCAT = "org.apache.tomcat.jdbc.pool.DataSourceProxy";
@@ -58,8 +62,17 @@ final class PoolSettingsReader {
 
     private PoolSettingsReader() {}
 
-    /** Returns the settings of an equivalent pool; null if the data source does anything that they would not cover. */
-    static @Nullable HikariConfig settingsOf(DataSource source) throws SQLException {
+    /** A setting of the application's pool that no pool of Nemcon's can have. */
+    static final class UnsupportedSettingException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        UnsupportedSettingException(String setting) {
+            super(setting);
+        }
+    }
+
+    /** Returns the settings of an equivalent pool; null if they can't be read from this kind of data source. */
+    static @Nullable HikariConfig settingsOf(DataSource source) throws SQLException, UnsupportedSettingException {
         if (source instanceof HikariDataSource pool) {
             boolean byUrl =
                     pool.getJdbcUrl() != null && pool.getDataSource() == null && pool.getDataSourceClassName() == null;
@@ -96,21 +109,6 @@ final class PoolSettingsReader {
                 .getName();
     }
 
-    /** Returns the pool's maximum number of connections, or Nemcon's default if it does not tell. */
-    static int sizeOf(DataSource source) {
-        return sizeOf(PropertyAccessorFactory.forBeanPropertyAccess(source));
-    }
-
-    private static int sizeOf(BeanWrapper pool) {
-        return Stream.of("maximumPoolSize", "maxActive", "maxTotal", "maxPoolSize")
-                .filter(pool::isReadableProperty)
-                .map(pool::getPropertyValue)
-                .filter(size -> size instanceof Integer positive && positive > 0 && positive < Integer.MAX_VALUE)
-                .map(Integer.class::cast)
-                .findFirst()
-                .orElse(NemconDataSourceBuilder.POOL_SIZE);
-    }
-
     private static HikariConfig ofDriver(AbstractDriverBasedDataSource driver) {
         HikariConfig pool = new HikariConfig();
         pool.setJdbcUrl(driver.getUrl());
@@ -132,53 +130,50 @@ final class PoolSettingsReader {
     }
 
     /** Druid's filters and callbacks work only on its own connections. */
-    private static @Nullable HikariConfig ofDruid(BeanWrapper druid) {
-        return isAnySet(druid, "proxyFilters", "passwordCallback", "userCallback")
-                ? null
-                : ofPool(druid, druid.getPropertyValue("connectProperties"), "connectionInitSqls");
+    private static HikariConfig ofDruid(BeanWrapper druid) throws UnsupportedSettingException {
+        requireUnset(druid, "proxyFilters", "passwordCallback", "userCallback");
+        return ofPool(druid, druid.getPropertyValue("connectProperties"), "connectionInitSqls");
     }
 
     /** DBCP2 has no public getter for its connection properties. If their field can't be read, nothing is guessed. */
-    private static @Nullable HikariConfig ofDbcp(BeanWrapper dbcp) {
+    private static @Nullable HikariConfig ofDbcp(BeanWrapper dbcp) throws UnsupportedSettingException {
         PropertyAccessor fields = PropertyAccessorFactory.forDirectFieldAccess(dbcp.getWrappedInstance());
-        if (!fields.isReadableProperty("connectionProperties")
-                || isAnySet(dbcp, "connectionFactoryClassName", "driverClassLoader", "defaultQueryTimeout")) {
+        if (!fields.isReadableProperty("connectionProperties")) {
             return null;
         }
+        requireUnset(dbcp, "connectionFactoryClassName", "driverClassLoader", "defaultQueryTimeout");
         HikariConfig pool = ofPool(dbcp, fields.getPropertyValue("connectionProperties"), "connectionInitSqls");
-        if (pool != null) {
-            pool.setSchema((String) dbcp.getPropertyValue("defaultSchema"));
-        }
+        pool.setSchema((String) dbcp.getPropertyValue("defaultSchema"));
         return pool;
     }
 
-    private static @Nullable HikariConfig ofC3p0(BeanWrapper c3p0) {
-        if (!c3p0.isReadableProperty("jdbcUrl")
-                || isAnySet(c3p0, "connectionCustomizerClassName", "overrideDefaultUser")) {
+    private static @Nullable HikariConfig ofC3p0(BeanWrapper c3p0) throws UnsupportedSettingException {
+        if (!c3p0.isReadableProperty("jdbcUrl")) {
             return null;
         }
+        requireUnset(c3p0, "connectionCustomizerClassName", "overrideDefaultUser");
         HikariConfig pool = new HikariConfig();
         pool.setJdbcUrl((String) c3p0.getPropertyValue("jdbcUrl"));
         pool.setUsername((String) c3p0.getPropertyValue("user"));
         pool.setPassword((String) c3p0.getPropertyValue("password"));
-        pool.setMaximumPoolSize(sizeOf(c3p0));
+        copyLimits(c3p0.getWrappedInstance(), pool);
         copyProperties(c3p0.getPropertyValue("properties"), pool);
         return pool;
     }
 
     /** The data source itself hides its password, so its pool properties are read. */
-    private static @Nullable HikariConfig ofTomcat(BeanWrapper source) {
+    private static HikariConfig ofTomcat(BeanWrapper source) throws UnsupportedSettingException {
         BeanWrapper tomcat = PropertyAccessorFactory.forBeanPropertyAccess(
                 Objects.requireNonNull(source.getPropertyValue("poolProperties")));
         String interceptors = Objects.toString(tomcat.getPropertyValue("jdbcInterceptors"), "");
         boolean onlyHousekeeping = Stream.of(interceptors.split(";"))
                 .map(String::strip)
                 .allMatch(one -> one.isEmpty() || HOUSEKEEPING.matcher(one).matches());
-        return !onlyHousekeeping
-                        || isAnySet(tomcat, "dataSource", "dataSourceJNDI")
-                        || Objects.equals(tomcat.getPropertyValue("alternateUsernameAllowed"), true)
-                ? null
-                : ofPool(tomcat, tomcat.getPropertyValue("dbProperties"), "initSQL");
+        if (!onlyHousekeeping) {
+            throw new UnsupportedSettingException("jdbcInterceptors");
+        }
+        requireUnset(tomcat, "dataSource", "dataSourceJNDI", "alternateUsernameAllowed");
+        return ofPool(tomcat, tomcat.getPropertyValue("dbProperties"), "initSQL");
     }
 
     /**
@@ -186,15 +181,18 @@ final class PoolSettingsReader {
      *
      * @param initSql the name of the property with one or more statements for each new connection
      */
-    private static @Nullable HikariConfig ofPool(BeanWrapper source, @Nullable Object properties, String initSql) {
+    private static HikariConfig ofPool(BeanWrapper source, @Nullable Object properties, String initSql)
+            throws UnsupportedSettingException {
         Object sql = source.getPropertyValue(initSql);
         Collection<?> statements =
                 sql instanceof Collection<?> all ? all : Stream.ofNullable(sql).toList();
-        if (statements.size() > 1 // HikariCP takes one
-                || Objects.equals(source.getPropertyValue("defaultReadOnly"), true)
-                || Objects.equals(source.getPropertyValue("defaultAutoCommit"), false)) {
-            return null;
+        if (statements.size() > 1) {
+            throw new UnsupportedSettingException(initSql + " with more than one statement");
         }
+        if (Objects.equals(source.getPropertyValue("defaultAutoCommit"), false)) {
+            throw new UnsupportedSettingException("defaultAutoCommit");
+        }
+        requireUnset(source, "defaultReadOnly");
         HikariConfig pool = login(source, "username");
         pool.setCatalog((String) source.getPropertyValue("defaultCatalog"));
         statements.forEach(statement -> pool.setConnectionInitSql(statement.toString()));
@@ -221,10 +219,32 @@ final class PoolSettingsReader {
         }
     }
 
-    private static boolean isAnySet(BeanWrapper pool, String... properties) {
+    private static void requireUnset(BeanWrapper pool, String... properties) throws UnsupportedSettingException {
+        for (String property : properties) {
+            Object value = pool.getPropertyValue(property);
+            if (value instanceof Collection<?> all ? !all.isEmpty() : value != null && !value.equals(false)) {
+                throw new UnsupportedSettingException(property);
+            }
+        }
+    }
+
+    /** Gives a pool of Nemcon's the size of the application's, and its limit for the wait for a connection. */
+    static void copyLimits(Object source, HikariConfig pool) {
+        BeanWrapper bean = PropertyAccessorFactory.forBeanPropertyAccess(source);
+        pool.setMaximumPoolSize((int) firstPositive(bean, "maximumPoolSize", "maxActive", "maxTotal", "maxPoolSize")
+                .orElse(NemconDataSourceBuilder.POOL_SIZE));
+        firstPositive(bean, "connectionTimeout", "maxWaitMillis", "maxWait", "checkoutTimeout")
+                .ifPresent(millis -> pool.setConnectionTimeout(Math.max(WAIT_MIN_MS, millis)));
+    }
+
+    /** Pools write "no limit" as zero, as a negative number, or as the highest one. */
+    private static OptionalLong firstPositive(BeanWrapper pool, String... properties) {
         return Stream.of(properties)
+                .filter(pool::isReadableProperty)
                 .map(pool::getPropertyValue)
-                .anyMatch(value -> value instanceof Collection<?> all ? !all.isEmpty() : value != null);
+                .mapToLong(value -> value instanceof Number number ? number.longValue() : 0)
+                .filter(value -> value > 0 && value < Integer.MAX_VALUE)
+                .findFirst();
     }
 
     private static HikariConfig login(BeanWrapper source, String userProperty) {
@@ -232,7 +252,7 @@ final class PoolSettingsReader {
         pool.setJdbcUrl((String) source.getPropertyValue("url"));
         pool.setUsername((String) source.getPropertyValue(userProperty));
         pool.setPassword((String) source.getPropertyValue("password"));
-        pool.setMaximumPoolSize(sizeOf(source));
+        copyLimits(source.getWrappedInstance(), pool);
         return pool;
     }
 }

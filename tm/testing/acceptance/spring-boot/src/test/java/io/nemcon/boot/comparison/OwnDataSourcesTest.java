@@ -18,6 +18,7 @@ import io.nemcon.xa.NemconDataSource;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +90,7 @@ class OwnDataSourcesTest {
         pool.setUrl(url);
         pool.setConnectionProperties("ApplicationName=till");
         pool.setConnectionInitSqls(List.of("set work_mem = '5MB'"));
+        pool.setMaxWait(Duration.ofMillis(700));
         pool.setDefaultTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
         return pool;
     }
@@ -181,6 +183,11 @@ class OwnDataSourcesTest {
                 }
                 case "dbcp" -> {
                     return dbcp(url);
+                }
+                case "dbcp with a query timeout" -> {
+                    BasicDataSource pool = dbcp(url);
+                    pool.setDefaultQueryTimeout(Duration.ofSeconds(5));
+                    return pool;
                 }
                 case "c3p0" -> {
                     return c3p0(url);
@@ -303,6 +310,22 @@ class OwnDataSourcesTest {
                     .as("local mode has limits")
                     .isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dbcp", "dbcp with a query timeout"})
+    @ExtendWith(OutputCaptureExtension.class)
+    void aPoolKeepsItsLimitForWaitingAndIsToldWhichSettingCostsItTwoPhaseCommit(String kind, CapturedOutput output)
+            throws SQLException {
+        try (ConfigurableApplicationContext shop = start(OnePool.class, "kind=" + kind)) {
+            NemconDataSource enlisted = shop.getBean(DataSource.class).unwrap(NemconDataSource.class);
+            assertThat(enlisted.unwrap(HikariDataSource.class).getConnectionTimeout())
+                    .isEqualTo(700);
+        }
+
+        assertThat(output).doesNotContain("did not close");
+        assertThat(output.toString().contains("because of its setting defaultQueryTimeout"))
+                .isEqualTo(!kind.equals("dbcp"));
     }
 
     /** Asks for the transaction manager by the class that it has without Nemcon. */

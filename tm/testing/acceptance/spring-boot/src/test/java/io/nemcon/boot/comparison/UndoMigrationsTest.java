@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** A database in undo mode whose tables are created and changed by migrations at the start. */
 @Tag("long")
@@ -47,6 +49,16 @@ class UndoMigrationsTest {
 
         assertThat(rowsOfPrimary(url, tables, tool, key + "=" + first)).containsExactly(Map.of("id", 1, "junk", 0));
         assertThat(rowsOfPrimary(url, tables, tool, key + "=" + second)).containsExactly(Map.of("id", 1, "pieces", 7));
+    }
+
+    /** On MariaDB and MySQL the undo log's tables are in the schema when Flyway first looks at it. */
+    @Test
+    void flywayTakesASchemaWithOnlyNemconsTablesForEmpty() {
+        String url = Applications.newDatabase("not_quite_empty");
+        new JdbcTemplate(new DriverManagerDataSource(url)).execute("create table nemcon_branch (tx int primary key)");
+
+        assertThat(rowsOfPrimary(url, "item", "flyway", "flyway.locations=classpath:db/undo/first"))
+                .containsExactly(Map.of("id", 1, "junk", 0));
     }
 
     private static List<Map<String, Object>> rowsOfPrimary(String url, String tables, String tool, String migrations) {
