@@ -90,7 +90,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
                     readsMayWrite,
                     this::beforeDecidedRows,
                     log.newTables(),
-                    new OtherDatabases(connection, place.database()));
+                    new UncapturedWrites(connection, place.database(), log.checkedTables()));
             MariaDbUndoSession session = new MariaDbUndoSession(
                     id,
                     connection,

@@ -20,8 +20,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.mariadb.jdbc.Configuration;
 import org.slf4j.Logger;
@@ -55,6 +57,7 @@ final class MariaDbUndoLog implements UndoLog {
      */
     private volatile boolean triggersCount;
 
+    private volatile Set<String> checkedTables = Set.of();
     private volatile NewTables newTables = NewTables.NONE;
 
     /** Up to which place {@link #ended} has told branches. */
@@ -294,6 +297,7 @@ final class MariaDbUndoLog implements UndoLog {
      *     there can be told from the others
      */
     String damage(Connection connection, boolean toBegin) throws SQLException {
+        Set<String> tables = toBegin ? tables(connection) : null; // first, so that the check covers all of these
         try (PreparedStatement call = connection.prepareStatement("CALL " + place + "nemcon_damage()");
                 ResultSet row = call.executeQuery()) {
             row.next();
@@ -303,6 +307,9 @@ final class MariaDbUndoLog implements UndoLog {
             if (changed != null) {
                 return "not as they were when the undo log was installed: " + changed + "; " + MEND
                         + ", and nemcon undo verify says what is different";
+            }
+            if (tables != null) {
+                checkedTables = tables; // NewTables refuses those that are new among them
             }
             String written = row.getMetaData().getColumnCount() > 4 ? row.getString(4) : null;
             if (unknown == null) {
@@ -325,6 +332,23 @@ final class MariaDbUndoLog implements UndoLog {
             }
             throw e;
         }
+    }
+
+    private Set<String> tables(Connection connection) throws SQLException {
+        Set<String> names = new HashSet<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(
+                        "SHOW TABLES" + (place.isEmpty() ? "" : " FROM " + place.substring(0, place.length() - 1)))) {
+            while (rows.next()) {
+                names.add(rows.getString(1));
+            }
+        }
+        return names;
+    }
+
+    /** Returns the tables and views that the last check has covered. */
+    Set<String> checkedTables() {
+        return checkedTables;
     }
 
     private void noteNewTables(NewTables found) {

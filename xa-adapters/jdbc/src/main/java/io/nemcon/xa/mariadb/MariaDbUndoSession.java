@@ -167,10 +167,10 @@ final class MariaDbUndoSession implements UndoSession {
             endedReadOnly();
             return;
         }
+        answers.set();
         if (!decided) {
             work.requireUndoable();
         }
-        answers.set();
         int how = decided ? DECIDED : triggersCount && work.isPlain() ? COUNTED : VOTED;
         String vote = vote(branch, how);
         try {

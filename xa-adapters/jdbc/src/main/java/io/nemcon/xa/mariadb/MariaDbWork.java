@@ -43,7 +43,7 @@ final class MariaDbWork implements WorkListener {
     private final boolean readsMayWrite;
     private final NewTables newTables;
     /** Null unless the branch is in undo mode. */
-    private final @Nullable OtherDatabases otherDatabases;
+    private final @Nullable UncapturedWrites uncaptured;
 
     /** Whether a query has named a new table, which an updatable result set could then change without any text. */
     private volatile boolean readsNewTable;
@@ -68,8 +68,8 @@ final class MariaDbWork implements WorkListener {
             boolean readsMayWrite,
             @Nullable Runnable beforeDecidedRows,
             NewTables newTables,
-            @Nullable OtherDatabases otherDatabases) {
-        this.otherDatabases = otherDatabases;
+            @Nullable UncapturedWrites uncaptured) {
+        this.uncaptured = uncaptured;
         this.readOnly = readOnly;
         this.newTables = newTables;
         this.readsMayWrite = readsMayWrite;
@@ -109,6 +109,9 @@ final class MariaDbWork implements WorkListener {
         }
         if (!sql.isEmpty() && !PlainReads.onlyReads(sql)) {
             moreThanReads = true;
+            if (uncaptured != null) {
+                uncaptured.note(sql);
+            }
         }
     }
 
@@ -144,8 +147,8 @@ final class MariaDbWork implements WorkListener {
         if (readsNewTable && text.sql().isEmpty() && !text.onlyReads()) {
             throw newTableRefusal();
         }
-        if (otherDatabases != null && !text.onlyReads()) {
-            otherDatabases.starting(text.sql());
+        if (uncaptured != null && !text.onlyReads()) {
+            uncaptured.starting(text.sql());
         }
         if (beforeDecidedRows == null) {
             return;
@@ -193,8 +196,8 @@ final class MariaDbWork implements WorkListener {
 
     /** Throws if some of the work is known to be beyond the reach of an undo. */
     void requireUndoable() throws SQLException {
-        if (otherDatabases != null) {
-            otherDatabases.requireNoneWritten();
+        if (uncaptured != null) {
+            uncaptured.requireNone();
         }
     }
 

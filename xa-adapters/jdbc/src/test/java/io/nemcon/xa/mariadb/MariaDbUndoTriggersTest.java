@@ -8,6 +8,7 @@ import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.undo.UndoLog.State;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import org.junit.jupiter.api.Test;
 
 /** The application's triggers run during an undo. It succeeds in spite of them, or the branch can't prepare. */
@@ -158,9 +159,26 @@ class MariaDbUndoTriggersTest extends MariaDbUndoBank {
     }
 
     @Test
+    void aBranchThatWroteToATableWhichWasCreatedMeanwhileCannotPrepare() throws Exception {
+        NemconDataSource orders = watched(ENTRIES);
+        Transaction transaction = transactions.begin();
+        execute(orders, WITHDRAW_TEN);
+        execute("create table fresh (id int primary key)");
+        try (Connection connection = orders.getConnection();
+                Statement batch = connection.createStatement()) {
+            batch.addBatch("insert into fresh values (1)");
+            batch.executeBatch();
+        }
+
+        assertThat(ending(transaction).prepare().why()).contains("fresh, which is new and not guarded");
+        transaction.branch("orders").release();
+        assertThat(ask("select count(*) from fresh")).isEqualTo("0");
+    }
+
+    @Test
     void aTriggerThatWritesToAnotherDatabaseIsRefusedAtTheInstallation() throws Exception {
+        watched(ENTRIES);
         execute(
-                ENTRIES,
                 "create procedure report () insert into audit.entry values (1)",
                 "create trigger reported after insert on entry for each row call report()");
 

@@ -62,13 +62,7 @@ public final class MariaDbUndoSchema implements UndoSchema {
         if (!kept) {
             refusals.addAll(Refusals.ofOtherDatabases(catalog, numbers.keySet()));
             String database = String.valueOf(catalog.text("SELECT DATABASE()"));
-            for (Difference trigger : Refusals.ofTriggers(database, tables)) {
-                if (before.containsKey(trigger.table())) {
-                    notes.add(trigger.sentence()); // a refusal would leave the old guards in place for good
-                } else {
-                    refusals.add(trigger);
-                }
-            }
+            refusals.addAll(Refusals.ofTriggers(database, tables));
             notes.addAll(Notes.ofRoutines(database, catalog.routines()));
         }
         if (!refusals.isEmpty()) {

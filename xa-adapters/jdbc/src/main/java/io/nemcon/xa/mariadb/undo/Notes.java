@@ -25,7 +25,7 @@ final class Notes {
     /** Names the routines that write to other databases. A branch that calls one does not show that in its SQL. */
     static List<String> ofRoutines(String database, Map<String, String> routines) {
         List<String> notes = new ArrayList<>();
-        routines.forEach((name, definition) -> WriteTargets.otherThan(database, database, definition)
+        routines.forEach((name, definition) -> WriteTargets.otherThan(database, definition)
                 .ifPresent(other -> notes.add("the routine " + name + " writes to the database " + other
                         + ", where nothing can be undone: do not call it in a transaction over several databases")));
         return notes;

@@ -87,13 +87,12 @@ final class Refusals {
         List<Difference> refusals = new ArrayList<>();
         for (WatchedTable table : tables) {
             for (AppTrigger trigger : table.triggers()) {
-                WriteTargets.otherThan(database, database, trigger.withRoutines())
+                WriteTargets.otherThan(database, trigger.withRoutines())
                         .ifPresent(other -> refusals.add(new Difference(
                                 table.name(),
                                 "its trigger " + trigger.name() + " writes to the database " + other
                                         + ", where nothing can be undone",
-                                "move the table that it writes to into " + database + ", or leave " + table.name()
-                                        + " out")));
+                                "move the table that it writes to into " + database + ", or drop the trigger")));
             }
         }
         return refusals;

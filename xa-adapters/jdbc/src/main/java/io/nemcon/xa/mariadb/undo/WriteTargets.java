@@ -12,10 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the databases that SQL text may write to. An undo log captures the changes of its own database only, and the
- * server can't tell what a transaction has changed in others.
+ * Finds the tables that SQL text may write to. An undo log captures only the changes of tables with its triggers, and
+ * the server can't tell what a transaction has changed elsewhere.
  *
- * <p>All tables that an UPDATE or a DELETE joins count as written, and so does the database of a procedure that is
+ * <p>All tables that an UPDATE or a DELETE joins count as written, and so does a procedure that is
  * called. The tables of subqueries and of {@code INSERT ... SELECT} do not. Used once, by one thread.
  */
 public final class WriteTargets {
@@ -32,9 +32,12 @@ public final class WriteTargets {
     private static final Set<String> BEFORE_TABLE = Set.of(",", "from", "using", "join", "straight_join");
     private static final Set<String> AFTER_TABLES = Set.of("", ";", "set", "where", "order", "limit", "returning");
 
+    /** A table, or an alias, view or procedure in its place. */
+    public record Target(String database, String name) {}
+
     private final List<String> tokens = new ArrayList<>();
     private final String current;
-    private final Set<String> written = new LinkedHashSet<>();
+    private final Set<Target> written = new LinkedHashSet<>();
 
     private WriteTargets(String sql, String current) {
         this.current = current;
@@ -46,17 +49,17 @@ public final class WriteTargets {
         }
     }
 
-    /**
-     * Returns a database other than {@code own} that the text may write to.
-     *
-     * @param current the database of the names that are written without one
-     */
-    public static Optional<String> otherThan(String own, String current, String sql) {
-        if (own.equalsIgnoreCase(current) && sql.indexOf('.') < 0) {
-            return Optional.empty();
-        }
-        return new WriteTargets(sql, current)
-                .find().stream().filter(one -> !one.equalsIgnoreCase(own)).findFirst();
+    /** @param current the database of the names that are written without one */
+    public static Set<Target> of(String sql, String current) {
+        return new WriteTargets(sql, current).find();
+    }
+
+    /** Returns a database other than its own that a trigger or routine with this body may write to. */
+    static Optional<String> otherThan(String own, String body) {
+        return of(body, own).stream()
+                .map(Target::database)
+                .filter(one -> !one.equalsIgnoreCase(own))
+                .findFirst();
     }
 
     /** Returns the database that the statement selects, if it is a USE. */
@@ -65,7 +68,7 @@ public final class WriteTargets {
         return text.word(0).equals("use") && text.tokens.size() > 1 ? Optional.of(text.name(1)) : Optional.empty();
     }
 
-    private Set<String> find() {
+    private Set<Target> find() {
         for (int at = 0; at < tokens.size(); at++) {
             if (NO_STATEMENT_AFTER.contains(word(at - 1))) {
                 continue;
@@ -123,7 +126,10 @@ public final class WriteTargets {
             return; // the functions INSERT and REPLACE
         }
         boolean qualified = word(at + 1).equals(".") && !word(at + 2).equals("*");
-        written.add(qualified ? name(at) : current);
+        written.add(
+                qualified && at + 2 < tokens.size()
+                        ? new Target(name(at), name(at + 2))
+                        : new Target(current, name(at)));
     }
 
     /** Returns the token in lower case; empty if there is none at that place. */

@@ -5,6 +5,13 @@ language sql volatile as $$
   select pg_stat_get_xact_tuples_inserted(p_table) + pg_stat_get_xact_tuples_updated(p_table) + pg_stat_get_xact_tuples_deleted(p_table) > 0 or current_setting('track_counts') = 'off'
 $$;
 
+--- The same for the tables that were created after the last check of the schema.
+create or replace function nemcon.may_have_written_new() returns boolean
+language plpgsql volatile set search_path = pg_catalog, pg_temp set enable_seqscan = off set jit = off as $$
+begin
+  return exists (select from pg_class r where r.oid > (select c.newest from nemcon.choice c) and r.relpersistence <> 't' and nemcon.may_have_written(r.oid));
+end $$;
+
 --- Nearly every change of the schema writes to one of these catalogs.
 create or replace function nemcon.may_have_changed_schema() returns boolean
 language sql volatile as $$
@@ -78,6 +85,11 @@ begin
     left_out := (select nemcon.shown(nemcon.root_of(l.relation)) from pg_locks l, nemcon.choice c
       where l.pid = pg_backend_pid() and l.mode = 'RowExclusiveLock' and l.relation = any (c.unnoticed) and nemcon.may_have_written(l.relation) limit 1);
   end if;
+  if not p_decided and left_out is null and (current_setting('transaction_isolation') <> 'read committed' or nemcon.may_have_written_new()) then -- an older snapshot does not show a new table
+    left_out := (select o.identity from pg_locks l, nemcon.choice c, pg_identify_object('pg_class'::regclass, l.relation, 0) o
+      where l.pid = pg_backend_pid() and l.mode = 'RowExclusiveLock' and l.relation > c.newest and o.type = 'table' and o.schema !~ '^(pg_temp|nemcon$)' and nemcon.may_have_written(l.relation)
+        and not exists (select from pg_trigger g where g.tgrelid in (l.relation, nemcon.root_of(l.relation)) and g.tgname in ('Z_nemcon', 'Z_nemcon_left_out')) limit 1);
+  end if;
   if not p_decided and left_out is not null then
     raise exception 'table % is not guarded, so what this transaction did there could not be taken back', left_out
       using errcode = '55000', hint = format('nemcon undo install --tables %s; or, if its rows may stay whatever becomes of their transaction: ALTER TABLE %1$s DISABLE TRIGGER "Z_nemcon_left_out"', left_out);
@@ -131,7 +143,8 @@ begin
     perform nemcon.refuse_vote(p_decided);
     remarks := case when current_setting('nemcon.waited', true) = 'on' then 1 else 0 end;
   elsif not p_decided then
-    perform nemcon.refuse_vote(false) from nemcon.choice c where c.unnoticed <> '{}' and exists (select from unnest(c.unnoticed) t where nemcon.may_have_written(t));
+    perform nemcon.refuse_vote(false) from nemcon.choice c where c.unnoticed <> '{}' and exists (select from unnest(c.unnoticed) t where nemcon.may_have_written(t))
+      or (select max(r.oid) from pg_class r) > c.newest and nemcon.may_have_written_new();
   end if;
   if application in ('', 'PostgreSQL JDBC Driver') then
     application := concat_ws(' at ', session_user, host(inet_client_addr()));

@@ -90,6 +90,9 @@ alter table nemcon.choice add column if not exists watched_before xid8 not null 
 --- As of catalog_then: the relations that are not temporary, and the tables that have no trigger of the undo log at all.
 alter table nemcon.choice add column if not exists relations oid[] not null default '{}', add column if not exists unnoticed oid[] not null default '{}';
 
+--- The highest oid among those relations. A table above it was created after the last check of the schema.
+alter table nemcon.choice add column if not exists newest oid not null default 4294967295;
+
 --- The table of branches has another oid after a dump was restored. restored_at is the local transaction that noticed the last restore.
 alter table nemcon.choice add column if not exists log oid, add column if not exists restored_at xid8;
 

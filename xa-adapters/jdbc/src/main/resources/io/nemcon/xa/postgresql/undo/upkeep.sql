@@ -239,7 +239,8 @@ begin
   without_trigger := array(select unnest(nemcon.with_partitions(t)) from nemcon.application_tables() t
     where not exists (select from pg_trigger g where g.tgrelid = t and g.tgname in ('Z_nemcon', 'Z_nemcon_left_out')));
   if current_setting('transaction_read_only') = 'off' and current_setting('transaction_isolation') = 'read committed' then
-    update nemcon.choice c set catalog_then = state, unnoticed = without_trigger, relations = array(select r.oid from pg_class r where r.oid >= 16384 and r.relpersistence <> 't')
+    update nemcon.choice c set catalog_then = state, unnoticed = without_trigger, relations = array(select r.oid from pg_class r where r.oid >= 16384 and r.relpersistence <> 't'),
+      newest = (select max(r.oid) from pg_class r where r.relpersistence <> 't')
     where c.one = (select n.one from nemcon.choice n for update skip locked); -- somebody else notes the same
   else -- votes would not look at these
     return query select nemcon.shown(t), 'it is new, and not guarded yet' from unnest(without_trigger) t, nemcon.choice c where t <> all (c.unnoticed);

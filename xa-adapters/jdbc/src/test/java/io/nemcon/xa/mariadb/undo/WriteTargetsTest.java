@@ -26,7 +26,7 @@ class WriteTargetsTest {
                 "begin not atomic update item set price = 1; insert into audit.entry values (1); end"
             })
     void aWriteToAnotherDatabaseIsFound(String sql) {
-        assertThat(WriteTargets.otherThan("shop", "shop", sql)).contains("audit");
+        assertThat(WriteTargets.otherThan("shop", sql)).contains("audit");
     }
 
     @ParameterizedTest
@@ -43,14 +43,13 @@ class WriteTargetsTest {
                 "select e.id, e.update from audit.entry e, shop.item for update"
             })
     void readsOfAnotherDatabaseAndQualifiedColumnsAreNoSuchWrite(String sql) {
-        assertThat(WriteTargets.otherThan("shop", "shop", sql)).isEmpty();
+        assertThat(WriteTargets.otherThan("shop", sql)).isEmpty();
     }
 
     @Test
     void aNameWithoutADatabaseIsInTheCurrentOne() {
         assertThat(WriteTargets.selectedBy("USE `audit`")).contains("audit");
-        assertThat(WriteTargets.otherThan("shop", "audit", "delete from entry")).contains("audit");
-        assertThat(WriteTargets.otherThan("shop", "audit", "delete from shop.item"))
-                .isEmpty();
+        assertThat(WriteTargets.of("update entry, shop.item set price = 1", "audit"))
+                .containsExactly(new WriteTargets.Target("audit", "entry"), new WriteTargets.Target("shop", "item"));
     }
 }

@@ -232,6 +232,25 @@ class PostgresOwnersSchemasTest {
         shop.leavesNoTrace("insert into basket values (5)");
     }
 
+    @Test
+    void aTableThatNoCheckHasSeenYetKeepsThemFromVotingToo() throws Exception {
+        open(BASKETS);
+        shop.leavesNoTrace("insert into basket values (5)");
+        shop.execute("create table late (id int primary key)");
+        assertThat(shop.refusalOf("insert into late values (1)")).contains("late is not guarded");
+
+        Application application = shop.application();
+        application.begin();
+        try (Connection connection = application.connection()) {
+            TestServer.run(connection, "set transaction isolation level repeatable read");
+            TestServer.run(connection, "insert into basket values (6)");
+            shop.execute("create table later (id int primary key)");
+            TestServer.run(connection, "insert into later values (1)");
+        }
+        assertThat(application.vote().why()).contains("later is not guarded");
+        application.undo();
+    }
+
     // ---- what stops an undo
 
     private String causeOfStop() throws Exception {
