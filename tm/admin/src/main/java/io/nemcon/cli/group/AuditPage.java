@@ -1,10 +1,10 @@
 package io.nemcon.cli.group;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import io.nemcon.cli.group.JsonSchemas.Doc;
+import io.nemcon.cli.group.JsonSchemas.Inline;
 import io.nemcon.core.protocol.Answer;
-import io.nemcon.core.protocol.Answer.AuditRow;
 import io.nemcon.core.protocol.Query;
-import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param kept whether the group keeps an audit yet
  */
-public record AuditPage(boolean kept, Page<AuditRow> page) {
+public record AuditPage(boolean kept, Page<Answer.AuditRow> page) {
 
     /**
      * Asks the group for a page.
@@ -36,28 +36,52 @@ public record AuditPage(boolean kept, Page<AuditRow> page) {
                             "the audit can't be read; nodes of the first release keep none: " + failed.getMessage())
                     : failed;
         }
-        List<AuditRow> rows = answer.rows();
+        List<Answer.AuditRow> rows = answer.rows();
         String next = answer.more() ? String.valueOf(rows.get(rows.size() - 1).row()) : null;
-        return new AuditPage(answer.kept(), new Page<>("audit", rows, next, AuditPage::row));
+        return new AuditPage(
+                answer.kept(), Page.of(rows, next, AuditRow::of, (all, more) -> new Audit(answer.kept(), all, more)));
     }
 
-    public void fields(JsonGenerator json) throws IOException {
-        json.writeBooleanField("kept", kept);
-        page.fields(json);
+    public Record json() {
+        return page.json();
     }
 
-    private static void row(JsonGenerator json, AuditRow row) throws IOException {
-        json.writeStartObject();
-        json.writeNumberField("row", row.row());
-        JsonText.moment(json, "at", row.atMs());
-        JsonText.moment(json, "lastAt", row.lastMs());
-        json.writeNumberField("times", row.times());
-        json.writeStringField("who", row.who());
-        json.writeStringField("what", row.what());
-        json.writeStringField("subject", row.subject());
-        json.writeStringField("reason", row.why());
-        json.writeBooleanField("done", row.done());
-        json.writeStringField("outcome", row.outcome());
-        json.writeEndObject();
+    public record Audit(
+            @Doc("False while an older version of the ledger is in force.")
+            boolean kept,
+
+            List<AuditRow> audit,
+            @Inline Page.More more) {}
+
+    public record AuditRow(
+            long row,
+            Instant at,
+            Instant lastAt,
+
+            @Doc("How often the same was said from 'at' to 'lastAt'.")
+            int times,
+
+            String who,
+
+            @Doc("The command, such as 'tx resolve commit'.")
+            String what,
+
+            @Doc("What it was about.") String subject,
+            String reason,
+            @Doc("False if it was refused, or failed.") boolean done,
+            @Doc("What came of it.") String outcome) {
+        static AuditRow of(Answer.AuditRow row) {
+            return new AuditRow(
+                    row.row(),
+                    Instant.ofEpochMilli(row.atMs()),
+                    Instant.ofEpochMilli(row.lastMs()),
+                    row.times(),
+                    row.who(),
+                    row.what(),
+                    row.subject(),
+                    row.why(),
+                    row.done(),
+                    row.outcome());
+        }
     }
 }

@@ -1,11 +1,9 @@
 package io.nemcon.cli.group;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.OperatorCommand;
 import io.nemcon.core.protocol.Query;
-import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +30,9 @@ public record CloseAction(
         return new CloseAction(dryRun, refusal, found.isEmpty() ? null : found.get(0));
     }
 
-    public void fields(JsonGenerator json) throws IOException {
-        JsonText.accepted(json, dryRun, refusal);
-        json.writeFieldName("incident");
-        if (incident == null) {
-            json.writeNull();
-        } else {
-            JsonText.incident(json, incident);
-        }
+    public ActionJson.Closed json() {
+        return new ActionJson.Closed(
+                ActionJson.Acceptance.of(dryRun, refusal),
+                incident == null ? null : TransactionJson.Incident.of(incident));
     }
 }

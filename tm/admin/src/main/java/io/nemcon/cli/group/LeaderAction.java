@@ -1,10 +1,8 @@
 package io.nemcon.cli.group;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.server.members.MemberList;
 import io.nemcon.server.members.MemberRequest;
 import io.nemcon.wire.WireEndpoint;
-import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,10 +35,8 @@ public record LeaderAction(
         return new LeaderAction(false, true, before.leader(), leader, done ? null : missed);
     }
 
-    public void fields(JsonGenerator json) throws IOException {
-        json.writeBooleanField("dryRun", dryRun);
-        json.writeStringField("before", before.toString());
-        json.writeStringField("leader", leader.toString());
-        json.writeBooleanField("changed", begun);
+    public ActionJson.LeaderChanged json() {
+        return new ActionJson.LeaderChanged(
+                dryRun, null, null, new ActionJson.Transfer(before.toString(), leader.toString(), begun));
     }
 }

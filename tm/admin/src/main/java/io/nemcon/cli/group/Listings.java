@@ -61,7 +61,7 @@ public final class Listings {
 
     private static Page<TransactionInfo> transactions(List<TransactionInfo> rows, Answer.Transactions page) {
         String next = next(page.transactions(), page.more(), TransactionInfo::place);
-        return new Page<>("transactions", rows, next, JsonText::transaction);
+        return Page.of(rows, next, TransactionJson.Transaction::of, TransactionJson.Transactions::new);
     }
 
     private static boolean fits(Query.Search search, TransactionInfo row) {
@@ -81,7 +81,7 @@ public final class Listings {
             throws AskFailedException, InterruptedException {
         Answer.Incidents page = client.query(new Query.Incidents(after, limit, closed), Answer.Incidents.class);
         String next = next(page.incidents(), page.more(), IncidentInfo::incident);
-        return new Page<>("incidents", page.incidents(), next, JsonText::incident);
+        return Page.of(page.incidents(), next, TransactionJson.Incident::of, TransactionJson.Incidents::new);
     }
 
     /** Resources, by name. */
@@ -90,7 +90,7 @@ public final class Listings {
         ResourceName last = after.isEmpty() ? null : new ResourceName(after);
         Answer.Resources page = client.query(new Query.Resources(last, limit), Answer.Resources.class);
         String next = next(page.resources(), page.more(), ResourceRow::resource);
-        return new Page<>("resources", ResourceView.of(client, page.resources()), next, ResourceView::element);
+        return Page.of(ResourceView.of(client, page.resources()), next, ResourceView::json, ReportJson.Resources::new);
     }
 
     /** Locks that somebody holds or waits for, by name. */
@@ -124,7 +124,7 @@ public final class Listings {
     }
 
     private static Page<LockInfo> locks(List<LockInfo> rows, LockAnswer.Locks page) {
-        return new Page<>("locks", rows, next(page.locks(), page.more(), LockInfo::lock), LockJson::lock);
+        return Page.of(rows, next(page.locks(), page.more(), LockInfo::lock), LockJson.Lock::of, LockJson.Locks::new);
     }
 
     /** Elections, by name. */
@@ -134,7 +134,7 @@ public final class Listings {
         LockAnswer.Locks page =
                 client.query(new LockQuery.Locks(Topics.ELECTIONS, last, limit), LockAnswer.Locks.class);
         String next = next(page.locks(), page.more(), LockJson::election);
-        return new Page<>("elections", page.locks(), next, LockJson::election);
+        return Page.of(page.locks(), next, LockJson.Election::of, LockJson.Elections::new);
     }
 
     /** Services, by name. */
@@ -143,7 +143,7 @@ public final class Listings {
         RegistryAnswer.Services page =
                 client.query(new RegistryQuery.Services(prefix, after, limit), RegistryAnswer.Services.class);
         String next = next(page.services(), page.more(), ServiceInfo::service);
-        return new Page<>("services", page.services(), next, ServiceJson::service);
+        return Page.of(page.services(), next, ServiceJson.Service::of, ServiceJson.Services::new);
     }
 
     /** The instances of a service, by id. Fails if it has none. */
@@ -156,7 +156,11 @@ public final class Listings {
                     "service " + service + " has no instance: 'nemcon service list' shows all services");
         }
         String next = next(page.instances(), page.more(), row -> row.key().id());
-        Page<RegisteredInstance> rows = new Page<>("instances", page.instances(), next, ServiceJson::instance);
+        Page<RegisteredInstance> rows = Page.of(
+                page.instances(),
+                next,
+                ServiceJson.Instance::of,
+                (all, more) -> new ServiceJson.Instances(service.value(), page.index(), all, more));
         return new ServiceView(service, page.index(), rows);
     }
 }

@@ -1,65 +1,97 @@
 package io.nemcon.cli.group;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.nemcon.core.protocol.LockAnswer.Claimant;
+import io.nemcon.cli.group.JsonSchemas.Doc;
+import io.nemcon.cli.group.JsonSchemas.Inline;
+import io.nemcon.core.protocol.LockAnswer;
+import io.nemcon.core.protocol.LockAnswer.ClaimState;
 import io.nemcon.core.protocol.LockAnswer.LockInfo;
 import io.nemcon.core.protocol.LockWant;
 import io.nemcon.core.protocol.Topics;
-import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes locks and elections as JSON. Fields may be added, but never removed or changed. */
+/** Locks and elections, as {@link JsonText} writes them. */
 public final class LockJson {
-
     private LockJson() {}
 
-    public static void lock(JsonGenerator json, LockInfo lock) throws IOException {
-        json.writeStartObject();
-        fields(json, lock);
-        json.writeEndObject();
-    }
+    public record Locks(List<Lock> locks, @Inline Page.More more) {}
 
-    public static void fields(JsonGenerator json, LockInfo lock) throws IOException {
-        json.writeStringField("lock", lock.lock().value());
-        if (lock.capacity() == LockWant.WHOLE) {
-            json.writeNullField("permits");
-        } else {
-            json.writeNumberField("permits", lock.capacity());
+    public record Lock(
+            @Doc("Its name.") String lock,
+
+            @Doc("For a semaphore: how many permits it has.") @Nullable
+            Integer permits,
+
+            int holderCount,
+            @Doc("The first 16.") List<Claimant> holders,
+            int waiterCount,
+            @Doc("The first 16.") List<Claimant> waiters) {
+        public static Lock of(LockInfo lock) {
+            return new Lock(
+                    lock.lock().value(),
+                    lock.capacity() == LockWant.WHOLE ? null : lock.capacity(),
+                    lock.holderCount(),
+                    lock.holders().stream().map(Claimant::of).toList(),
+                    lock.waiterCount(),
+                    lock.waiters().stream().map(Claimant::of).toList());
         }
-        json.writeNumberField("holderCount", lock.holderCount());
-        JsonText.list(json, "holders", lock.holders(), LockJson::claimant);
-        json.writeNumberField("waiterCount", lock.waiterCount());
-        JsonText.list(json, "waiters", lock.waiters(), LockJson::claimant);
     }
 
-    private static void claimant(JsonGenerator json, Claimant claimant) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("session", claimant.session().toString());
-        json.writeStringField("name", claimant.name());
-        json.writeStringField("state", claimant.state().name());
-        json.writeBooleanField("alone", claimant.permits() == LockWant.WHOLE);
-        json.writeNumberField("permits", claimant.permits() == LockWant.WHOLE ? 1 : claimant.permits());
-        json.writeNumberField("transaction", claimant.sequence());
-        json.writeNumberField("token", claimant.token());
-        json.writeNumberField("ageMs", claimant.ageMs());
-        json.writeNumberField("leaseMs", claimant.ttlMs());
-        json.writeStringField("note", claimant.note().isEmpty() ? null : claimant.note());
-        json.writeEndObject();
+    public record Claimant(
+            String session,
+            String name,
+            ClaimState state,
+            boolean alone,
+            int permits,
+
+            @Doc("Number of the session's transaction that it is for; 0 for none.")
+            long transaction,
+
+            @Doc("Fencing token; 0 while it waits.") long token,
+
+            @Doc("Since the grant, or since it began to wait.")
+            long ageMs,
+
+            @Doc("How long the session lives on in silence.")
+            int leaseMs,
+
+            @Nullable String note) {
+        static Claimant of(LockAnswer.Claimant one) {
+            boolean alone = one.permits() == LockWant.WHOLE;
+            return new Claimant(
+                    one.session().toString(),
+                    one.name(),
+                    one.state(),
+                    alone,
+                    alone ? 1 : one.permits(),
+                    one.sequence(),
+                    one.token(),
+                    one.ageMs(),
+                    one.ttlMs(),
+                    JsonText.nullIfEmpty(one.note()));
+        }
     }
 
-    static void election(JsonGenerator json, LockInfo row) throws IOException {
-        Claimant leader = leader(row);
-        json.writeStartObject();
-        json.writeStringField("election", election(row));
-        json.writeStringField("leader", leader == null ? null : leader.name());
-        json.writeStringField("address", leader == null ? null : leader.note());
-        json.writeNumberField("term", leader == null ? 0 : leader.token());
-        json.writeNumberField("candidates", row.waiterCount());
-        json.writeEndObject();
+    public record Elections(
+            List<Election> elections, @Inline Page.More more) {}
+
+    public record Election(
+            String election,
+            @Nullable String leader,
+            @Nullable String address,
+            long term,
+            int candidates) {
+        static Election of(LockInfo lock) {
+            LockAnswer.Claimant leader = LockJson.leader(lock);
+            return leader == null
+                    ? new Election(LockJson.election(lock), null, null, 0, lock.waiterCount())
+                    : new Election(
+                            LockJson.election(lock), leader.name(), leader.note(), leader.token(), lock.waiterCount());
+        }
     }
 
     /** Returns who leads; null if nobody does. */
-    public static @Nullable Claimant leader(LockInfo election) {
+    public static LockAnswer.@Nullable Claimant leader(LockInfo election) {
         return election.holders().isEmpty() ? null : election.holders().get(0);
     }
 

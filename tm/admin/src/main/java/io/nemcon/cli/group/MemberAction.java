@@ -1,11 +1,9 @@
 package io.nemcon.cli.group;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.server.members.MemberList;
 import io.nemcon.server.members.MemberRequest;
 import io.nemcon.server.members.MemberRequest.Verb;
 import io.nemcon.wire.WireEndpoint;
-import java.io.IOException;
 
 /** A change of the group's members: a node is added, promoted or removed. It may be repeated without harm. */
 public record MemberAction(Verb verb, WireEndpoint node, boolean dryRun, boolean changed, Members members) {
@@ -33,9 +31,8 @@ public record MemberAction(Verb verb, WireEndpoint node, boolean dryRun, boolean
                         + " does not count";
     }
 
-    public void fields(JsonGenerator json) throws IOException {
-        JsonText.accepted(json, dryRun, changed ? "" : already());
-        json.writeBooleanField("changed", changed);
-        members.fields(json);
+    public ActionJson.MembersChanged json() {
+        return new ActionJson.MembersChanged(
+                ActionJson.Acceptance.of(dryRun, changed ? "" : already()), changed, members.json());
     }
 }

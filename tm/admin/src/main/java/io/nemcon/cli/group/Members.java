@@ -1,13 +1,10 @@
 package io.nemcon.cli.group;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.server.members.MemberList;
 import io.nemcon.server.raft.RaftMembers.Member;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -69,25 +66,27 @@ public record Members(MemberList list, Map<Member, NodeStatus> statuses) {
         return null;
     }
 
-    public void fields(JsonGenerator json) throws IOException {
-        json.writeStringField("leader", list.leader().toString());
-        json.writeNumberField("votersThatMayFail", spare());
-        JsonText.number(json, "ledgerVersion", ledgerVersion());
-        JsonText.list(json, "members", list.members(), this::member);
+    public NodeJson.Membership json() {
+        return new NodeJson.Membership(
+                list.leader().toString(),
+                spare(),
+                ledgerVersion(),
+                list.members().stream().map(this::json).toList());
     }
 
-    private void member(JsonGenerator json, Member member) throws IOException {
+    private NodeJson.Member json(Member member) {
         NodeStatus status = statuses.get(member);
-        json.writeStartObject();
-        json.writeStringField("node", member.node().toString());
-        json.writeStringField("kind", kind(member));
-        json.writeStringField(
-                "role", status == null ? null : status.role().toString().toLowerCase(Locale.ROOT));
-        json.writeBooleanField("answers", member.answers());
-        JsonText.number(json, "appliedIndex", status == null ? null : status.appliedIndex());
-        JsonText.number(json, "behind", behind(status));
-        json.writeStringField("version", status == null ? null : status.version());
-        JsonText.number(json, "ledgerVersionKnown", status == null ? null : status.ledgerVersionKnown());
-        json.writeEndObject();
+        String node = member.node().toString();
+        return status == null
+                ? new NodeJson.Member(node, kind(member), null, member.answers(), null, null, null, null)
+                : new NodeJson.Member(
+                        node,
+                        kind(member),
+                        NodeJson.roleOf(status),
+                        member.answers(),
+                        status.appliedIndex(),
+                        behind(status),
+                        status.version(),
+                        status.ledgerVersionKnown());
     }
 }

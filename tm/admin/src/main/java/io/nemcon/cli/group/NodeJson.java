@@ -1,56 +1,135 @@
 package io.nemcon.cli.group;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import io.nemcon.cli.group.JsonSchemas.Doc;
+import io.nemcon.cli.group.JsonSchemas.Inline;
+import io.nemcon.cli.group.JsonSchemas.OneOf;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.node.NodeStatus.Machine;
 import io.nemcon.node.recent.ElectionSeen;
-import java.io.IOException;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/** Writes the status of nodes as JSON. Fields may be added, but never removed or changed. */
+/** The nodes of a group, as {@link JsonText} writes them. */
 public final class NodeJson {
-
     private NodeJson() {}
 
-    public static void fields(JsonGenerator json, NodeStatus status) throws IOException {
-        json.writeStringField("version", status.version());
-        json.writeStringField("role", status.role().toString().toLowerCase(Locale.ROOT));
-        json.writeNumberField("term", status.term());
-        json.writeStringField("leader", status.leader());
-        json.writeNumberField("appliedIndex", status.appliedIndex());
-        json.writeNumberField("sessionsAlive", status.sessionsAlive());
-        json.writeNumberField("unfinished", status.unfinished());
-        json.writeNumberField("committed", status.committed());
-        json.writeNumberField("incidentsOpen", status.incidentsOpen());
-        json.writeNumberField("ledgerVersion", status.ledgerVersion());
-        json.writeNumberField("ledgerVersionKnown", status.ledgerVersionKnown());
-        Machine machine = status.machine();
-        Machine disk = machine == null || machine.diskTotal() == 0 ? null : machine;
-        JsonText.number(json, "upMs", machine == null ? null : machine.upMs());
-        JsonText.number(json, "diskFree", disk == null ? null : disk.diskFree());
-        JsonText.number(json, "diskTotal", disk == null ? null : disk.diskTotal());
-        JsonText.number(json, "dataBytes", disk == null ? null : disk.dataBytes());
-        json.writeStringField("http", machine == null || machine.http().isEmpty() ? null : machine.http());
+    public record Status(
+            @Doc("The node that answers.") String self,
+
+            @Doc("Whether it is still reading its log. Until then it answers nothing else.")
+            boolean reading,
+
+            @Doc("Null if there is none.") @Nullable String leader,
+
+            @Doc("How many more; negative without a majority.") @Nullable
+            Long votersThatMayFail,
+
+            @Doc("The version in force.") @Nullable Integer ledgerVersion,
+            List<Node> nodes,
+
+            @Doc("The newest that any of these nodes has seen, the last one first.")
+            List<LeaderElection> elections) {}
+
+    public record Node(
+            @Doc("Its address.") String node,
+
+            @Doc("Null if it is no member, or nobody leads.") @OneOf({"voter", "observer"}) @Nullable
+            String kind,
+
+            @Doc("Whether the leader hears it.") @Nullable Boolean answers,
+
+            @Doc("How many entries of the log it is behind the leader.") @Nullable
+            Long behind,
+
+            @Doc("Why it did not answer. Then the rest is missing.") @Nullable
+            String error,
+
+            @Inline @Nullable State state) {}
+
+    /** What a node reports of itself. */
+    public record State(
+            String version,
+
+            @OneOf({"leader", "follower", "candidate", "observer", "stopped"})
+            String role,
+
+            long term,
+            @Doc("The leader that it knows; empty if none.") String leader,
+            long appliedIndex,
+            int sessionsAlive,
+
+            @Doc("Decided transactions that are not finished.")
+            int unfinished,
+
+            long committed,
+            int incidentsOpen,
+            int ledgerVersion,
+            int ledgerVersionKnown,
+            @Nullable Long upMs,
+
+            @Doc("Bytes free on the disk of its data folder.") @Nullable
+            Long diskFree,
+
+            @Nullable Long diskTotal,
+            @Doc("Size of its data folder.") @Nullable Long dataBytes,
+            @Doc("Address of its HTTP port.") @Nullable String http) {
+        public static State of(NodeStatus status) {
+            Machine machine = status.machine();
+            Machine disk = machine == null || machine.diskTotal() == 0 ? null : machine;
+            return new State(
+                    status.version(),
+                    roleOf(status),
+                    status.term(),
+                    status.leader(),
+                    status.appliedIndex(),
+                    status.sessionsAlive(),
+                    status.unfinished(),
+                    status.committed(),
+                    status.incidentsOpen(),
+                    status.ledgerVersion(),
+                    status.ledgerVersionKnown(),
+                    machine == null ? null : machine.upMs(),
+                    disk == null ? null : disk.diskFree(),
+                    disk == null ? null : disk.diskTotal(),
+                    disk == null ? null : disk.dataBytes(),
+                    machine == null ? null : JsonText.nullIfEmpty(machine.http()));
+        }
     }
 
-    /** Writes the elections that any of these nodes has seen, the newest first. */
-    public static void elections(JsonGenerator json, Collection<NodeStatus> seenBy) throws IOException {
+    static String roleOf(NodeStatus status) {
+        return status.role().toString().toLowerCase(Locale.ROOT);
+    }
+
+    public record LeaderElection(Instant at, long term, String leader) {}
+
+    /** Returns the elections that any of these nodes has seen, the newest first. */
+    public static List<LeaderElection> elections(Collection<NodeStatus> seenBy) {
         TreeMap<Long, ElectionSeen> byTerm = new TreeMap<>(Comparator.reverseOrder());
         for (NodeStatus status : seenBy) {
             for (ElectionSeen one : status.elections()) {
                 byTerm.merge(one.term(), one, (known, other) -> known.atMs() <= other.atMs() ? known : other);
             }
         }
-        JsonText.list(json, "elections", List.copyOf(byTerm.values()), (to, one) -> {
-            to.writeStartObject();
-            JsonText.moment(to, "at", one.atMs());
-            to.writeNumberField("term", one.term());
-            to.writeStringField("leader", one.leader());
-            to.writeEndObject();
-        });
+        return byTerm.values().stream()
+                .map(one -> new LeaderElection(Instant.ofEpochMilli(one.atMs()), one.term(), one.leader()))
+                .toList();
     }
+
+    public record Membership(
+            String leader, long votersThatMayFail, @Nullable Integer ledgerVersion, List<Member> members) {}
+
+    public record Member(
+            String node,
+            @OneOf({"voter", "observer"}) String kind,
+            @Nullable String role,
+            boolean answers,
+            @Nullable Long appliedIndex,
+            @Nullable Long behind,
+            @Nullable String version,
+            @Nullable Integer ledgerVersionKnown) {}
 }

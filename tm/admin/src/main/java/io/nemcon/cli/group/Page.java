@@ -1,25 +1,31 @@
 package io.nemcon.cli.group;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
+import io.nemcon.cli.group.JsonSchemas.Doc;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A page of a long list.
  *
- * @param name of the list in JSON
  * @param next where the next page begins, as the value of {@code after}; null if there is none
- * @param element writes a row
+ * @param json the same page as it is written in JSON
  */
-public record Page<T>(String name, List<T> rows, @Nullable String next, JsonText.Element<T> element) {
+public record Page<T>(List<T> rows, @Nullable String next, Record json) {
+    /** The end of each page in JSON. */
+    public record More(
+            @Doc("Whether there is another page.") boolean more,
+
+            @Doc("Where it begins: the value of 'after'.") @Nullable
+            String next) {}
 
     public Page {
         rows = List.copyOf(rows);
     }
 
-    public void fields(JsonGenerator json) throws IOException {
-        JsonText.list(json, name, rows, element);
-        JsonText.more(json, next);
+    static <T, J> Page<T> of(
+            List<T> rows, @Nullable String next, Function<T, J> row, BiFunction<List<J>, More, Record> page) {
+        return new Page<>(rows, next, page.apply(rows.stream().map(row).toList(), new More(next != null, next)));
     }
 }

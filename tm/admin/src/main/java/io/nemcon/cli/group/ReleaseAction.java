@@ -1,11 +1,9 @@
 package io.nemcon.cli.group;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.protocol.LockAnswer.Claimant;
 import io.nemcon.core.protocol.LockAnswer.LockInfo;
 import io.nemcon.core.protocol.OperatorCommand;
-import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,13 +36,8 @@ public record ReleaseAction(
                 : lock.holders().stream().mapToLong(Claimant::token).max().orElse(0);
     }
 
-    public void fields(JsonGenerator json) throws IOException {
-        JsonText.accepted(json, dryRun, refusal);
-        json.writeFieldName("lock");
-        if (before == null) {
-            json.writeNull();
-        } else {
-            LockJson.lock(json, before);
-        }
+    public ActionJson.Released json() {
+        return new ActionJson.Released(
+                ActionJson.Acceptance.of(dryRun, refusal), before == null ? null : LockJson.Lock.of(before));
     }
 }

@@ -1,11 +1,9 @@
 package io.nemcon.cli.group;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.ResourceRow;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.OperatorCommand;
-import java.io.IOException;
 
 /**
  * The removal of a database or queue that is gone for good.
@@ -29,9 +27,7 @@ public record RemoveAction(boolean dryRun, String refusal, ResourceRow before) {
         return new RemoveAction(dryRun, refusal, before);
     }
 
-    public void fields(JsonGenerator json) throws IOException {
-        JsonText.accepted(json, dryRun, refusal);
-        json.writeFieldName("resource");
-        JsonText.resource(json, before);
+    public ActionJson.Removed json() {
+        return new ActionJson.Removed(ActionJson.Acceptance.of(dryRun, refusal), ReportJson.Resource.of(before, null));
     }
 }

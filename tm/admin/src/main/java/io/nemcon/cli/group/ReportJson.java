@@ -1,101 +1,152 @@
 package io.nemcon.cli.group;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.nemcon.node.recent.AgentReport;
-import io.nemcon.node.recent.ReportHistory;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import io.nemcon.cli.group.JsonSchemas.Doc;
+import io.nemcon.cli.group.JsonSchemas.Inline;
+import io.nemcon.cli.group.JsonSchemas.Optional;
+import io.nemcon.core.protocol.Answer.ResourceRow;
+import io.nemcon.core.protocol.SessionKind;
+import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes what agents have told in JSON, as nodes and agents answer it; {@code agent-report.json} and {@code
- * report-history.json} are the schemas.
- */
+/** Resources and what their agents report, as {@link JsonText} writes them. */
 public final class ReportJson {
-
-    private static final Map<String, String> SCHEMAS =
-            Map.of("AgentReport", "agent-report.json", "ReportHistory", "report-history.json");
-
     private ReportJson() {}
 
-    /** Replaces the empty schemas {@code AgentReport} and {@code ReportHistory} in a description of an API. */
-    public static String described(String openApi) {
-        String text = openApi;
-        for (Map.Entry<String, String> schema : SCHEMAS.entrySet()) {
-            String name = '"' + schema.getKey() + "\": ";
-            text = text.replace(name + "{}", name + read(schema.getValue()));
+    public record Resources(
+            List<Resource> resources, @Inline Page.More more) {}
+
+    /** @param reports null in the answer to a removal */
+    public record Resource(
+            @Doc("Its name.") String resource,
+            @Nullable Agent activeAgent,
+            List<Agent> standbyAgents,
+            @Doc("How many there are.") int agents,
+            @Nullable Instant lastFullScanAt,
+            boolean scanWanted,
+
+            @Doc("Branches of decided transactions that are not finished.")
+            int unfinished,
+
+            @Nullable Instant oldestUnfinishedSince,
+            int incidentsOpen,
+            @Inline @Nullable Reports reports) {
+        static Resource of(ResourceRow row, @Nullable Reports reports) {
+            List<Agent> agents = row.agents().stream()
+                    .map(one -> new Agent(one.session().toString(), one.name(), one.kind()))
+                    .toList();
+            return new Resource(
+                    row.resource().value(),
+                    agents.isEmpty() ? null : agents.get(0),
+                    agents.stream().skip(1).toList(),
+                    row.agentCount(),
+                    JsonText.time(row.scannedMs()),
+                    row.scanWanted(),
+                    row.unfinished(),
+                    JsonText.time(row.oldestDecidedMs()),
+                    row.incidentsOpen(),
+                    reports);
         }
-        return text;
     }
 
-    private static String read(String file) {
-        try (var schema = ReportJson.class.getResourceAsStream(file)) {
-            if (schema == null) {
-                throw new IllegalStateException(file + " is not beside " + ReportJson.class.getName());
-            }
-            return new String(schema.readAllBytes(), StandardCharsets.UTF_8).strip();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+    public record Agent(String session, String name, SessionKind kind) {}
+
+    public record Reports(
+            @Doc("What the active agent has reported to the leader; null if nothing for half a minute.") @Nullable
+            AgentReport report,
+
+            @Doc("The last hour. Only with a single database, and not if an older release leads.") @Optional @Nullable
+            ReportHistory history) {}
+
+    public record AgentReport(
+            Instant at,
+
+            @Doc("Prepared transactions in the whole server, whoever prepared them.") @Nullable
+            Long prepared,
+
+            @Doc("Null if the server has none.") @Nullable Long preparedLimit,
+            @Doc("Of the group's own branches.") @Nullable Instant oldestPreparedSince,
+
+            @Doc("Null if the database is not in undo mode.") @Nullable
+            UndoReport undo,
+
+            @Doc("All that was committed until then is in the redo log; null if there is none.") @Nullable
+            Instant redoCopiedAt,
+
+            @Doc("Branches of others that the agent has committed since it was started.")
+            long committed,
+
+            @Doc("Those that it has rolled back.") long rolledBack,
+            @Doc("What is wrong.") List<String> faults) {
+        public static AgentReport of(io.nemcon.node.recent.AgentReport report) {
+            long atMs = System.currentTimeMillis() - report.agoMs();
+            var undo = report.undo();
+            return new AgentReport(
+                    Instant.ofEpochMilli(atMs),
+                    known(report.prepared()),
+                    known(report.preparedLimit()),
+                    before(atMs, report.oldestPreparedMs()),
+                    undo == null
+                            ? null
+                            : new UndoReport(
+                                    undo.undecided(),
+                                    undo.undecided() == 0 ? null : before(atMs, undo.oldestUndecidedMs()),
+                                    undo.unclean()),
+                    before(atMs, report.redoBehindMs()),
+                    report.committed(),
+                    report.rolledBack(),
+                    report.faults());
         }
     }
 
-    /** Writes the field {@code report}. */
-    public static void field(JsonGenerator json, @Nullable AgentReport report) throws IOException {
-        if (report == null) {
-            json.writeNullField("report");
-            return;
+    public record UndoReport(
+            @Doc("Branches that wait for the decision.") long undecided,
+            @Nullable Instant oldestUndecidedSince,
+
+            @Doc("Branches that are over, and still take up room.")
+            long unclean) {}
+
+    public record ReportHistory(
+            @Doc("Since when the leader keeps it, in its memory: a new leader begins anew.")
+            Instant since,
+
+            @Doc("The highest numbers of each minute, the oldest first; none where no agent reported any.")
+            List<ReportPoint> points) {
+        static ReportHistory of(io.nemcon.node.recent.ReportHistory history) {
+            Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
+            return new ReportHistory(
+                    now.minusMillis(history.keptMs()),
+                    history.points().stream()
+                            .map(one -> new ReportPoint(
+                                    now.minusMillis(one.agoMs()),
+                                    known(one.prepared()),
+                                    known(one.undecided()),
+                                    known(one.unclean()),
+                                    known(one.redoBehindMs())))
+                            .toList());
         }
-        json.writeObjectFieldStart("report");
-        fields(json, report, System.currentTimeMillis() - report.agoMs());
-        json.writeEndObject();
     }
 
-    private static void fields(JsonGenerator json, AgentReport report, long atMs) throws IOException {
-        JsonText.moment(json, "at", atMs);
-        JsonText.number(json, "prepared", known(report.prepared()));
-        JsonText.number(json, "preparedLimit", known(report.preparedLimit()));
-        before(json, "oldestPreparedSince", atMs, report.oldestPreparedMs());
-        AgentReport.Undo undo = report.undo();
-        if (undo == null) {
-            json.writeNullField("undo");
-        } else {
-            json.writeObjectFieldStart("undo");
-            json.writeNumberField("undecided", undo.undecided());
-            long oldestMs = undo.undecided() == 0 ? AgentReport.NONE : undo.oldestUndecidedMs();
-            before(json, "oldestUndecidedSince", atMs, oldestMs);
-            json.writeNumberField("unclean", undo.unclean());
-            json.writeEndObject();
-        }
-        before(json, "redoCopiedAt", atMs, report.redoBehindMs());
-        json.writeNumberField("committed", report.committed());
-        json.writeNumberField("rolledBack", report.rolledBack());
-        JsonText.list(json, "faults", report.faults(), JsonGenerator::writeString);
-    }
+    public record ReportPoint(
+            @Doc("When the minute began.") Instant at,
 
-    /** Writes the field {@code history}. */
-    static void history(JsonGenerator json, ReportHistory history) throws IOException {
-        long nowMs = System.currentTimeMillis();
-        json.writeObjectFieldStart("history");
-        JsonText.moment(json, "since", nowMs - history.keptMs());
-        JsonText.list(json, "points", history.points(), (to, point) -> {
-            to.writeStartObject();
-            JsonText.moment(to, "at", nowMs - point.agoMs());
-            JsonText.number(to, "prepared", known(point.prepared()));
-            JsonText.number(to, "undecided", known(point.undecided()));
-            JsonText.number(to, "unclean", known(point.unclean()));
-            JsonText.number(to, "redoBehindMs", known(point.redoBehindMs()));
-            to.writeEndObject();
-        });
-        json.writeEndObject();
-    }
+            @Doc("Prepared transactions in the whole server.") @Nullable
+            Long prepared,
+
+            @Doc("Branches in the undo log that waited for the decision.") @Nullable
+            Long undecided,
+
+            @Doc("Branches in the undo log that were over, and still took up room.") @Nullable
+            Long unclean,
+
+            @Doc("How far the redo log was behind.") @Nullable
+            Long redoBehindMs) {}
 
     private static @Nullable Long known(long number) {
-        return number == AgentReport.NONE ? null : number;
+        return number == io.nemcon.node.recent.AgentReport.NONE ? null : number;
     }
 
-    private static void before(JsonGenerator json, String name, long atMs, long ageMs) throws IOException {
-        JsonText.moment(json, name, ageMs == AgentReport.NONE ? 0 : atMs - ageMs);
+    private static @Nullable Instant before(long atMs, long ageMs) {
+        return known(ageMs) == null ? null : JsonText.time(atMs - ageMs);
     }
 }

@@ -1,12 +1,10 @@
 package io.nemcon.cli.group;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Answer.TransactionDetail;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.OperatorCommand;
 import io.nemcon.core.protocol.Query;
-import java.io.IOException;
 
 /**
  * An operator's decision on a transaction that nobody else can decide.
@@ -30,11 +28,10 @@ public record ResolveAction(Decision decision, boolean dryRun, String refusal, T
         return new ResolveAction(decision, dryRun, refusal, now);
     }
 
-    public void fields(JsonGenerator json) throws IOException {
-        json.writeStringField("decision", decision.name());
-        JsonText.accepted(json, dryRun, refusal);
-        json.writeObjectFieldStart("transaction");
-        JsonText.detailFields(json, transaction);
-        json.writeEndObject();
+    public ActionJson.Resolved json() {
+        return new ActionJson.Resolved(
+                decision,
+                ActionJson.Acceptance.of(dryRun, refusal),
+                TransactionJson.TransactionDetail.of(transaction, null));
     }
 }

@@ -1,11 +1,9 @@
 package io.nemcon.cli.group;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.ResourceRow;
 import io.nemcon.node.recent.AgentReport;
 import io.nemcon.node.recent.ReportHistory;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,17 +33,11 @@ public record ResourceView(
         return new ResourceView(row, report, kept);
     }
 
-    static void element(JsonGenerator json, ResourceView view) throws IOException {
-        json.writeStartObject();
-        view.fields(json);
-        json.writeEndObject();
-    }
-
-    public void fields(JsonGenerator json) throws IOException {
-        JsonText.resourceFields(json, row);
-        ReportJson.field(json, report);
-        if (history != null) {
-            ReportJson.history(json, history);
-        }
+    public ReportJson.Resource json() {
+        return ReportJson.Resource.of(
+                row,
+                new ReportJson.Reports(
+                        report == null ? null : ReportJson.AgentReport.of(report),
+                        history == null ? null : ReportJson.ReportHistory.of(history)));
     }
 }

@@ -1,57 +1,75 @@
 package io.nemcon.cli.group;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.nemcon.cli.group.JsonSchemas.Inline;
 import io.nemcon.core.protocol.Change;
-import io.nemcon.core.protocol.Instance;
+import io.nemcon.core.protocol.Health;
+import io.nemcon.core.protocol.Life;
 import io.nemcon.core.protocol.RegisteredInstance;
 import io.nemcon.core.protocol.RegistryAnswer.ServiceInfo;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** Writes services as JSON. Fields may be added, but never removed or changed. */
+/** Services and their instances, as {@link JsonText} writes them. */
 public final class ServiceJson {
-
     private ServiceJson() {}
 
-    public static void service(JsonGenerator json, ServiceInfo service) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("service", service.service().value());
-        json.writeNumberField("instances", service.instances());
-        json.writeNumberField("up", service.up());
-        json.writeNumberField("suspect", service.suspect());
-        json.writeEndObject();
+    public record Services(List<Service> services, @Inline Page.More more) {}
+
+    public record Service(String service, int instances, int up, int suspect) {
+        static Service of(ServiceInfo info) {
+            return new Service(info.service().value(), info.instances(), info.up(), info.suspect());
+        }
     }
 
-    public static void instance(JsonGenerator json, RegisteredInstance row) throws IOException {
-        Instance instance = row.instance();
-        json.writeStartObject();
-        json.writeStringField("service", row.key().service().value());
-        json.writeStringField("id", row.key().id());
-        json.writeStringField("address", instance.address());
-        json.writeStringField("health", instance.health().name());
-        json.writeBooleanField("suspect", row.suspect());
-        json.writeNumberField("weight", instance.weight());
-        json.writeStringField("zone", instance.zone().isEmpty() ? null : instance.zone());
-        JsonText.list(json, "tags", instance.tags(), JsonGenerator::writeString);
-        json.writeObjectFieldStart("metadata");
-        for (Map.Entry<String, String> entry : instance.metadata().entrySet()) {
-            json.writeStringField(entry.getKey(), entry.getValue());
+    public record Instances(
+            String service,
+            long index,
+            List<Instance> instances,
+            @Inline Page.More more) {}
+
+    public record Instance(
+            String service,
+            String id,
+            String address,
+            Health health,
+            boolean suspect,
+            int weight,
+            @Nullable String zone,
+            List<String> tags,
+            Map<String, String> metadata,
+            Life livesBy,
+            int ttlMs,
+            String session,
+            Instant since,
+            long changedIndex) {
+        public static Instance of(RegisteredInstance row) {
+            var instance = row.instance();
+            return new Instance(
+                    row.key().service().value(),
+                    row.key().id(),
+                    instance.address(),
+                    instance.health(),
+                    row.suspect(),
+                    instance.weight(),
+                    JsonText.nullIfEmpty(instance.zone()),
+                    instance.tags(),
+                    instance.metadata(),
+                    instance.life(),
+                    instance.ttlMs(),
+                    row.session().toString(),
+                    Instant.ofEpochMilli(row.registeredMs()),
+                    row.changedIndex());
         }
-        json.writeEndObject();
-        json.writeStringField("livesBy", instance.life().name());
-        json.writeNumberField("ttlMs", instance.ttlMs());
-        json.writeStringField("session", row.session().toString());
-        json.writeStringField("since", Instant.ofEpochMilli(row.registeredMs()).toString());
-        json.writeNumberField("changedIndex", row.changedIndex());
-        json.writeEndObject();
     }
 
     public static void changeFields(JsonGenerator json, Change change) throws IOException {
         if (change instanceof Change.InstanceChanged changed) {
             json.writeStringField("event", "changed");
-            json.writeFieldName("instance");
-            instance(json, changed.instance());
+            JsonText.writeFields(json, Map.of("instance", Instance.of(changed.instance())));
         } else if (change instanceof Change.InstanceRemoved removed) {
             json.writeStringField("event", "removed");
             json.writeStringField("service", removed.instance().service().value());

@@ -1,6 +1,5 @@
 package io.nemcon.cli.group;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.core.protocol.Answer.Closing;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.Answer.Resolution;
@@ -9,7 +8,6 @@ import io.nemcon.core.protocol.Answer.TransactionInfo;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.node.recent.TransactionEvent;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -54,18 +52,11 @@ final class TimeLine {
         events.sort(Comparator.comparingLong(Event::atMs));
     }
 
-    List<Event> events() {
-        return events;
-    }
-
-    static void write(JsonGenerator json, Event event) throws IOException {
-        json.writeStartObject();
-        JsonText.moment(json, "at", event.atMs);
-        json.writeStringField("event", event.event);
-        json.writeStringField("by", event.by);
-        json.writeStringField("resource", event.resource);
-        json.writeStringField("words", event.words);
-        json.writeEndObject();
+    List<TransactionJson.TransactionEvent> events() {
+        return events.stream()
+                .map(one -> new TransactionJson.TransactionEvent(
+                        JsonText.time(one.atMs), one.event, one.by, one.resource, one.words))
+                .toList();
     }
 
     private void add(TransactionEvent event) {

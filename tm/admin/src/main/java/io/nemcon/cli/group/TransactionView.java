@@ -1,6 +1,5 @@
 package io.nemcon.cli.group;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Answer.Deciders;
 import io.nemcon.core.protocol.Answer.TransactionDetail;
@@ -8,7 +7,6 @@ import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.node.recent.TransactionEvent;
-import java.io.IOException;
 import java.util.List;
 
 /**
@@ -43,9 +41,12 @@ public record TransactionView(TransactionDetail detail, Deciders deciders, List<
         return NOBODY;
     }
 
-    public void fields(JsonGenerator json) throws IOException {
-        JsonText.detailFields(json, detail);
-        JsonText.deciders(json, deciders);
-        JsonText.list(json, "timeline", new TimeLine(detail, events).events(), TimeLine::write);
+    public TransactionJson.TransactionDetail json() {
+        return TransactionJson.TransactionDetail.of(
+                detail,
+                new TransactionJson.History(
+                        TransactionJson.names(deciders.resources()),
+                        TransactionJson.names(deciders.silent()),
+                        new TimeLine(detail, events).events()));
     }
 }

@@ -69,7 +69,7 @@ final class AuditListCommand extends GroupTask {
         AuditPage audit = AuditPage.ask(client, who, what, sinceMs, paging.afterNumber(), paging.limit());
         List<AuditRow> rows = audit.page().rows();
         if (isJson()) {
-            out.println(JsonText.object(audit::fields));
+            out.println(JsonText.of(audit.json()));
         } else if (isLong) {
             rows.forEach(row -> print(row, out));
         } else {

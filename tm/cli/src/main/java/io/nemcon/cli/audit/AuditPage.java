@@ -3,6 +3,7 @@ package io.nemcon.cli.audit;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.JsonText;
 import io.nemcon.cli.group.Page;
 import io.nemcon.core.protocol.Answer.AuditRow;
 import java.io.IOException;
@@ -22,6 +23,6 @@ public record AuditPage(boolean kept, Page<AuditRow> page) {
     }
 
     public void fields(JsonGenerator json) throws IOException {
-        new io.nemcon.cli.group.AuditPage(kept, page).fields(json);
+        JsonText.writeFields(json, page.json());
     }
 }

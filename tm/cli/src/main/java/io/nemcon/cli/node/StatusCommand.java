@@ -1,8 +1,8 @@
 package io.nemcon.cli.node;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.cli.context.GroupFlags;
+import io.nemcon.cli.group.JsonSchemas;
+import io.nemcon.cli.group.JsonText;
 import io.nemcon.cli.group.NodeJson;
 import io.nemcon.cli.group.NodeStatusClient;
 import io.nemcon.node.NodeStatus;
@@ -11,7 +11,6 @@ import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -138,32 +137,23 @@ public class StatusCommand implements Callable<Integer> {
                 : status.ledgerVersion() + ", knows " + status.ledgerVersionKnown();
     }
 
+    /** A node in JSON: either its state, or why it did not answer. */
+    public record NodeRow(
+            String node,
+            @JsonSchemas.Optional @Nullable String error,
+            @JsonSchemas.Inline NodeJson.@Nullable State state) {}
+
+    public record NodeRows(List<NodeRow> nodes, List<NodeJson.LeaderElection> elections) {}
+
     private static String json(List<Row> rows) throws IOException {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-            json.writeStartObject();
-            json.writeArrayFieldStart("nodes");
-            for (Row row : rows) {
-                json.writeStartObject();
-                json.writeStringField("node", row.node().toString());
-                writeStatus(json, row);
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            NodeJson.elections(
-                    json,
-                    rows.stream().map(Row::status).filter(Objects::nonNull).toList());
-            json.writeEndObject();
-        }
-        return text.toString();
+        List<NodeStatus> answers =
+                rows.stream().map(Row::status).filter(Objects::nonNull).toList();
+        return JsonText.of(new NodeRows(rows.stream().map(StatusCommand::json).toList(), NodeJson.elections(answers)));
     }
 
-    private static void writeStatus(JsonGenerator json, Row row) throws IOException {
+    private static NodeRow json(Row row) {
         NodeStatus status = row.status();
-        if (status == null) {
-            json.writeStringField("error", row.why());
-            return;
-        }
-        NodeJson.fields(json, status);
+        String node = row.node().toString();
+        return status == null ? new NodeRow(node, row.why(), null) : new NodeRow(node, null, NodeJson.State.of(status));
     }
 }

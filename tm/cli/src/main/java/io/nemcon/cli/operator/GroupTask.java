@@ -65,7 +65,7 @@ public abstract class GroupTask implements Callable<Integer> {
     /** Prints a page as JSON or as this table, and tells how to get the next one. */
     protected final void print(Page<?> page, Table table, PrintWriter out) throws IOException {
         if (isJson()) {
-            out.println(JsonText.object(page::fields));
+            out.println(JsonText.of(page.json()));
         } else {
             table.print(out);
         }

@@ -50,7 +50,7 @@ final class IncidentCloseCommand extends GroupTask {
             return ExitCodes.FAILED;
         }
         if (isJson()) {
-            out.println(JsonText.object(close::fields));
+            out.println(JsonText.of(close.json()));
         } else if (now != null) {
             new Details(out)
                     .line("incident", incident + ": " + now.kind() + " of " + now.resource())

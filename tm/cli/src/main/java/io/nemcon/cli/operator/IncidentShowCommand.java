@@ -5,6 +5,7 @@ import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.GroupClient;
 import io.nemcon.cli.group.JsonText;
 import io.nemcon.cli.group.Lookups;
+import io.nemcon.cli.group.TransactionJson;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -28,7 +29,7 @@ final class IncidentShowCommand extends GroupTask {
             throws AskFailedException, IOException, InterruptedException {
         IncidentInfo found = Lookups.incident(client, incident);
         if (isJson()) {
-            out.println(JsonText.object(json -> JsonText.incidentFields(json, found)));
+            out.println(JsonText.of(TransactionJson.Incident.of(found)));
         } else {
             IncidentText.print(found, new Details(out), System.currentTimeMillis());
         }

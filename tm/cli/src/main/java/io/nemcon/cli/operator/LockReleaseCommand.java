@@ -58,7 +58,7 @@ final class LockReleaseCommand extends GroupTask {
         String refusal = release.refusal();
         LockInfo before = release.before();
         if (isJson()) {
-            out.println(JsonText.object(release::fields));
+            out.println(JsonText.of(release.json()));
         }
         if (!refusal.isEmpty()) {
             say((dryRun ? "would be refused: " : "refused: ") + refusal);

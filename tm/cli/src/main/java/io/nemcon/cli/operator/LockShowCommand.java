@@ -30,7 +30,7 @@ final class LockShowCommand extends GroupTask {
             throws AskFailedException, IOException, InterruptedException {
         LockInfo found = Lookups.lock(client, new LockName(lock));
         if (isJson()) {
-            out.println(JsonText.object(json -> LockJson.fields(json, found)));
+            out.println(JsonText.of(LockJson.Lock.of(found)));
         } else {
             print(found, new Details(out));
         }

@@ -43,7 +43,7 @@ abstract class MemberChange extends GroupTask {
             throws AskFailedException, IOException, InterruptedException {
         MemberAction change = MemberAction.run(client, person.operator(), verb, WireEndpoint.parse(node), dryRun);
         if (isJson()) {
-            out.println(JsonText.object(change::fields));
+            out.println(JsonText.of(change.json()));
         } else if (change.changed() && !dryRun) {
             MemberTable.print(change.members(), out);
         }

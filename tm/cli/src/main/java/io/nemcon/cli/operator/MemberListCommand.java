@@ -24,7 +24,7 @@ final class MemberListCommand extends GroupTask {
             throws AskFailedException, IOException, InterruptedException {
         Members members = Members.ask(client, client.members(MemberRequest.list()));
         if (isJson()) {
-            out.println(JsonText.object(members::fields));
+            out.println(JsonText.of(members.json()));
         } else {
             MemberTable.print(members, out);
         }

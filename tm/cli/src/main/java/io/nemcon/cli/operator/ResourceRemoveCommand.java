@@ -57,7 +57,7 @@ final class ResourceRemoveCommand extends GroupTask {
         RemoveAction remove = RemoveAction.run(client, person.operator(), name, settled, dryRun);
         String refusal = remove.refusal();
         if (isJson()) {
-            out.println(JsonText.object(remove::fields));
+            out.println(JsonText.of(remove.json()));
         }
         if (!refusal.isEmpty()) {
             say((dryRun ? "would be refused: " : "refused: ") + refusal);

@@ -47,7 +47,7 @@ final class ResourceShowCommand extends GroupTask {
         ResourceRow row = view.row();
         long nowMs = System.currentTimeMillis();
         if (isJson()) {
-            out.println(JsonText.object(view::fields));
+            out.println(JsonText.of(view.json()));
         } else {
             Details details = new Details(out);
             print(row, details, nowMs);

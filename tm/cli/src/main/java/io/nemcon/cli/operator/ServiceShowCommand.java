@@ -40,7 +40,7 @@ final class ServiceShowCommand extends GroupTask {
         ServiceView found = Listings.instances(client, new ServiceName(service), paging.after(), paging.limit());
         Page<RegisteredInstance> page = found.instances();
         if (isJson()) {
-            out.println(JsonText.object(found::fields));
+            out.println(JsonText.of(found.json()));
         } else {
             table(page.rows()).print(out);
         }

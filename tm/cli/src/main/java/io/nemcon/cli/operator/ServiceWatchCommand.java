@@ -72,7 +72,11 @@ final class ServiceWatchCommand extends GroupTask {
             out.println(JsonText.object(json -> {
                 json.writeNumberField("index", index);
                 json.writeStringField("event", "state");
-                JsonText.list(json, "instances", state, ServiceJson::instance);
+                JsonText.list(
+                        json,
+                        "instances",
+                        state.stream().map(ServiceJson.Instance::of).toList(),
+                        JsonText::write);
             }));
             return;
         }

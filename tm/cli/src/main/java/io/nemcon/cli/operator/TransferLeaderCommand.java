@@ -45,7 +45,7 @@ public class TransferLeaderCommand extends GroupTask {
         LeaderAction transfer =
                 LeaderAction.run(client, person.operator(), to.isEmpty() ? null : WireEndpoint.parse(to), dryRun);
         if (isJson()) {
-            out.println(JsonText.object(transfer::fields));
+            out.println(JsonText.of(transfer.json()));
         } else {
             out.println(transfer.leader() + " is the leader");
         }

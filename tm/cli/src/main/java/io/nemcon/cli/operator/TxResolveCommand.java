@@ -71,7 +71,7 @@ final class TxResolveCommand extends GroupTask {
         String refusal = resolve.refusal();
         TransactionDetail now = resolve.transaction();
         if (isJson()) {
-            out.println(JsonText.object(resolve::fields));
+            out.println(JsonText.of(resolve.json()));
         } else if (refusal.isEmpty()) {
             print(now, decision, agents(client, now.left()), new Details(out));
         }

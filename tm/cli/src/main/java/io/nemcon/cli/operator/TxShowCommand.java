@@ -41,7 +41,7 @@ final class TxShowCommand extends GroupTask {
             throws AskFailedException, IOException, InterruptedException {
         TransactionView found = TransactionView.ask(client, TxId.parse(tx));
         if (isJson()) {
-            out.println(JsonText.object(found::fields));
+            out.println(JsonText.of(found.json()));
         } else {
             print(found.detail(), found.deciders(), new Details(out), System.currentTimeMillis());
         }

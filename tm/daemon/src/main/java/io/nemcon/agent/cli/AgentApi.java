@@ -1,9 +1,8 @@
 package io.nemcon.agent.cli;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.agent.VitalSigns;
+import io.nemcon.cli.group.JsonSchemas;
 import io.nemcon.cli.group.JsonText;
-import io.nemcon.cli.group.ReportJson;
 import io.nemcon.cli.http.HttpAnswer;
 import io.nemcon.cli.http.HttpAsk;
 import io.nemcon.cli.http.HttpRoute;
@@ -32,48 +31,20 @@ record AgentApi(String agent, Supplier<List<VitalSigns>> vitals) implements Http
         } else if (ask.path().equals(PREFIX + "/openapi.json")) {
             return HttpAnswer.json(OK, description());
         } else if (ask.path().equals(RESOURCES)) {
-            return HttpAnswer.json(OK, JsonText.object(this::all));
+            return HttpAnswer.json(OK, JsonText.of(AgentJson.of(agent, vitals.get())));
         } else if (ask.path().startsWith(RESOURCES + "/")) {
             return one(ask.path().substring(RESOURCES.length() + 1));
         }
         return error(NOT_FOUND, "there is no " + ask.path() + " at an agent: see " + PREFIX + "/openapi.json");
     }
 
-    private void all(JsonGenerator json) throws IOException {
-        List<VitalSigns> signs = vitals.get();
-        json.writeStringField("agent", agent);
-        json.writeBooleanField("healthy", HealthText.isHealthy(signs));
-        JsonText.list(json, "resources", signs, (to, one) -> {
-            to.writeStartObject();
-            fields(to, one);
-            to.writeEndObject();
-        });
-    }
-
     private HttpAnswer one(String name) throws IOException {
         for (VitalSigns signs : vitals.get()) {
             if (signs.resource().value().equals(name)) {
-                return HttpAnswer.json(OK, JsonText.object(json -> fields(json, signs)));
+                return HttpAnswer.json(OK, JsonText.of(AgentJson.Resource.of(signs)));
             }
         }
         return error(NOT_FOUND, "agent " + agent + " has no resource " + name + ": " + RESOURCES + " lists all");
-    }
-
-    private static void fields(JsonGenerator json, VitalSigns signs) throws IOException {
-        long nowMs = System.currentTimeMillis();
-        json.writeStringField("resource", signs.resource().value());
-        json.writeBooleanField("healthy", signs.isHealthy());
-        json.writeBooleanField("active", signs.active());
-        json.writeBooleanField("groupAnswers", signs.groupAnswers());
-        json.writeBooleanField("resourceAnswers", signs.resourceAnswers());
-        moment(json, "scannedAt", nowMs, signs.scannedAgoMs());
-        json.writeNumberField("unfinished", signs.unfinished());
-        moment(json, "oldestUnfinishedSince", nowMs, signs.oldestUnfinishedMs());
-        ReportJson.field(json, signs.report());
-    }
-
-    private static void moment(JsonGenerator json, String name, long nowMs, long agoMs) throws IOException {
-        JsonText.moment(json, name, agoMs == VitalSigns.NEVER ? 0 : nowMs - agoMs);
     }
 
     private static HttpAnswer error(int status, String why) throws IOException {
@@ -85,7 +56,7 @@ record AgentApi(String agent, Supplier<List<VitalSigns>> vitals) implements Http
             if (file == null) {
                 throw new IOException("openapi.json is not beside " + AgentApi.class.getName());
             }
-            return ReportJson.described(new String(file.readAllBytes(), StandardCharsets.UTF_8));
+            return JsonSchemas.fill(new String(file.readAllBytes(), StandardCharsets.UTF_8), List.of(AgentJson.class));
         }
     }
 }

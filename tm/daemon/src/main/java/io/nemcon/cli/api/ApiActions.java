@@ -1,10 +1,10 @@
 package io.nemcon.cli.api;
 
+import io.nemcon.cli.group.ActionJson;
 import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.CloseAction;
 import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.JsonText;
 import io.nemcon.cli.group.LeaderAction;
 import io.nemcon.cli.group.MemberAction;
 import io.nemcon.cli.group.Operator;
@@ -20,6 +20,7 @@ import io.nemcon.server.members.MemberRequest.Verb;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Handlers of the requests by which operators change something. A refusal is an error; a dry run that would be refused
@@ -50,12 +51,11 @@ final class ApiActions {
         return value;
     }
 
-    private static HttpAnswer answer(ApiAsk ask, String refusal, JsonText.Fields fields)
-            throws AskFailedException, IOException {
+    private static HttpAnswer answer(ApiAsk ask, String refusal, Record result) throws AskFailedException, IOException {
         if (!refusal.isEmpty() && !ask.isDryRun()) {
             throw new AskFailedException(ExitCodes.FAILED, "refused: " + refusal);
         }
-        return ApiOperations.json(fields);
+        return ApiOperations.json(result);
     }
 
     static HttpAnswer resolve(ApiAsk ask, GroupClient client)
@@ -63,7 +63,7 @@ final class ApiActions {
         Decision decision = oneOf(DECISIONS, ask, "decision");
         ResolveAction resolve =
                 ResolveAction.run(client, ask.operator(), TxId.parse(ask.name()), decision, ask.isDryRun());
-        return answer(ask, resolve.refusal(), resolve::fields);
+        return answer(ask, resolve.refusal(), resolve.json());
     }
 
     static HttpAnswer close(ApiAsk ask, GroupClient client)
@@ -72,7 +72,7 @@ final class ApiActions {
         if (close.incident() == null) {
             throw AskFailedException.missing(close.refusal());
         }
-        return answer(ask, close.refusal(), close::fields);
+        return answer(ask, close.refusal(), close.json());
     }
 
     static HttpAnswer release(ApiAsk ask, GroupClient client)
@@ -81,14 +81,14 @@ final class ApiActions {
         if (release.before() == null) {
             throw AskFailedException.missing(release.refusal());
         }
-        return answer(ask, release.refusal(), release::fields);
+        return answer(ask, release.refusal(), release.json());
     }
 
     static HttpAnswer remove(ApiAsk ask, GroupClient client)
             throws AskFailedException, IOException, InterruptedException {
         RemoveAction remove = RemoveAction.run(
                 client, ask.operator(), new ResourceName(ask.name()), ask.flag("settled"), ask.isDryRun());
-        return answer(ask, remove.refusal(), remove::fields);
+        return answer(ask, remove.refusal(), remove.json());
     }
 
     static HttpAnswer changeMembers(ApiAsk ask, GroupClient client)
@@ -96,32 +96,33 @@ final class ApiActions {
         Verb verb = oneOf(VERBS, ask, "verb");
         WireEndpoint node = WireEndpoint.parse(ask.text("node"));
         Operator operator = ask.operator();
-        return rehearsed(ask, () -> {
-            MemberAction change = MemberAction.run(client, operator, verb, node, ask.isDryRun());
-            if (verb == Verb.REMOVE && !change.changed()) {
-                throw AskFailedException.missing(change.already());
-            }
-            return ApiOperations.json(change::fields);
-        });
+        return rehearsed(
+                ask, why -> new ActionJson.MembersChanged(ActionJson.Acceptance.of(true, why), null, null), () -> {
+                    MemberAction change = MemberAction.run(client, operator, verb, node, ask.isDryRun());
+                    if (verb == Verb.REMOVE && !change.changed()) {
+                        throw AskFailedException.missing(change.already());
+                    }
+                    return ApiOperations.json(change.json());
+                });
     }
 
     static HttpAnswer transfer(ApiAsk ask, GroupClient client)
             throws AskFailedException, IOException, InterruptedException {
         String to = ask.text("node");
         Operator operator = ask.operator();
-        return rehearsed(ask, () -> {
+        return rehearsed(ask, why -> new ActionJson.LeaderChanged(true, false, why, null), () -> {
             LeaderAction transfer =
                     LeaderAction.run(client, operator, to.isEmpty() ? null : WireEndpoint.parse(to), ask.isDryRun());
             if (transfer.missed() != null) {
                 throw new AskFailedException(
                         ExitCodes.FAILED, transfer.missed() + " did not take over in time: see whether it lags behind");
             }
-            return ApiOperations.json(transfer::fields);
+            return ApiOperations.json(transfer.json());
         });
     }
 
     /** Makes a change that the leader refuses by an error. In a dry run that is the answer. */
-    private static HttpAnswer rehearsed(ApiAsk ask, Change change)
+    private static HttpAnswer rehearsed(ApiAsk ask, Function<String, Record> refusal, Change change)
             throws AskFailedException, IOException, InterruptedException {
         try {
             return change.make();
@@ -129,11 +130,7 @@ final class ApiActions {
             if (!ask.isDryRun() || refused.isMissing() || refused.exitCode() != ExitCodes.FAILED) {
                 throw refused;
             }
-            return ApiOperations.json(json -> {
-                json.writeBooleanField("dryRun", true);
-                json.writeBooleanField("accepted", false);
-                json.writeStringField("refusal", refused.getMessage());
-            });
+            return ApiOperations.json(refusal.apply(String.valueOf(refused.getMessage())));
         }
     }
 }

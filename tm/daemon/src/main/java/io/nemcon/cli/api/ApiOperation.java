@@ -2,6 +2,7 @@ package io.nemcon.cli.api;
 
 import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.JsonSchemas;
 import io.nemcon.cli.http.HttpAnswer;
 import java.io.IOException;
 import java.util.List;
@@ -23,8 +24,8 @@ record ApiOperation(String method, String path, List<String> fields, Handler han
         return new ApiOperation("GET", path, List.of(fields), handler);
     }
 
-    static ApiOperation post(String path, Handler handler, String... fields) {
-        return new ApiOperation("POST", path, List.of(fields), handler);
+    static ApiOperation post(String path, Handler handler, Class<? extends Record> body) {
+        return new ApiOperation("POST", path, JsonSchemas.fieldNames(body), handler);
     }
 
     private String beforeName() {

@@ -3,12 +3,14 @@ package io.nemcon.cli.api;
 import static io.nemcon.cli.api.ApiOperation.get;
 import static io.nemcon.cli.api.ApiOperation.post;
 
+import io.nemcon.cli.group.ActionJson;
 import io.nemcon.cli.group.AuditPage;
 import io.nemcon.cli.group.JsonText;
 import io.nemcon.cli.group.Listings;
 import io.nemcon.cli.group.LockJson;
 import io.nemcon.cli.group.Lookups;
 import io.nemcon.cli.group.Page;
+import io.nemcon.cli.group.TransactionJson;
 import io.nemcon.cli.group.TransactionView;
 import io.nemcon.cli.group.TxId;
 import io.nemcon.cli.http.HttpAnswer;
@@ -32,7 +34,7 @@ final class ApiOperations {
 
     static List<ApiOperation> all(GroupStatus status) {
         return List.of(
-                get(STATUS, (ask, client) -> json(status.ask(client)::fields)),
+                get(STATUS, (ask, client) -> json(status.ask(client).json())),
                 get(
                         "/transactions",
                         (ask, client) -> page(Listings.transactions(client, search(ask))),
@@ -43,7 +45,8 @@ final class ApiOperations {
                         "limit"),
                 get(
                         "/transactions/{tx}",
-                        (ask, client) -> json(TransactionView.ask(client, TxId.parse(ask.name()))::fields)),
+                        (ask, client) -> json(TransactionView.ask(client, TxId.parse(ask.name()))
+                                .json())),
                 get(
                         "/incidents",
                         (ask, client) ->
@@ -51,10 +54,10 @@ final class ApiOperations {
                         "closed",
                         "after",
                         "limit"),
-                get("/incidents/{incident}", (ask, client) -> {
-                    var incident = Lookups.incident(client, ask.nameAsNumber());
-                    return json(json -> JsonText.incidentFields(json, incident));
-                }),
+                get(
+                        "/incidents/{incident}",
+                        (ask, client) ->
+                                json(TransactionJson.Incident.of(Lookups.incident(client, ask.nameAsNumber())))),
                 get(
                         "/locks",
                         (ask, client) ->
@@ -62,10 +65,9 @@ final class ApiOperations {
                         "prefix",
                         "after",
                         "limit"),
-                get("/locks/{lock}", (ask, client) -> {
-                    var lock = Lookups.lock(client, new LockName(ask.name()));
-                    return json(json -> LockJson.fields(json, lock));
-                }),
+                get(
+                        "/locks/{lock}",
+                        (ask, client) -> json(LockJson.Lock.of(Lookups.lock(client, new LockName(ask.name()))))),
                 get(
                         "/waits",
                         (ask, client) ->
@@ -87,8 +89,9 @@ final class ApiOperations {
                         "limit"),
                 get(
                         "/services/{service}",
-                        (ask, client) -> json(Listings.instances(
-                                client, new ServiceName(ask.name()), ask.text("after"), ask.limit())::fields),
+                        (ask, client) -> json(
+                                Listings.instances(client, new ServiceName(ask.name()), ask.text("after"), ask.limit())
+                                        .json()),
                         "after",
                         "limit"),
                 get(
@@ -98,27 +101,29 @@ final class ApiOperations {
                         "limit"),
                 get(
                         "/resources/{resource}",
-                        (ask, client) -> json(Lookups.resourceView(client, new ResourceName(ask.name()))::fields)),
+                        (ask, client) -> json(Lookups.resourceView(client, new ResourceName(ask.name()))
+                                .json())),
                 get(
                         "/audit",
                         (ask, client) -> json(AuditPage.ask(
-                                client,
-                                ask.text("who"),
-                                ask.text("what"),
-                                ask.moment("since"),
-                                ask.number("after"),
-                                ask.limit())::fields),
+                                        client,
+                                        ask.text("who"),
+                                        ask.text("what"),
+                                        ask.moment("since"),
+                                        ask.number("after"),
+                                        ask.limit())
+                                .json()),
                         "who",
                         "what",
                         "since",
                         "after",
                         "limit"),
-                post("/transactions/{tx}/resolve", ApiActions::resolve, "decision", "who", "why", "dryRun"),
-                post("/incidents/{incident}/close", ApiActions::close, "who", "why", "dryRun"),
-                post("/locks/{lock}/release", ApiActions::release, "who", "why", "dryRun"),
-                post("/resources/{resource}/remove", ApiActions::remove, "settled", "who", "why", "dryRun"),
-                post("/members", ApiActions::changeMembers, "verb", "node", "who", "why", "dryRun"),
-                post("/leader", ApiActions::transfer, "node", "who", "why", "dryRun"));
+                post("/transactions/{tx}/resolve", ApiActions::resolve, ActionJson.ResolveRequest.class),
+                post("/incidents/{incident}/close", ApiActions::close, ActionJson.Request.class),
+                post("/locks/{lock}/release", ApiActions::release, ActionJson.Request.class),
+                post("/resources/{resource}/remove", ApiActions::remove, ActionJson.RemoveRequest.class),
+                post("/members", ApiActions::changeMembers, ActionJson.MemberRequest.class),
+                post("/leader", ApiActions::transfer, ActionJson.TransferRequest.class));
     }
 
     private static Query.Search search(ApiAsk ask) {
@@ -139,10 +144,10 @@ final class ApiOperations {
     }
 
     private static HttpAnswer page(Page<?> page) throws IOException {
-        return json(page::fields);
+        return json(page.json());
     }
 
-    static HttpAnswer json(JsonText.Fields fields) throws IOException {
-        return HttpAnswer.json(ApiRoute.OK, JsonText.object(fields));
+    static HttpAnswer json(Record result) throws IOException {
+        return HttpAnswer.json(ApiRoute.OK, JsonText.of(result));
     }
 }

@@ -1,9 +1,16 @@
 package io.nemcon.cli.api;
 
+import io.nemcon.cli.group.ActionJson;
 import io.nemcon.cli.group.AskFailedException;
+import io.nemcon.cli.group.AuditPage;
 import io.nemcon.cli.group.ExitCodes;
+import io.nemcon.cli.group.JsonSchemas;
 import io.nemcon.cli.group.JsonText;
+import io.nemcon.cli.group.LockJson;
+import io.nemcon.cli.group.NodeJson;
 import io.nemcon.cli.group.ReportJson;
+import io.nemcon.cli.group.ServiceJson;
+import io.nemcon.cli.group.TransactionJson;
 import io.nemcon.cli.http.HttpAnswer;
 import io.nemcon.cli.http.HttpAsk;
 import io.nemcon.cli.http.HttpRoute;
@@ -46,6 +53,32 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
     static final int CONFLICT = 409;
     static final int UNAVAILABLE = 503;
     static final int UNKNOWN_OUTCOME = 504;
+
+    /** The records that {@code openapi.json} refers to, unless one of these contains them. */
+    private static final List<Class<? extends Record>> DESCRIBED = List.of(
+            NodeJson.Status.class,
+            TransactionJson.Transactions.class,
+            TransactionJson.Incidents.class,
+            LockJson.Locks.class,
+            LockJson.Elections.class,
+            ServiceJson.Services.class,
+            ServiceJson.Instances.class,
+            ReportJson.Resources.class,
+            AuditPage.Audit.class,
+            ActionJson.Request.class,
+            ActionJson.ResolveRequest.class,
+            ActionJson.RemoveRequest.class,
+            ActionJson.MemberRequest.class,
+            ActionJson.TransferRequest.class,
+            ActionJson.Resolved.class,
+            ActionJson.Closed.class,
+            ActionJson.Released.class,
+            ActionJson.Removed.class,
+            ActionJson.MembersChanged.class,
+            ActionJson.LeaderChanged.class,
+            ActionJson.LoginRequest.class,
+            ActionJson.Login.class,
+            ActionJson.Error.class);
 
     private final Semaphore asking = new Semaphore(ASKING_MAX);
 
@@ -140,8 +173,7 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
 
     /** Returns the description of this API: what can be asked, and what the answers are. */
     static String description() throws IOException {
-        return ReportJson.described(
-                resource("openapi.json").replace("\"schemas\": {}", "\"schemas\": " + resource("schemas.json")));
+        return JsonSchemas.fill(resource("openapi.json"), DESCRIBED);
     }
 
     private static String resource(String name) throws IOException {
@@ -165,10 +197,7 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
     }
 
     private static HttpAnswer error(int status, int exitCode, String message) throws IOException {
-        return HttpAnswer.json(status, JsonText.object(json -> {
-            json.writeStringField("error", message);
-            json.writeNumberField("exitCode", exitCode);
-        }));
+        return HttpAnswer.json(status, JsonText.of(new ActionJson.Error(message, exitCode)));
     }
 
     @Override

@@ -1,15 +1,12 @@
 package io.nemcon.cli.api;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.JsonText;
 import io.nemcon.cli.group.Members;
 import io.nemcon.cli.group.NodeJson;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.server.members.MemberList;
 import io.nemcon.server.raft.RaftMembers.Member;
 import io.nemcon.wire.WireEndpoint;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -85,18 +82,19 @@ final class GroupStatus {
             List<Row> rows,
             @Nullable MemberList members) {
 
-        void fields(JsonGenerator json) throws IOException {
+        NodeJson.Status json() {
             Members seen = members == null ? null : new Members(members, statuses(members));
-            json.writeStringField("self", self.toString());
-            json.writeBooleanField("reading", reading);
-            json.writeStringField(
-                    "leader", members == null ? null : members.leader().toString());
-            JsonText.number(json, "votersThatMayFail", seen == null ? null : seen.spare());
-            JsonText.number(json, "ledgerVersion", seen == null ? null : seen.ledgerVersion());
-            JsonText.list(json, "nodes", rows, (to, row) -> node(to, row, seen));
-            NodeJson.elections(
-                    json,
-                    rows.stream().map(Row::status).filter(Objects::nonNull).toList());
+            return new NodeJson.Status(
+                    self.toString(),
+                    reading,
+                    members == null ? null : members.leader().toString(),
+                    seen == null ? null : seen.spare(),
+                    seen == null ? null : seen.ledgerVersion(),
+                    rows.stream().map(row -> node(row, seen)).toList(),
+                    NodeJson.elections(rows.stream()
+                            .map(Row::status)
+                            .filter(Objects::nonNull)
+                            .toList()));
         }
 
         private Map<Member, NodeStatus> statuses(MemberList list) {
@@ -111,27 +109,21 @@ final class GroupStatus {
             return statuses;
         }
 
-        private static void node(JsonGenerator json, Row row, @Nullable Members seen) throws IOException {
+        private static NodeJson.Node node(Row row, @Nullable Members seen) {
             Member member = seen == null
                     ? null
                     : seen.list().members().stream()
                             .filter(one -> one.node().equals(row.node()))
                             .findFirst()
                             .orElse(null);
-            json.writeStartObject();
-            json.writeStringField("node", row.node().toString());
-            json.writeStringField("kind", member == null ? null : Members.kind(member));
-            if (member == null) {
-                json.writeNullField("answers");
-            } else {
-                json.writeBooleanField("answers", member.answers());
-            }
-            JsonText.number(json, "behind", seen == null ? null : seen.behind(row.status()));
-            json.writeStringField("error", row.status() == null ? row.why() : null);
-            if (row.status() != null) {
-                NodeJson.fields(json, row.status());
-            }
-            json.writeEndObject();
+            NodeStatus status = row.status();
+            return new NodeJson.Node(
+                    row.node().toString(),
+                    member == null ? null : Members.kind(member),
+                    member == null ? null : member.answers(),
+                    seen == null ? null : seen.behind(status),
+                    status == null ? row.why() : null,
+                    status == null ? null : NodeJson.State.of(status));
         }
     }
 }

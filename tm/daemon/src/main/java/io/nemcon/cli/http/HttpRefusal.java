@@ -1,9 +1,8 @@
 package io.nemcon.cli.http;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import io.nemcon.cli.group.ActionJson;
+import io.nemcon.cli.group.JsonText;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -39,14 +38,7 @@ final class HttpRefusal extends Exception {
     }
 
     private String json() throws IOException {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-            json.writeStartObject();
-            json.writeStringField("error", getMessage());
-            json.writeNumberField("exitCode", exitCode());
-            json.writeEndObject();
-        }
-        return text.toString();
+        return JsonText.of(new ActionJson.Error(String.valueOf(getMessage()), exitCode()));
     }
 
     /** Exit code of a command that fails for the same reason. */

@@ -1,12 +1,12 @@
 package io.nemcon.cli.http;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.sun.net.httpserver.HttpExchange;
+import io.nemcon.cli.group.ActionJson;
+import io.nemcon.cli.group.JsonText;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -51,14 +51,8 @@ final class HttpSessionRequests {
     }
 
     private HttpAnswer told(@Nullable String person, Map<String, String> headers) throws IOException {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-            json.writeStartObject();
-            json.writeStringField("person", person == null || person.isEmpty() ? null : person);
-            json.writeBooleanField("loginNeeded", login.isNeeded());
-            json.writeEndObject();
-        }
-        HttpAnswer plain = HttpAnswer.json(OK, text.toString());
+        String name = person == null || person.isEmpty() ? null : person;
+        HttpAnswer plain = HttpAnswer.json(OK, JsonText.of(new ActionJson.Login(name, login.isNeeded())));
         return new HttpAnswer(OK, plain.type(), headers, plain.length(), plain.body());
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import io.nemcon.cli.group.ActionJson;
 import io.nemcon.cli.group.JsonText;
 import io.nemcon.cli.group.LevelRequest;
 import io.nemcon.cli.group.LevelRow;
@@ -50,10 +51,7 @@ public final class LogLevelRoute implements HttpRoute, AutoCloseable {
             List<LevelRow> rows = levels.answer(request);
             return HttpAnswer.json(200, JsonText.object(json -> LevelRow.write(json, rows)));
         } catch (IllegalArgumentException bad) {
-            return HttpAnswer.json(400, JsonText.object(json -> {
-                json.writeStringField("error", bad.getMessage());
-                json.writeNumberField("exitCode", 2);
-            }));
+            return HttpAnswer.json(400, JsonText.of(new ActionJson.Error(String.valueOf(bad.getMessage()), 2)));
         }
     }
 

@@ -3,7 +3,6 @@ package io.nemcon.cli.api;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -52,7 +51,8 @@ public final class Description {
         }
         if (parts.containsKey("requestBody")) {
             Object body = resolved(parts.get("requestBody"));
-            Map<String, Object> properties = ApiJson.at(body, "content", "application/json", "schema", "properties");
+            Map<String, Object> properties =
+                    ApiJson.at(resolved(ApiJson.at(body, "content", "application/json", "schema")), "properties");
             fields.addAll(properties.keySet());
         }
         return fields;
@@ -81,7 +81,11 @@ public final class Description {
     }
 
     private void check(Object described, Object value, String where, List<String> faults) {
-        Map<String, Object> schema = whole(resolved(described));
+        Map<String, Object> schema = ApiJson.at(resolved(described));
+        if (schema.get("anyOf") instanceof List<?> objectOrNull) {
+            check(objectOrNull.get(value == null ? 1 : 0), value, where, faults);
+            return;
+        }
         Object type = schema.get("type");
         List<?> types = type instanceof List<?> some ? some : List.of(Objects.requireNonNull(type, where));
         if (!types.contains(typeOf(value))) {
@@ -93,21 +97,6 @@ public final class Description {
         } else if (value instanceof Map<?, ?> object) {
             checkFields(schema, object, where, faults);
         }
-    }
-
-    /** The schema with all that it is made of. */
-    private Map<String, Object> whole(Object schema) {
-        Map<String, Object> own = ApiJson.at(schema);
-        if (!(own.get("allOf") instanceof List<?> parts)) {
-            return own;
-        }
-        Map<String, Object> properties = new HashMap<>();
-        List<Object> required = new ArrayList<>();
-        for (Object part : parts) {
-            properties.putAll(ApiJson.at(resolved(part), "properties"));
-            required.addAll(ApiJson.at(resolved(part), "required"));
-        }
-        return Map.of("type", "object", "properties", properties, "required", required);
     }
 
     private void checkFields(Map<String, Object> schema, Map<?, ?> object, String where, List<String> faults) {

@@ -1,0 +1,101 @@
+package io.nemcon.cli.group;
+
+import io.nemcon.cli.group.JsonSchemas.Doc;
+import io.nemcon.cli.group.JsonSchemas.Inline;
+import io.nemcon.cli.group.JsonSchemas.OneOf;
+import io.nemcon.cli.group.JsonSchemas.Optional;
+import io.nemcon.core.protocol.Decision;
+import org.jspecify.annotations.Nullable;
+
+/** The requests by which operators change something, and their results, as {@link JsonText} writes them. */
+public final class ActionJson {
+    private ActionJson() {}
+
+    /** What every change takes. */
+    public record Request(
+            @Doc("Who asks for it. Whoever has logged in counts in its place.") @Optional
+            String who,
+
+            @Doc("The reason, kept in the group's log. Not needed for a dry run.") @Optional
+            String why,
+
+            @Doc("Change nothing; only say what would happen.") @Optional
+            boolean dryRun) {}
+
+    public record ResolveRequest(
+            @OneOf({"commit", "rollback"}) String decision,
+            @Inline Request request) {}
+
+    public record RemoveRequest(
+            @Doc("You have settled by hand what is left there.") @Optional
+            boolean settled,
+
+            @Inline Request request) {}
+
+    public record MemberRequest(
+            @OneOf({"add", "promote", "remove"}) String verb,
+            @Doc("host:port") String node,
+            @Inline Request request) {}
+
+    public record TransferRequest(
+            @Doc("host:port") @Optional String node, @Inline Request request) {}
+
+    public record Acceptance(
+            boolean dryRun,
+
+            @Doc("False only in a dry run: a refusal is an error.")
+            boolean accepted,
+
+            @Doc("Why it would be refused.") @Nullable String refusal) {
+        /** @param refusal empty if it was or would be carried out */
+        public static Acceptance of(boolean dryRun, String refusal) {
+            return new Acceptance(dryRun, refusal.isEmpty(), JsonText.nullIfEmpty(refusal));
+        }
+    }
+
+    public record Resolved(
+            Decision decision, @Inline Acceptance acceptance, TransactionJson.TransactionDetail transaction) {}
+
+    public record Closed(@Inline Acceptance acceptance, TransactionJson.@Nullable Incident incident) {}
+
+    public record Released(
+            @Inline Acceptance acceptance,
+            @Doc("As it was before.") LockJson.@Nullable Lock lock) {}
+
+    public record Removed(
+            @Inline Acceptance acceptance,
+            @Doc("As it was before.") ReportJson.Resource resource) {}
+
+    public record MembersChanged(
+            @Inline Acceptance acceptance,
+
+            @Doc("False if it was so already.") @Optional @Nullable
+            Boolean changed,
+
+            @Inline NodeJson.@Nullable Membership members) {}
+
+    public record LeaderChanged(
+            boolean dryRun,
+            @Optional @Nullable Boolean accepted,
+            @Optional @Nullable String refusal,
+            @Inline @Nullable Transfer transfer) {}
+
+    public record Transfer(
+            String before,
+            String leader,
+            @Doc("False if it was so already.") boolean changed) {}
+
+    @SuppressWarnings("JavaLangClash") // the name of its schema
+    public record Error(
+            @Doc("What went wrong, and what to do.") String error,
+
+            @Doc(
+                    "What the command line exits with: 1 refused or unknown, 2 wrong request, 3 no leader, 4 it may have been done.")
+            int exitCode) {}
+
+    public record LoginRequest(
+            @Optional String person, @Optional String password) {}
+
+    public record Login(
+            @Doc("Null if nobody has logged in.") @Nullable String person, boolean loginNeeded) {}
+}
