@@ -37,6 +37,7 @@
     <dependency><groupId>io.github.openfeign</groupId><artifactId>feign-core</artifactId><version>${feign.version}</version><optional>true</optional></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>test</scope></dependency>
     <!-- A real Kafka, to which outboxes deliver. -->
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-kafka</artifactId><scope>test</scope></dependency>
     <dependency>

@@ -82,6 +82,7 @@ final class Demo {
         return switch (options.db()) {
             case h2 -> "two H2 databases";
             case mariadb -> DatabaseKind.describe(DatabaseKind.MARIADB, DatabaseKind.MARIADB);
+            case mysql -> DatabaseKind.describe(DatabaseKind.MYSQL, DatabaseKind.MYSQL);
             case postgresql -> DatabaseKind.describe(DatabaseKind.POSTGRESQL, DatabaseKind.POSTGRESQL);
         };
     }
@@ -90,6 +91,7 @@ final class Demo {
         return switch (options.db()) {
             case h2 -> H2Databases.start(folder);
             case mariadb -> startServers(DatabaseKind.MARIADB);
+            case mysql -> startServers(DatabaseKind.MYSQL);
             case postgresql -> startServers(DatabaseKind.POSTGRESQL);
         };
     }

@@ -72,7 +72,8 @@ public final class DemoCommand implements Callable<Integer> {
             defaultValue = "postgresql",
             description =
                     "Databases: ${COMPLETION-CANDIDATES} (default ${DEFAULT-VALUE}). Outside of a checkout there is only"
-                            + " h2, by default in undo mode. Otherwise no application is killed with h2.")
+                            + " h2, by default in undo mode. Otherwise no application is killed with h2. For mysql set"
+                            + " NEMCON_MYSQL to the folder of an installed server, and NEMCON_CLASSPATH to the jar of Connector/J.")
     private Db db = Db.postgresql;
 
     @Mixin

@@ -49,6 +49,7 @@ record DemoOptions(
     enum Db {
         postgresql,
         mariadb,
+        mysql,
         h2
     }
 

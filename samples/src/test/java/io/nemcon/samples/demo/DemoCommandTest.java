@@ -38,6 +38,6 @@ class DemoCommandTest {
                 .contains("Examples:")
                 .contains("nemcon demo --kill none --json")
                 .contains("Exit codes:")
-                .contains("postgresql, mariadb, h2");
+                .contains("postgresql, mariadb, mysql, h2");
     }
 }

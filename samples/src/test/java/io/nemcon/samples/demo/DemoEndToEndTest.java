@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,16 @@ class DemoEndToEndTest {
         assertThat(ProcessHandle.current().descendants())
                 .as("nothing is left running")
                 .isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    @EnabledIfEnvironmentVariable(named = "NEMCON_MYSQL", matches = ".+")
+    void theSameHoldsOnMySql() {
+        int exit = demo.run("--seconds", "6", "--db", "mysql", "--json");
+
+        assertThat(exit).as("exit code; it said: %s", demo.err()).isZero();
+        assertThat(demo.out()).contains("\"moneyBefore\":2000000,\"moneyAfter\":2000000", "\"appKills\":1,");
     }
 
     /** No database prepares anything, so H2 bears a killed app too. */

@@ -6,7 +6,9 @@ import io.nemcon.harness.database.DatabaseKind;
 enum Db {
     postgres(DatabaseKind.POSTGRESQL, DatabaseKind.POSTGRESQL),
     mixed(DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB),
-    mariadb(DatabaseKind.MARIADB, DatabaseKind.MARIADB);
+    mariadb(DatabaseKind.MARIADB, DatabaseKind.MARIADB),
+    mysql(DatabaseKind.MYSQL, DatabaseKind.MYSQL),
+    postgres_mysql(DatabaseKind.POSTGRESQL, DatabaseKind.MYSQL);
 
     private final DatabaseKind first;
     private final DatabaseKind second;
@@ -22,5 +24,10 @@ enum Db {
 
     DatabaseKind second() {
         return second;
+    }
+
+    @Override
+    public String toString() {
+        return name().replace('_', '-');
     }
 }

@@ -4,6 +4,7 @@ import io.nemcon.client.DecidedBy;
 import io.nemcon.harness.RunFolder;
 import io.nemcon.harness.Screen;
 import io.nemcon.harness.Teardown;
+import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.torture.matrix.Cell;
 import io.nemcon.torture.matrix.CellReport;
 import io.nemcon.torture.matrix.Choice;
@@ -27,6 +28,7 @@ final class MatrixRun {
 
     private final Choice choice;
     private final Screen progress;
+    private final Db db;
     private final Mode mode;
     private final Set<DecidedBy> decidedBy;
 
@@ -34,7 +36,8 @@ final class MatrixRun {
      * @param mode how the databases take part
      * @param decidedBy who may decide the apps' transactions
      */
-    MatrixRun(Choice choice, Screen progress, Mode mode, Set<DecidedBy> decidedBy) {
+    MatrixRun(Choice choice, Screen progress, Mode mode, Set<DecidedBy> decidedBy, Db db) {
+        this.db = db;
         this.decidedBy = decidedBy;
         this.mode = mode;
         this.choice = choice;
@@ -53,7 +56,11 @@ final class MatrixRun {
     /** Whether every cell that was run has passed. */
     boolean run(boolean json, boolean keep, PrintWriter out) throws InterruptedException {
         long beganNs = System.nanoTime();
-        List<Cell> cells = choice.cells(mode, decidedBy);
+        List<Cell> cells = choice.cells(mode, decidedBy).stream()
+                // only PostgreSQL has transaction numbers that an agent asks for
+                .filter(cell ->
+                        db.first() == DatabaseKind.POSTGRESQL || cell.point() != CrashPoint.AGENT_BEFORE_POSITION_ASKED)
+                .toList();
         progress.say("Seed " + choice.seed() + ": " + cells.size() + " of "
                 + Ways.cells(mode, decidedBy).size() + " cells.");
         CellReport report = report(cells, keep);
@@ -72,7 +79,8 @@ final class MatrixRun {
             CellReport report = null;
             BooleanSupplier goOn = choice.untilTimeIsOver();
             try {
-                report = new Matrix(progress::say, again(), mode).run(cells, folder.path(), goOn);
+                report = new Matrix(progress::say, again(), mode, db.first(), db.second())
+                        .run(cells, folder.path(), goOn);
             } catch (IOException | SQLException | RuntimeException e) {
                 if (teardown.interrupted()) {
                     return null;
@@ -91,6 +99,7 @@ final class MatrixRun {
     }
 
     private String again() {
-        return AGAIN + (mode == Mode.UNDO ? " --mode undo" : "") + " --cells";
+        return AGAIN + (mode == Mode.UNDO ? " --mode undo" : "") + (db == Db.postgres ? "" : " --db " + db)
+                + " --cells";
     }
 }

@@ -101,7 +101,8 @@ public final class TortureCommand implements Callable<Integer> {
             names = "--db",
             defaultValue = "postgres",
             description = "Databases: ${COMPLETION-CANDIDATES} (default ${DEFAULT-VALUE}). With mixed the second one is"
-                    + " MariaDB.")
+                    + " MariaDB. MySQL has to be installed: set NEMCON_MYSQL to its folder, and NEMCON_CLASSPATH to the"
+                    + " jar of Connector/J.")
     private Db db = Db.postgres;
 
     @Option(
@@ -243,6 +244,12 @@ public final class TortureCommand implements Callable<Integer> {
         if (beside != null) {
             return runBeside(command, new BesideRun(beside, deciders));
         }
+        if (db != Db.postgres && (db.second() != DatabaseKind.MYSQL || modes.mode() == Mode.UNDO)) {
+            throw new ParameterException(command, "--matrix runs on PostgreSQL, and in two-phase mode on MySQL too");
+        }
+        if (db.first() != DatabaseKind.POSTGRESQL) {
+            deciders.remove(DecidedBy.AUTO); // no other database is the last resource
+        }
         if (list) {
             MatrixRun.list(command.getOut(), modes.mode(), deciders);
             return 0;
@@ -253,7 +260,7 @@ public final class TortureCommand implements Callable<Integer> {
             throw new ParameterException(command, "no cell is called like " + cells + ", or --sample is below 1");
         }
         QuietLogs.ofLostConnections("com.zaxxer.hikari");
-        return new MatrixRun(choice, new Screen(command.getErr()), modes.mode(), deciders)
+        return new MatrixRun(choice, new Screen(command.getErr()), modes.mode(), deciders, db)
                         .run(json, keep, command.getOut())
                 ? 0
                 : FAILED;

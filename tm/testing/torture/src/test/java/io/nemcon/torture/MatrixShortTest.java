@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import picocli.CommandLine;
 
 /**
@@ -68,12 +69,24 @@ class MatrixShortTest {
                 .isEmpty();
     }
 
+    @Test
+    @EnabledIfEnvironmentVariable(named = "NEMCON_MYSQL", matches = ".+")
+    void mySqlsBranchEndsAsExpectedWhenPostgresOrTheGroupDecides() {
+        String cells =
+                "CLIENT_(ONE_PHASE_COMMITTED/crash/decider|PREPARED/crash/decider|DECIDED/crash/app|BEFORE_ROLLBACK/error/app)";
+
+        assertThat(torture("--matrix", "--db", "postgres-mysql", "--cells", cells))
+                .as("the matrix said: %s", err)
+                .isZero();
+        assertThat(out.toString()).contains("4 cells");
+    }
+
     private static void endsAsExpected(Choice choice, Mode mode, Set<DecidedBy> decidedBy) {
         StringWriter said = new StringWriter();
         StringWriter result = new StringWriter();
         boolean ok;
         try {
-            ok = new MatrixRun(choice, new Screen(new PrintWriter(said)), mode, decidedBy)
+            ok = new MatrixRun(choice, new Screen(new PrintWriter(said)), mode, decidedBy, Db.postgres)
                     .run(true, false, new PrintWriter(result));
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);

@@ -3,7 +3,7 @@ package io.nemcon.harness.database;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Database servers whose programs come from Maven's repository. */
+/** Database servers whose programs come from Maven's repository, and MySQL, which has to be installed. */
 public enum DatabaseKind {
     POSTGRESQL("PostgreSQL") {
         @Override
@@ -14,7 +14,13 @@ public enum DatabaseKind {
     MARIADB("MariaDB") {
         @Override
         public BankServer start(String name, Path folder, int clients, int branches) throws IOException {
-            return MariaDbBankServer.start(name, folder, clients);
+            return InnoDbBankServer.start(MariaDbBinaries.unpacked(), name, folder, clients);
+        }
+    },
+    MYSQL("MySQL") {
+        @Override
+        public BankServer start(String name, Path folder, int clients, int branches) throws IOException {
+            return InnoDbBankServer.start(MySqlProgram.find(), name, folder, clients);
         }
     };
 

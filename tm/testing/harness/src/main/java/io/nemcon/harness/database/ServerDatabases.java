@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** Two database servers, whose programs come from Maven's repository. */
+/** Two database servers that this process starts. */
 public final class ServerDatabases implements BankDatabases {
 
     private final BankServer first;

@@ -18,9 +18,7 @@ import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireSecurity;
 import java.io.IOException;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -329,14 +327,7 @@ final class Drive {
             UndoneByHand.undo(world.login(), entry.gtrid());
             return;
         }
-        try (Connection connection = world.banks().get(0).plain().getConnection();
-                Statement statement = connection.createStatement()) {
-            statement.execute("ROLLBACK PREPARED '" + gid(entry.gtrid(), 0) + "'");
-        }
-    }
-
-    private String gid(Gtrid gtrid, int number) {
-        return "nemcon:" + branch(gtrid, number);
+        world.byHand().rollBack(world.banks().get(0), branch(entry.gtrid(), 0));
     }
 
     private BranchId branch(Gtrid gtrid, int number) {
@@ -360,16 +351,16 @@ final class Drive {
         }
         arm(seat);
         BankDatabase bank = world.banks().get(0);
-        try (Connection connection = bank.plain().getConnection();
-                Statement statement = connection.createStatement()) {
-            if (world.login().isInUndoMode()) {
-                UndoneByHand.vote(statement, branch(entry.gtrid(), FORGED_NUMBER));
-                return;
-            }
-            statement.execute("BEGIN");
-            statement.execute(
-                    "INSERT INTO transfer (gtrid, amount) VALUES ('" + entry.gtrid() + "', " + WorkKind.AMOUNT + ")");
-            statement.execute("PREPARE TRANSACTION '" + gid(entry.gtrid(), FORGED_NUMBER) + "'");
+        BranchId forged = branch(entry.gtrid(), FORGED_NUMBER);
+        if (world.login().isInUndoMode()) {
+            UndoneByHand.vote(bank, forged);
+        } else {
+            world.byHand()
+                    .prepare(
+                            bank,
+                            forged,
+                            "INSERT INTO transfer (gtrid, amount) VALUES ('" + entry.gtrid() + "', " + WorkKind.AMOUNT
+                                    + ")");
         }
     }
 }

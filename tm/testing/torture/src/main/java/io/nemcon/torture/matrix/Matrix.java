@@ -2,6 +2,7 @@ package io.nemcon.torture.matrix;
 
 import io.nemcon.client.DecidedBy;
 import io.nemcon.harness.Teardown;
+import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.xa.spi.Mode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,13 +23,17 @@ public final class Matrix {
     private final Consumer<String> progress;
     private final String againCommand;
     private final Mode mode;
+    private final DatabaseKind first;
+    private final DatabaseKind second;
 
     /**
      * @param progress gets lines for people
      * @param againCommand command that runs one cell again when the cell's name is appended
      * @param mode how the databases take part
      */
-    public Matrix(Consumer<String> progress, String againCommand, Mode mode) {
+    public Matrix(Consumer<String> progress, String againCommand, Mode mode, DatabaseKind first, DatabaseKind second) {
+        this.first = first;
+        this.second = second;
         this.mode = mode;
         this.progress = progress;
         this.againCommand = againCommand;
@@ -45,11 +50,12 @@ public final class Matrix {
         CellReport report = new CellReport(progress, againCommand, cells.size());
         Deque<Cell> left = new ArrayDeque<>(cells);
         for (int world = 1; !left.isEmpty() && goOn.getAsBoolean(); world++) {
-            progress.accept("Starting two PostgreSQL servers, three TM nodes, two apps and an agent ...");
+            progress.accept("Starting three TM nodes, two apps, an agent, and " + DatabaseKind.describe(first, second)
+                    + " ...");
             Path own = Files.createDirectory(folder.resolve("world-" + world));
             try (Teardown ofWorld = new Teardown()) {
-                DecidedBy first = left.element().role().decidedBy();
-                runInOneWorld(left, new MatrixWorld(ofWorld, own, mode, first), report, goOn);
+                DecidedBy decidedBy = left.element().role().decidedBy();
+                runInOneWorld(left, new MatrixWorld(ofWorld, own, mode, decidedBy, first, second), report, goOn);
             }
         }
         return report;

@@ -23,9 +23,7 @@ import io.nemcon.xa.spi.Mode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,6 +48,7 @@ final class MatrixWorld {
     private final Path folder;
     private final Leaders leaders;
     private final ServerDatabases databases;
+    private final ByHand byHand;
     private final JvmLaunch launch;
     private final Book book = new Book();
     private final Map<WireEndpoint, MatrixProcess> nodes = new LinkedHashMap<>();
@@ -70,20 +69,20 @@ final class MatrixWorld {
      * @param mode how the databases take part
      * @param decidedBy who decides the apps' transactions
      */
-    MatrixWorld(Teardown teardown, Path folder, Mode mode, DecidedBy decidedBy)
+    MatrixWorld(Teardown teardown, Path folder, Mode mode, DecidedBy decidedBy, DatabaseKind first, DatabaseKind second)
             throws IOException, SQLException, InterruptedException {
         this.decidedBy = decidedBy;
         this.teardown = teardown;
         this.folder = folder;
         this.launch = JvmLaunch.SMALL.with(CrashPoints.jvmOption(folder));
         this.leaders = teardown.add(new Leaders());
-        this.databases =
-                teardown.add(ServerDatabases.start(folder, CLIENTS, DatabaseKind.POSTGRESQL, DatabaseKind.POSTGRESQL));
+        this.databases = teardown.add(ServerDatabases.start(folder, CLIENTS, first, second));
         for (BankDatabase bank : databases.both()) {
             bank.create(ACCOUNTS, BALANCE_EACH);
-            if (mode == Mode.TWO_PHASE) {
-                createRefused(bank); // in undo mode a deferred constraint would have applications wait for all commits
-            }
+        }
+        this.byHand = ByHand.of(first);
+        if (mode == Mode.TWO_PHASE) { // in undo mode a deferred constraint would have applications wait for all commits
+            ByHand.of(second).createRefused(databases.both().get(1));
         }
         if (mode == Mode.UNDO) {
             databases.useUndoLog("account", "transfer");
@@ -113,15 +112,6 @@ final class MatrixWorld {
         agent.awaitReady();
         awaitWhole();
         return true;
-    }
-
-    /** Creates a table that takes no rows, and says so only when their transaction is prepared. */
-    private static void createRefused(BankDatabase bank) throws SQLException {
-        try (Connection connection = bank.plain().getConnection();
-                Statement statement = connection.createStatement()) {
-            statement.execute(
-                    "CREATE TABLE refused (id INT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, account INT REFERENCES account (id) DEFERRABLE INITIALLY DEFERRED)");
-        }
     }
 
     private void startNodes() throws IOException {
@@ -173,6 +163,11 @@ final class MatrixWorld {
 
     private ChildProcess launch(String name, String life, Class<?> main, List<String> arguments) throws IOException {
         return ChildProcess.start(life, folder.resolve(name + ".log"), launch, main.getName(), arguments);
+    }
+
+    /** Returns the SQL for the first database. */
+    ByHand byHand() {
+        return byHand;
     }
 
     Book book() {

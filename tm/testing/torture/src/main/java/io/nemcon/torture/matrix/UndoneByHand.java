@@ -5,14 +5,15 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.harness.database.BankDatabase;
 import io.nemcon.harness.database.BankLogin;
+import io.nemcon.harness.database.PlainSql;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.Undo;
 import io.nemcon.xa.undo.UndoRecovery;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.HexFormat;
 import java.util.Map;
 
@@ -50,9 +51,11 @@ final class UndoneByHand {
     }
 
     /** Adds a vote without any work, which nobody has requested. */
-    static void vote(Statement statement, BranchId branch) throws SQLException {
+    static void vote(BankDatabase bank, BranchId branch) throws SQLException {
         HexFormat hex = HexFormat.of();
-        statement.execute("INSERT INTO nemcon.branch (tx, gtrid, bqual, state) VALUES (pg_current_xact_id(), '\\x"
-                + branch.gtrid() + "', '\\x" + hex.formatHex(branch.bqual()) + "', 'V')");
+        PlainSql.execute(
+                bank.plain(),
+                "INSERT INTO nemcon.branch (tx, gtrid, bqual, state) VALUES (pg_current_xact_id(), '\\x"
+                        + branch.gtrid() + "', '\\x" + hex.formatHex(branch.bqual()) + "', 'V')");
     }
 }

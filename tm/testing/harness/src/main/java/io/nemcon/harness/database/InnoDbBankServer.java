@@ -6,7 +6,6 @@ import io.nemcon.harness.process.Signals;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -21,17 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A MariaDB server with a binary log, and with its data in a folder of the demo. Isolation is READ COMMITTED by
- * default, as in PostgreSQL. The performance schema is on, since only there the server tells which app a connection
+ * A MariaDB or MySQL server with a binary log, and with its data in a folder of the demo. Isolation is READ COMMITTED
+ * by default, as in PostgreSQL. The performance schema is on, since only there the server tells which app a connection
  * belongs to; its measurements are off, as they are in a server with MariaDB's defaults.
  */
-final class MariaDbBankServer extends StartedServer {
+final class InnoDbBankServer extends StartedServer {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MariaDbBankServer.class);
+    private static final Logger LOG = LoggerFactory.getLogger(InnoDbBankServer.class);
 
-    private static final String DATABASE = "bank";
     private static final String USER = "root";
-    private static final String ADDRESS = "127.0.0.1";
     private static final int STARTS_MAX = 3;
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LOOK_EVERY = Duration.ofMillis(50);
@@ -39,53 +36,51 @@ final class MariaDbBankServer extends StartedServer {
     private static final int LOCK_TIMEOUT_SECONDS = 10;
     private static final int XID_COLUMN = 4;
 
+    private final InnoDbProgram program;
     private final int port;
 
-    private MariaDbBankServer(String name, HikariConfig pool, int port, ServerLives lives) {
+    private InnoDbBankServer(InnoDbProgram program, String name, HikariConfig pool, int port, ServerLives lives) {
         super(name, pool, lives, UndoTables.BESIDE_OTHERS);
+        this.program = program;
         this.port = port;
     }
 
     /** Starts a server; tries again if another process has taken its port. */
-    static MariaDbBankServer start(String name, Path folder, int clients) throws IOException {
-        MariaDbBinaries binaries = MariaDbBinaries.unpacked();
+    static InnoDbBankServer start(InnoDbProgram program, String name, Path folder, int clients) throws IOException {
         Path log = folder.resolve(name + ".log");
         Path data = Files.createDirectory(folder.resolve(name + "-data"));
         Files.createDirectory(temporary(data));
-        install(binaries, data, log);
+        install(program, data, log);
         for (int attempt = 1; ; attempt++) {
             int port = FreePorts.find(1).get(0);
-            List<String> command = command(binaries, data, port, clients);
+            List<String> command = command(program, data, port, clients);
             Process process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(Redirect.appendTo(log.toFile()))
                     .start();
             ServerLives lives = new ServerLives(name, command, Signals.TERM, log, process.toHandle());
-            if (answers(port, process, data)) {
-                return started(name, port, lives);
+            if (answers(program.url(port), process, data)) {
+                return started(program, name, port, lives);
             }
             lives.crash();
             if (attempt == STARTS_MAX) {
-                throw new DatabaseStartException("MariaDB for " + name + " did not start; its log is " + log);
+                throw new DatabaseStartException("the server of " + name + " did not start; its log is " + log);
             }
         }
     }
 
-    private static void install(MariaDbBinaries binaries, Path data, Path log) throws IOException {
-        List<String> command = program(binaries, data);
-        command.add("--bootstrap");
+    private static void install(InnoDbProgram program, Path data, Path log) throws IOException {
+        List<String> command = commonOptions(program, data);
+        command.addAll(program.installOptions(data));
         Process bootstrap = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.appendTo(log.toFile()))
                 .start();
         try (OutputStream in = bootstrap.getOutputStream()) {
-            in.write("create database mysql;\nuse mysql;\nset @auth_root_socket=NULL;\nset @skip_auth_anonymous=1;\n"
-                    .getBytes(StandardCharsets.UTF_8));
-            MariaDbBinaries.writeTables(in);
-            in.write(("create database " + DATABASE + ";\n").getBytes(StandardCharsets.UTF_8));
+            program.writeInstallScript(in);
         }
         if (bootstrap.onExit().join().exitValue() != 0) {
-            throw new DatabaseStartException("MariaDB could not be installed; the log is " + log);
+            throw new DatabaseStartException("the server could not be installed; the log is " + log);
         }
     }
 
@@ -97,30 +92,21 @@ final class MariaDbBankServer extends StartedServer {
         return data.resolveSibling(data.getFileName() + "-temporary");
     }
 
-    private static List<String> program(MariaDbBinaries binaries, Path data) {
-        List<String> command = new ArrayList<>(List.of(
-                binaries.program().toString(),
-                "--no-defaults",
-                "--lc-messages-dir=" + binaries.share(),
-                "--character-sets-dir=" + binaries.share().resolve("charsets"),
-                "--datadir=" + data,
-                "--tmpdir=" + temporary(data),
-                "--innodb-buffer-pool-size=64M",
-                "--innodb-log-file-size=32M"));
+    private static List<String> commonOptions(InnoDbProgram program, Path data) {
+        List<String> command = new ArrayList<>(program.command());
+        command.addAll(List.of("--datadir=" + data, "--tmpdir=" + temporary(data), "--innodb-buffer-pool-size=64M"));
         if (System.getProperty("user.name").equals("root")) {
             command.add("--user=root");
         }
         return command;
     }
 
-    private static List<String> command(MariaDbBinaries binaries, Path data, int port, int clients) {
-        List<String> command = program(binaries, data);
+    private static List<String> command(InnoDbProgram program, Path data, int port, int clients) {
+        List<String> command = commonOptions(program, data);
         command.addAll(List.of(
                 "--port=" + port,
-                "--bind-address=" + ADDRESS,
+                "--bind-address=" + InnoDbProgram.ADDRESS,
                 "--skip-name-resolve",
-                "--skip-ssl",
-                "--socket=",
                 "--pid-file=" + data.resolveSibling(data.getFileName() + ".pid"),
                 "--max-connections=" + (2 * clients + SPARE_CONNECTIONS),
                 "--transaction-isolation=READ-COMMITTED",
@@ -132,37 +118,39 @@ final class MariaDbBankServer extends StartedServer {
                 "--lock-wait-timeout=" + LOCK_TIMEOUT_SECONDS,
                 "--performance-schema=ON",
                 "--performance-schema-instrument=%=OFF"));
+        command.addAll(program.serverOptions());
         return command;
     }
 
     /** Whether it has started. Another run's server may have taken the port, and would answer just as well. */
-    private static boolean answers(int port, Process process, Path data) throws IOException {
+    private static boolean answers(String url, Process process, Path data) throws IOException {
         Path ownName = data.subpath(data.getNameCount() - 2, data.getNameCount()); // the run's folder, and this one
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         while (process.isAlive() && System.nanoTime() < deadline) {
-            try (Connection connection = DriverManager.getConnection(url(port), USER, "")) {
+            try (Connection connection = DriverManager.getConnection(url, USER, "")) {
                 if (Path.of(PlainSql.text(connection, "SELECT @@datadir")).endsWith(ownName)) {
                     return true;
                 }
             } catch (SQLException notYet) {
-                LOG.debug("MariaDB on port {} is not there yet", port, notYet);
+                LOG.debug("{} is not there yet", url, notYet);
             }
             try {
                 Thread.sleep(LOOK_EVERY.toMillis());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IOException("interrupted while MariaDB was starting", e);
+                throw new IOException("interrupted while the server was starting", e);
             }
         }
         return false;
     }
 
-    private static MariaDbBankServer started(String name, int port, ServerLives lives) throws IOException {
+    private static InnoDbBankServer started(InnoDbProgram program, String name, int port, ServerLives lives)
+            throws IOException {
         HikariConfig pool = new HikariConfig();
-        pool.setJdbcUrl(url(port));
+        pool.setJdbcUrl(program.url(port));
         pool.setUsername(USER);
         pool.setPassword("");
-        MariaDbBankServer started = new MariaDbBankServer(name, pool, port, lives);
+        InnoDbBankServer started = new InnoDbBankServer(program, name, pool, port, lives);
         started.requireDurable();
         return started;
     }
@@ -184,11 +172,7 @@ final class MariaDbBankServer extends StartedServer {
 
     @Override
     Connection connect() throws SQLException {
-        return DriverManager.getConnection(url(port), USER, "");
-    }
-
-    private static String url(int port) {
-        return "jdbc:mariadb://" + ADDRESS + ":" + port + "/" + DATABASE;
+        return DriverManager.getConnection(program.url(port), USER, "");
     }
 
     @Override
@@ -198,7 +182,8 @@ final class MariaDbBankServer extends StartedServer {
 
     @Override
     String url(String app, int port) {
-        return url(port) + "?connectionAttributes=app:" + app;
+        String url = program.url(port);
+        return url + (url.contains("?") ? "&" : "?") + "connectionAttributes=app:" + app;
     }
 
     @Override
@@ -208,7 +193,7 @@ final class MariaDbBankServer extends StartedServer {
 
     @Override
     List<String> preparedByItself() throws SQLException {
-        return PlainSql.texts(bank().plain(), "XA RECOVER FORMAT='SQL'", XID_COLUMN).stream()
+        return PlainSql.texts(bank().plain(), program.listPrepared(), XID_COLUMN).stream()
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();
     }
@@ -222,7 +207,10 @@ final class MariaDbBankServer extends StartedServer {
                 app);
     }
 
-    /** MariaDB may answer XA COMMIT with OK, do nothing, and list the branch again only after a restart. */
+    /**
+     * MariaDB may answer XA COMMIT with OK, do nothing, and list the branch again only after a restart. MySQL is
+     * restarted too, which checks its crash recovery once more.
+     */
     @Override
     public boolean mayHidePrepared() {
         return true;

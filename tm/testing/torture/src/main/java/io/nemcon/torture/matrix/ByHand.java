@@ -1,0 +1,76 @@
+package io.nemcon.torture.matrix;
+
+import io.nemcon.core.id.BranchId;
+import io.nemcon.harness.database.BankDatabase;
+import io.nemcon.harness.database.DatabaseKind;
+import io.nemcon.harness.database.PlainSql;
+import java.sql.SQLException;
+import java.util.HexFormat;
+
+/** What the matrix does to prepared branches as an administrator would, in the SQL of each database. */
+enum ByHand {
+    POSTGRESQL {
+        @Override
+        void createRefused(BankDatabase bank) throws SQLException {
+            PlainSql.execute(
+                    bank.plain(),
+                    "CREATE TABLE refused (id INT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, account INT REFERENCES"
+                            + " account (id) DEFERRABLE INITIALLY DEFERRED)");
+        }
+
+        @Override
+        void prepare(BankDatabase bank, BranchId branch, String work) throws SQLException {
+            PlainSql.execute(bank.plain(), "BEGIN", work, "PREPARE TRANSACTION 'nemcon:" + branch + "'");
+        }
+
+        @Override
+        void rollBack(BankDatabase bank, BranchId branch) throws SQLException {
+            PlainSql.execute(bank.plain(), "ROLLBACK PREPARED 'nemcon:" + branch + "'");
+        }
+    },
+
+    MYSQL {
+        /** MySQL has no deferred constraints, so a trigger refuses the commit marker of the branch. */
+        @Override
+        void createRefused(BankDatabase bank) throws SQLException {
+            PlainSql.execute(
+                    bank.plain(),
+                    "CREATE TABLE refused (id INT AUTO_INCREMENT PRIMARY KEY, account INT)",
+                    "CREATE TABLE nemcon_witness (branch VARCHAR(96) NOT NULL PRIMARY KEY, outcome CHAR(1) NOT NULL,"
+                            + " prepared_at NUMERIC(18) NOT NULL)",
+                    "CREATE TRIGGER refuse BEFORE INSERT ON nemcon_witness FOR EACH ROW BEGIN SELECT COUNT(*) INTO"
+                            + " @refused FROM refused; IF @refused > 0 THEN SIGNAL SQLSTATE '45000'; END IF; END");
+        }
+
+        @Override
+        void prepare(BankDatabase bank, BranchId branch, String work) throws SQLException {
+            String xid = xid(branch);
+            PlainSql.execute(bank.plain(), "XA START " + xid, work, "XA END " + xid, "XA PREPARE " + xid);
+        }
+
+        @Override
+        void rollBack(BankDatabase bank, BranchId branch) throws SQLException {
+            PlainSql.execute(bank.plain(), "XA ROLLBACK " + xid(branch));
+        }
+
+        private String xid(BranchId branch) {
+            HexFormat hex = HexFormat.of();
+            String bqual = hex.formatHex(branch.bqual()) + "-" + hex.toHexDigits(branch.formatId());
+            return "'%-64s','%-64s',%d"
+                    .formatted("nemcon-" + branch.gtrid(), bqual, Integer.MAX_VALUE)
+                    .replace(' ', '-');
+        }
+    };
+
+    static ByHand of(DatabaseKind kind) {
+        return valueOf(kind.name());
+    }
+
+    /** Creates a table that takes no rows, and says so only when their transaction is prepared. */
+    abstract void createRefused(BankDatabase bank) throws SQLException;
+
+    /** Leaves a prepared branch that has run this statement. */
+    abstract void prepare(BankDatabase bank, BranchId branch, String work) throws SQLException;
+
+    abstract void rollBack(BankDatabase bank, BranchId branch) throws SQLException;
+}
