@@ -60,7 +60,7 @@ final class AskedDecisions implements UnreportedCommits.Group {
     private final DecisionRecords records;
     private final UnreportedCommits unreported;
     private final GroupId group;
-    private final ToldAnswers told;
+    private final LoggedAnswers told;
     private long unknownUntilNanos;
 
     /**
@@ -81,7 +81,7 @@ final class AskedDecisions implements UnreportedCommits.Group {
     /** When another agent should try to answer, if answers go on failing. */
     private long othersTurnNanos;
 
-    AskedDecisions(AgentPort port, RecoverableResource resource, GroupId group, ToldAnswers told) {
+    AskedDecisions(AgentPort port, RecoverableResource resource, GroupId group, LoggedAnswers told) {
         this.host = port.host();
         this.asked = new AskedGroup(port);
         this.resource = resource;
@@ -171,12 +171,12 @@ final class AskedDecisions implements UnreportedCommits.Group {
                 reportForRestartedServers();
             }
         } catch (ResourceUnreachableException failed) {
-            String words = String.valueOf(failed.getMessage());
-            if (told.isNew("ended sessions", words)) {
+            String message = String.valueOf(failed.getMessage());
+            if (told.isNew("ended sessions", message)) {
                 LOG.warn(
                         "resource {}: commits that applications have not reported were not read: {}",
                         resource.name(),
-                        words);
+                        message);
             }
         }
     }
@@ -308,8 +308,9 @@ final class AskedDecisions implements UnreportedCommits.Group {
     }
 
     @Override
-    public void report(SessionCommand answer, String inWords) throws GroupUnreachableException, InterruptedException {
-        LOG.info("resource {}: {}", resource.name(), inWords);
+    public void report(SessionCommand answer, String description)
+            throws GroupUnreachableException, InterruptedException {
+        LOG.info("resource {}: {}", resource.name(), description);
         asked.request(answer);
     }
 
@@ -321,9 +322,9 @@ final class AskedDecisions implements UnreportedCommits.Group {
         try {
             return sweepNow();
         } catch (ResourceUnreachableException failed) {
-            String words = String.valueOf(failed.getMessage());
-            if (told.isNew("old decisions", words)) {
-                LOG.warn("resource {}: records of old decisions are not deleted: {}", resource.name(), words);
+            String message = String.valueOf(failed.getMessage());
+            if (told.isNew("old decisions", message)) {
+                LOG.warn("resource {}: records of old decisions are not deleted: {}", resource.name(), message);
             }
             return false;
         }

@@ -16,7 +16,7 @@ final class NeglectedBranches {
     private NeglectedBranches() {}
 
     /** Whether the resource has any. Warns once of each first one. */
-    static boolean areIn(RecoverableResource resource, ToldAnswers answers) throws ResourceUnreachableException {
+    static boolean areIn(RecoverableResource resource, LoggedAnswers answers) throws ResourceUnreachableException {
         List<Listed> neglected = RecoveryRound.preparedIn(resource).stream()
                 .filter(one -> isNeglected(one, resource))
                 .toList();

@@ -25,11 +25,11 @@ public record NumberedPlace(String place, @Nullable Long number) {
     }
 
     /** Reads what {@link #words} returned. */
-    public static NumberedPlace parse(String words) {
-        Matcher matcher = WORDS.matcher(words);
+    public static NumberedPlace parse(String message) {
+        Matcher matcher = WORDS.matcher(message);
         String number = matcher.matches() ? matcher.group(2) : null;
         return number == null
-                ? new NumberedPlace(words, null)
+                ? new NumberedPlace(message, null)
                 : new NumberedPlace(matcher.group(1), Long.valueOf(number));
     }
 

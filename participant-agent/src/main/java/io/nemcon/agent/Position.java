@@ -64,7 +64,7 @@ public interface Position<X extends Exception> {
     }
 
     /**
-     * Returns evidence, in words, that the database lacks commits of this process although its numbers do not show it;
+     * Returns evidence, as text, that the database lacks commits of this process although its numbers do not show it;
      * empty if there is none.
      */
     default String lostCommits() throws X {

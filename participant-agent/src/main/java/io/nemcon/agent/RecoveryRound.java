@@ -34,7 +34,7 @@ final class RecoveryRound {
     private final RecoverableResource resource;
     private final RecoveryProtocol protocol;
     private final Vitals vitals;
-    private final ToldAnswers answers;
+    private final LoggedAnswers answers;
 
     /** Whether the database is known to be in an older state than it once was. */
     private final boolean setBack;
@@ -51,7 +51,7 @@ final class RecoveryRound {
             RecoverableResource resource,
             RecoveryProtocol protocol,
             Vitals vitals,
-            ToldAnswers answers,
+            LoggedAnswers answers,
             boolean setBack) {
         this.port = port;
         this.group = new AskedGroup(port);
@@ -139,18 +139,18 @@ final class RecoveryRound {
     }
 
     private List<RecoveryStep> commit(RecoveryStep.Commit step) throws ResourceUnreachableException {
-        String words = resource.commit(step.prepared(), step.ownerAlive());
-        return commanded(step, "commit", step.prepared(), words);
+        String message = resource.commit(step.prepared(), step.ownerAlive());
+        return commanded(step, "commit", step.prepared(), message);
     }
 
     private List<RecoveryStep> rollback(RecoveryStep.Rollback step) throws ResourceUnreachableException {
-        String words = resource.rollback(step.prepared(), step.ownerAlive());
-        String stopped = words.isEmpty() ? "" : resource.stoppedBy(step.prepared());
+        String message = resource.rollback(step.prepared(), step.ownerAlive());
+        String stopped = message.isEmpty() ? "" : resource.stoppedBy(step.prepared());
         if (!stopped.isEmpty()) {
-            tell("rollback", step.prepared(), words);
+            tell("rollback", step.prepared(), message);
             return protocol.notUndone(step, stopped);
         }
-        return commanded(step, "rollback", step.prepared(), words);
+        return commanded(step, "rollback", step.prepared(), message);
     }
 
     private void forget(Listed ended) throws ResourceUnreachableException {
@@ -162,8 +162,8 @@ final class RecoveryRound {
         // A restored database gives the numbers of its lost transactions to other ones, and answers for those.
         boolean mayBeReused =
                 setBack && step.witness().number() > 0 && !step.witness().isUndo();
-        Testimony testimony = mayBeReused ? Testimony.UNKNOWN : resource.ask(step.branch(), whole(step));
-        return protocol.witnessAnswered(step.branch(), testimony);
+        Testimony status = mayBeReused ? Testimony.UNKNOWN : resource.ask(step.branch(), whole(step));
+        return protocol.witnessAnswered(step.branch(), status);
     }
 
     /** Returns the witness with its timeline, which the list of unfinished branches leaves out. */
@@ -219,20 +219,20 @@ final class RecoveryRound {
         return outcomes;
     }
 
-    private List<RecoveryStep> commanded(RecoveryStep step, String command, Listed branch, String words) {
-        tell(command, branch, words);
-        if (words.isEmpty()) {
+    private List<RecoveryStep> commanded(RecoveryStep step, String command, Listed branch, String message) {
+        tell(command, branch, message);
+        if (message.isEmpty()) {
             vitals.finished(step instanceof RecoveryStep.Commit);
         }
         Heuristic how = resource.endedByItself(branch);
-        return how == null ? protocol.commanded(step, words.isEmpty()) : protocol.endedByItself(step, how, words);
+        return how == null ? protocol.commanded(step, message.isEmpty()) : protocol.endedByItself(step, how, message);
     }
 
-    private void tell(String command, Listed branch, String words) {
-        if (words.isEmpty()) {
+    private void tell(String command, Listed branch, String message) {
+        if (message.isEmpty()) {
             LOG.info("resource {}: {} of {} acknowledged", resource.name(), command, branch.text());
-        } else if (answers.isNew(command + " " + branch.text(), words)) {
-            LOG.info("resource {}: {} of {} answered: {}", resource.name(), command, branch.text(), words);
+        } else if (answers.isNew(command + " " + branch.text(), message)) {
+            LOG.info("resource {}: {} of {} answered: {}", resource.name(), command, branch.text(), message);
         }
     }
 }

@@ -26,11 +26,11 @@ final class RepeatedFailure {
         count++;
         if (count == 1 || nowNs - loggedNs >= REPEAT_NS) {
             loggedNs = nowNs;
-            log.warn("{} failed {} times, trying again: {}", what, count, words(failure));
+            log.warn("{} failed {} times, trying again: {}", what, count, message(failure));
         }
     }
 
-    static String words(Exception failure) {
+    static String message(Exception failure) {
         Throwable cause = failure.getCause();
         return failure.getMessage() + (cause == null ? "" : ": " + cause.getMessage());
     }

@@ -66,11 +66,11 @@ final class ResourceAgent implements AutoCloseable {
     private final RecoverySettings settings;
     private final RepeatedFailure failure;
     private final Vitals vitals;
-    private final ToldLeader toldLeader;
+    private final ResourceReporter toldLeader;
     private final @Nullable ShippingWorker shipping;
 
     /** The resource's answers to commands, so that a repeated one is logged once. */
-    private final ToldAnswers answers = new ToldAnswers();
+    private final LoggedAnswers answers = new LoggedAnswers();
 
     /** Numbers the registrations and deregistrations as an agent. */
     private final LongSupplier numbers;
@@ -137,7 +137,7 @@ final class ResourceAgent implements AutoCloseable {
         this.numbers = numbers;
         this.failure = new RepeatedFailure(host, LOG, "recovery of resource " + resource.name());
         this.vitals = new Vitals(resource.name(), watching, host::nanoTime);
-        this.toldLeader = new ToldLeader(port);
+        this.toldLeader = new ResourceReporter(port);
         this.shipping = ShippingWorker.of(port, resource, () -> active, vitals);
         this.sweptNanos = host.nanoTime() - SWEEP_INTERVAL_NANOS;
         this.countedNanos = host.nanoTime() - COUNT_INTERVAL_NANOS;

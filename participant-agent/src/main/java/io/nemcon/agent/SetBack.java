@@ -61,7 +61,7 @@ final class SetBack {
     }
 
     /**
-     * The reasons for which no new work may begin in the resource, in words; each is empty if there is none.
+     * The reasons for which no new work may begin in the resource, as text; each is empty if there is none.
      *
      * @param otherDatabase the group knows another database by this name
      * @param suspended the database was set back

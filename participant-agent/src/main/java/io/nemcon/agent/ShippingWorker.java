@@ -97,7 +97,7 @@ final class ShippingWorker implements AutoCloseable {
             return PAUSE_NANOS;
         } catch (ResourceUnreachableException | GroupUnreachableException | RuntimeException failed) {
             failure.happened(failed);
-            vitals.notCopied(RepeatedFailure.words(failed));
+            vitals.notCopied(RepeatedFailure.message(failed));
             return FAILED_NANOS;
         }
     }

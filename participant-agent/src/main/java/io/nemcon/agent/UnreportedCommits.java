@@ -135,19 +135,19 @@ final class UnreportedCommits {
      * branches are left out, because the group would take such a transaction for finished.
      */
     void report(List<Committed> commits) throws GroupUnreachableException, InterruptedException {
-        List<DeciderCommand.CommittedThere> news = new ArrayList<>();
+        List<DeciderCommand.CommittedThere> events = new ArrayList<>();
         List<DecidedBranch> marks = new ArrayList<>();
         for (Committed commit : unknownToGroup(commits)) {
             if (!commit.branches().isEmpty()) {
-                news.add(new DeciderCommand.CommittedThere(commit.gtrid(), commit.branches()));
+                events.add(new DeciderCommand.CommittedThere(commit.gtrid(), commit.branches()));
                 marks.addAll(commit.branches());
                 marks.add(new DecidedBranch(resource, 0, commit.position()));
             }
         }
-        if (!news.isEmpty()) {
+        if (!events.isEmpty()) {
             group.report(
-                    DeciderCommand.Committed.of(news, marks),
-                    "it committed " + news.size() + " transactions that their application has not reported");
+                    DeciderCommand.Committed.of(events, marks),
+                    "it committed " + events.size() + " transactions that their application has not reported");
         }
     }
 }

@@ -182,7 +182,7 @@ public final class XaRecoverableResource implements RecoverableResource {
             if (how != null) {
                 ended.put(branch.text(), new Ended(xid, how));
             }
-            return words(call, branch, failed);
+            return message(call, branch, failed);
         } catch (SQLException | RuntimeException failed) {
             throw unreachable(call + " of " + branch.text(), failed);
         }
@@ -197,7 +197,7 @@ public final class XaRecoverableResource implements RecoverableResource {
         };
     }
 
-    private String words(String call, Listed branch, XAException failed) throws ResourceUnreachableException {
+    private String message(String call, Listed branch, XAException failed) throws ResourceUnreachableException {
         if (failed.errorCode == XAException.XAER_RMFAIL) {
             throw unreachable(call + " of " + branch.text(), failed);
         }
@@ -222,7 +222,7 @@ public final class XaRecoverableResource implements RecoverableResource {
             resource().forget(xid);
         } catch (XAException failed) {
             if (failed.errorCode != XAException.XAER_NOTA) {
-                return words("forget", branch, failed);
+                return message("forget", branch, failed);
             }
         } catch (SQLException | RuntimeException failed) {
             throw unreachable("forget of " + branch.text(), failed);

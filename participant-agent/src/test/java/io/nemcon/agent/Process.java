@@ -33,14 +33,14 @@ final class Process implements AgentPort {
     final GroupChannel channel;
     final SessionId session;
     final GroupId group;
-    private @Nullable AgentNews news;
+    private @Nullable AgentNews groupListener;
 
     Process(LedgerNode node, String name, long key) throws Exception {
         channel = node.channel(name);
         channel.onNews(new GroupNews() {
             @Override
             public void agentWanted(List<ResourceName> resources) {
-                AgentNews listener = news;
+                AgentNews listener = groupListener;
                 if (listener != null) {
                     listener.wanted(resources);
                 }
@@ -95,7 +95,7 @@ final class Process implements AgentPort {
 
     /** Its connection dies with it. */
     void kill() {
-        news = null;
+        groupListener = null;
         channel.close();
     }
 
@@ -125,7 +125,7 @@ final class Process implements AgentPort {
 
     @Override
     public void onAgentNews(AgentNews listener) {
-        news = listener;
+        groupListener = listener;
     }
 
     @Override

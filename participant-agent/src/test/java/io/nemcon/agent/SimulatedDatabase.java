@@ -60,9 +60,9 @@ final class SimulatedDatabase implements RecoverableResource {
     }
 
     /** The branch is gone from the list, and this is what its witness says from now on. */
-    synchronized void settle(BranchId branch, Testimony testimony) {
+    synchronized void settle(BranchId branch, Testimony status) {
         prepared.remove(branch.toString());
-        witnesses.put(branch, testimony);
+        witnesses.put(branch, status);
     }
 
     synchronized boolean isPrepared(String text) {
@@ -94,7 +94,7 @@ final class SimulatedDatabase implements RecoverableResource {
         return end("rollback", branch, Testimony.ROLLED_BACK);
     }
 
-    private String end(String command, Listed branch, Testimony testimony) {
+    private String end(String command, Listed branch, Testimony status) {
         commands.add(command + " " + branch.text());
         if (!hindrance.isEmpty()) {
             return hindrance;
@@ -103,7 +103,7 @@ final class SimulatedDatabase implements RecoverableResource {
         if (spoiled != null && spoiled.startsWith("not done")) {
             return spoiled;
         }
-        settle(Objects.requireNonNull(branch.branch()), testimony);
+        settle(Objects.requireNonNull(branch.branch()), status);
         return spoiled == null ? "" : spoiled;
     }
 

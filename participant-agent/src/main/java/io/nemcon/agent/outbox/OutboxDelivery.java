@@ -165,12 +165,12 @@ public final class OutboxDelivery implements AutoCloseable {
             countNowAndThen(from);
             return pauseNanos;
         } catch (ExecutionException noTurn) {
-            failed("the group did not answer: " + words(noTurn.getCause() == null ? noTurn : noTurn.getCause()));
+            failed("the group did not answer: " + text(noTurn.getCause() == null ? noTurn : noTurn.getCause()));
         } catch (SQLException away) {
             table = null;
-            failed(words(away));
+            failed(text(away));
         } catch (RuntimeException fault) { // a later message or connection may do
-            failed(words(fault));
+            failed(text(fault));
         }
         return FAILED_NANOS;
     }
@@ -308,7 +308,7 @@ public final class OutboxDelivery implements AutoCloseable {
         }
     }
 
-    private static String words(Throwable failure) {
+    private static String text(Throwable failure) {
         return ForeignText.shown(String.valueOf(failure.getMessage()).replace('\n', ' '));
     }
 

@@ -1,6 +1,6 @@
 package io.nemcon.samples.demo;
 
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.samples.demo.bank.AppNotes;
 import io.nemcon.samples.demo.bank.BankVerdict;
 import io.nemcon.samples.demo.bank.Note;
@@ -51,7 +51,7 @@ record DemoResult(
                 worked,
                 notes.stream()
                         .flatMap(app -> app.told().stream())
-                        .filter(note -> note.told() == ToldOutcome.COMMITTED)
+                        .filter(note -> note.told() == ObservedOutcome.COMMITTED)
                         .map(Note::tookMicros)
                         .sorted()
                         .toList(),

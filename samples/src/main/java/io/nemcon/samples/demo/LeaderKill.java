@@ -1,6 +1,6 @@
 package io.nemcon.samples.demo;
 
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.samples.demo.bank.AppNotes;
 import io.nemcon.samples.demo.bank.Note;
 import java.util.List;
@@ -26,7 +26,7 @@ record LeaderKill(String node, long sentMs, long goneMs, boolean decided) {
     OptionalLong failoverMs(List<AppNotes> notes) {
         return notes.stream()
                 .flatMap(app -> app.told().stream())
-                .filter(note -> note.told() == ToldOutcome.COMMITTED
+                .filter(note -> note.told() == ObservedOutcome.COMMITTED
                         && note.toldMs() > sentMs
                         && (!decided || note.endBeganMs() > goneMs))
                 .mapToLong(Note::toldMs)

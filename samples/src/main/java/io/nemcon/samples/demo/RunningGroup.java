@@ -48,11 +48,11 @@ final class RunningGroup implements DemoGroup {
     }
 
     /** @throws IOException if it has no leader now, or refuses the demo; the message is for people */
-    static RunningGroup join(GivenGroup given, Screen screen, Duration patience)
+    static RunningGroup join(GivenGroup given, Screen screen, Duration timeout)
             throws IOException, InterruptedException {
         GroupClient client;
         try {
-            client = new GroupClient(given.nodes(), given.security(), patience);
+            client = new GroupClient(given.nodes(), given.security(), timeout);
         } catch (GroupException unusable) {
             throw new IOException(unusable.getMessage(), unusable);
         }

@@ -40,7 +40,7 @@ import picocli.CommandLine.Command;
 public final class DiscoveryCommand extends SampleTask {
 
     private static final int CALLS = 30;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration BETWEEN_CALLS = Duration.ofMillis(10);
     private final AtomicInteger unanswered = new AtomicInteger();
 
@@ -50,12 +50,12 @@ public final class DiscoveryCommand extends SampleTask {
         TmGroup group = stage.teardown().add(TmGroup.start(stage.folder(), 3));
         Nemcon nemcon = stage.teardown()
                 .add(Nemcon.open(
-                        NemconConfig.group(group.endpoints()).name("caller").requestTimeout(PATIENCE)));
+                        NemconConfig.group(group.endpoints()).name("caller").requestTimeout(TIMEOUT)));
         stage.teardown()
                 .add(nemcon.registry()
                         .watch(
                                 GreetingProcess.SERVICE,
-                                new EventDescriptions(words -> stage.say("    heard: " + words))));
+                                new EventDescriptions(message -> stage.say("    heard: " + message))));
         ServiceDirectory directory = stage.teardown().add(nemcon.registry().directory(GreetingProcess.SERVICE, ""));
         Caller caller = new Caller(directory, silent -> {
             unanswered.incrementAndGet();
@@ -117,8 +117,8 @@ public final class DiscoveryCommand extends SampleTask {
         long beganNs = System.nanoTime();
         int answered = 0;
         while (!known.test(directory.instances())) {
-            if (System.nanoTime() - beganNs > PATIENCE.toNanos()) {
-                throw new IOException("after " + PATIENCE.toSeconds() + " s there still are " + directory.instances());
+            if (System.nanoTime() - beganNs > TIMEOUT.toNanos()) {
+                throw new IOException("after " + TIMEOUT.toSeconds() + " s there still are " + directory.instances());
             }
             if (calls) {
                 caller.call();

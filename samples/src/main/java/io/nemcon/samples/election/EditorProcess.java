@@ -27,7 +27,7 @@ public final class EditorProcess {
     /** A leader that is silent for longer loses the leadership. */
     static final Duration SESSION_TTL = Duration.ofSeconds(5);
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration LOOK_EVERY = Duration.ofMillis(20);
 
     private EditorProcess() {}
@@ -63,7 +63,7 @@ public final class EditorProcess {
     /** Waits until the editor knows that it leads. Whoever watches the election can hear of it before the winner. */
     private static void awaitLead(Editor editor) throws InterruptedException {
         long start = System.nanoTime();
-        while (!editor.leads() && System.nanoTime() - start < PATIENCE.toNanos()) {
+        while (!editor.leads() && System.nanoTime() - start < TIMEOUT.toNanos()) {
             Thread.sleep(LOOK_EVERY.toMillis());
         }
     }

@@ -45,7 +45,7 @@ import picocli.CommandLine.Command;
         })
 public final class ElectionSampleCommand extends SampleTask {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int CONNECTIONS = 20;
     private final Map<String, TalkingProcess> editors = new HashMap<>();
 
@@ -72,7 +72,7 @@ public final class ElectionSampleCommand extends SampleTask {
             editors.put(name, stage.start(name, group, server, EditorProcess.class));
         }
         for (TalkingProcess editor : editors.values()) {
-            editor.hear(SampleProcess.READY, PATIENCE);
+            editor.hear(SampleProcess.READY, TIMEOUT);
         }
 
         Leader first = next(stage, 0);
@@ -94,10 +94,10 @@ public final class ElectionSampleCommand extends SampleTask {
     private Leader next(SampleStage stage, long term) throws IOException, InterruptedException {
         Leader leader;
         do {
-            leader = leaders.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            leader = leaders.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (leader == null) {
                 throw new IOException(
-                        "nobody leads with a term above " + term + " after " + PATIENCE.toSeconds() + " s");
+                        "nobody leads with a term above " + term + " after " + TIMEOUT.toSeconds() + " s");
             }
         } while (leader.term() <= term);
         stage.say("  " + leader.address() + " leads, in term " + leader.term() + ".");
@@ -110,7 +110,7 @@ public final class ElectionSampleCommand extends SampleTask {
 
     private String ask(Leader leader, String question, String answer) throws IOException, InterruptedException {
         editor(leader).tell(question);
-        return editor(leader).hear(answer, PATIENCE);
+        return editor(leader).hear(answer, TIMEOUT);
     }
 
     private void publish(SampleStage stage, Leader leader) throws IOException, InterruptedException {

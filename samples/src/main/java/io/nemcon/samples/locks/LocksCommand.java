@@ -36,7 +36,7 @@ public final class LocksCommand extends SampleTask {
 
     private static final int BALANCE = 100;
     private static final int EACH = 20;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int CONNECTIONS = 20;
 
     @Override
@@ -47,8 +47,8 @@ public final class LocksCommand extends SampleTask {
         TmGroup group = stage.teardown().add(TmGroup.start(stage.folder(), 1));
         TalkingProcess ann = stage.start("ann", group, bank, CashierProcess.class);
         TalkingProcess bob = stage.start("bob", group, bank, CashierProcess.class);
-        ann.hear(SampleProcess.READY, PATIENCE);
-        bob.hear(SampleProcess.READY, PATIENCE);
+        ann.hear(SampleProcess.READY, TIMEOUT);
+        bob.hear(SampleProcess.READY, TIMEOUT);
 
         boolean asPromised = bothAtOnce(stage, bank, ann, bob);
         asPromised &= oneSleeps(stage, bank, ann, bob);
@@ -62,8 +62,8 @@ public final class LocksCommand extends SampleTask {
                 + " times each and at the same time. Each locks, reads, and writes 1 less:");
         ann.tell(CashierProcess.WITHDRAW + EACH);
         bob.tell(CashierProcess.WITHDRAW + EACH);
-        ann.hear(CashierProcess.COMMITTED, PATIENCE);
-        bob.hear(CashierProcess.COMMITTED, PATIENCE);
+        ann.hear(CashierProcess.COMMITTED, TIMEOUT);
+        bob.hear(CashierProcess.COMMITTED, TIMEOUT);
         return check(stage, bank, BALANCE - 2 * EACH);
     }
 
@@ -72,25 +72,25 @@ public final class LocksCommand extends SampleTask {
         int before = BALANCE - 2 * EACH;
         stage.say("");
         ann.tell(CashierProcess.WRITE);
-        stage.say("Ann locks the account, reads " + before + " and writes " + ann.hear(CashierProcess.WROTE, PATIENCE)
+        stage.say("Ann locks the account, reads " + before + " and writes " + ann.hear(CashierProcess.WROTE, TIMEOUT)
                 + ". Before she commits, her process is stopped (SIGSTOP).");
         Signals.STOP.send(List.of(ann.process().pid()));
         stage.say("Bob wants the account too, and waits for the lock. Ann may be silent for "
                 + CashierProcess.SESSION_TTL.toSeconds() + " s ...");
         bob.tell(CashierProcess.WITHDRAW + 1);
         stage.say("  Now the lock is Bob's. He reads " + before + ", writes and commits "
-                + bob.hear(CashierProcess.COMMITTED, PATIENCE) + ".");
+                + bob.hear(CashierProcess.COMMITTED, TIMEOUT) + ".");
         stage.say("Ann wakes up, does not know that she lost the lock, and commits:");
         ann.tell(CashierProcess.COMMIT);
         Signals.CONT.send(List.of(ann.process().pid()));
-        String told = ann.hear("", PATIENCE);
+        String told = ann.hear("", TIMEOUT);
         stage.say("  " + told);
         boolean refused = told.startsWith(CashierProcess.REFUSED) && told.contains("LOCK_LOST");
         boolean right = check(stage, bank, before - 1);
 
         stage.say("She starts again, and reads the balance that Bob left:");
         ann.tell(CashierProcess.WITHDRAW + 1);
-        stage.say("  " + CashierProcess.COMMITTED + ann.hear(CashierProcess.COMMITTED, PATIENCE));
+        stage.say("  " + CashierProcess.COMMITTED + ann.hear(CashierProcess.COMMITTED, TIMEOUT));
         return check(stage, bank, before - 2) && right && refused;
     }
 

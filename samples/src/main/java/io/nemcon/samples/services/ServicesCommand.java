@@ -41,7 +41,7 @@ public final class ServicesCommand extends SampleTask {
     private static final int ORDERS = 60;
     private static final int AT_A_TIME = 6;
     private static final int KILL_AFTER = 20;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int TAKEN = 200;
     private static final int REFUSED = 409;
 
@@ -96,7 +96,7 @@ public final class ServicesCommand extends SampleTask {
     }
 
     private static HttpRequest request(URI address) {
-        return HttpRequest.newBuilder(address).timeout(PATIENCE).build();
+        return HttpRequest.newBuilder(address).timeout(TIMEOUT).build();
     }
 
     private boolean killPayment(SampleStage stage, ShopProcesses shop)
@@ -122,7 +122,7 @@ public final class ServicesCommand extends SampleTask {
             under.forEach(CompletableFuture::join);
         }
         long beganNs = System.nanoTime();
-        while (shop.prepared() > 0 && System.nanoTime() - beganNs < PATIENCE.toNanos()) {
+        while (shop.prepared() > 0 && System.nanoTime() - beganNs < TIMEOUT.toNanos()) {
             Thread.sleep(50);
         }
         stage.say("  " + taken + " callers were told that their order is taken, " + unknown + " that it may be, "

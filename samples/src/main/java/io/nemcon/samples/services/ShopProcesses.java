@@ -39,7 +39,7 @@ final class ShopProcesses {
     private final Map<String, BankServer> databases = new LinkedHashMap<>();
     private final Map<String, RunningService> services = new LinkedHashMap<>();
     private final TmGroup group;
-    private int lives;
+    private int incarnations;
 
     /**
      * Starts everything but the services.
@@ -80,8 +80,8 @@ final class ShopProcesses {
             }
             BankServer server = database(name);
             String callees = name.equals("order") ? address("stock", "/take") + "," + address("payment", "/pay") : "";
-            String life = name + "-" + ++lives;
-            SampleConfig config = new SampleConfig(life, group.endpoints(), server.login(life), callees);
+            String incarnation = name + "-" + ++incarnations;
+            SampleConfig config = new SampleConfig(incarnation, group.endpoints(), server.login(incarnation), callees);
             services.put(name, teardown.add(RunningService.start(launch, main, name, config, folder)));
         }
     }

@@ -3,7 +3,7 @@ package io.nemcon.samples.demo;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.samples.demo.bank.AppNotes;
 import io.nemcon.samples.demo.bank.BankVerdict;
 import io.nemcon.samples.demo.bank.Note;
@@ -23,7 +23,7 @@ final class Results {
     private Results() {}
 
     static Note committed(long sequence, long askedMs, long toldMs, long tookMicros) {
-        return new Note(gtrid(sequence), ToldOutcome.COMMITTED, askedMs, toldMs, tookMicros);
+        return new Note(gtrid(sequence), ObservedOutcome.COMMITTED, askedMs, toldMs, tookMicros);
     }
 
     static Gtrid gtrid(long sequence) {
@@ -37,7 +37,7 @@ final class Results {
         told.add(committed(2, 9_999, 10_630, 631_000));
         told.add(committed(3, 10_641, 10_650, 9_000));
         told.add(committed(4, 10_631, 10_640, 9_500));
-        told.add(new Note(gtrid(5), ToldOutcome.ROLLED_BACK, 10_020, 10_021, 1_000));
+        told.add(new Note(gtrid(5), ObservedOutcome.ROLLED_BACK, 10_020, 10_021, 1_000));
         return List.of(new AppNotes(told, Set.of(gtrid(6))));
     }
 

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The client as an agent in the same process uses it: its host, its session and news from the group. Thread-safe. */
+/**
+ * The client as an agent in the same process uses it: its host, its session and notifications from the group.
+ * Thread-safe.
+ */
 public interface AgentPort {
 
     /** The host that the client runs on: clock, threads and waiting. */
@@ -68,8 +71,8 @@ public interface AgentPort {
     /** Sends this position within a second, unless a newer one of its resource comes first. Never blocks. */
     default void reportLater(DeciderCommand.Reached position) {}
 
-    /** Sets the listener for news. Called once, when the agent is created. */
-    void onAgentNews(AgentNews news);
+    /** Sets the listener for notifications. Called once, when the agent is created. */
+    void onAgentNews(AgentNews listener);
 
     /**
      * Returns this client's agent, which the first call creates. It is closed before the rest of the client.
@@ -78,7 +81,7 @@ public interface AgentPort {
      */
     <A extends AutoCloseable> A agent(Class<A> type, Function<AgentPort, A> make);
 
-    /** Receives news for the agent. Must not block. */
+    /** Receives notifications for the agent. Must not block. */
     interface AgentNews {
 
         /** There may be branches to finish at these resources. */

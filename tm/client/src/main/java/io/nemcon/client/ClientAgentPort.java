@@ -100,9 +100,9 @@ final class ClientAgentPort implements AgentPort {
     }
 
     @Override
-    public void onAgentNews(AgentNews news) {
-        sessions.onAgentWanted(news::wanted);
-        sessions.onReplaced(news::sessionReplaced);
+    public void onAgentNews(AgentNews listener) {
+        sessions.onAgentWanted(listener::wanted);
+        sessions.onReplaced(listener::sessionReplaced);
     }
 
     @Override

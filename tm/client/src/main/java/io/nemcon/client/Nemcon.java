@@ -69,7 +69,7 @@ public interface Nemcon extends AutoCloseable {
     Enlister enlister();
 
     /**
-     * Sends requests under this client's session, and delivers the group's news. For recovery agents, not for
+     * Sends requests under this client's session, and delivers the group's notifications. For recovery agents, not for
      * applications.
      */
     AgentPort agentPort();

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 record Installation(Path folder) {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     /** The one archive that the build has just made. */
     static Path archive() throws IOException {
@@ -50,7 +50,7 @@ record Installation(Path folder) {
         Path output = Files.createTempFile("nemcon-", ".out");
         try {
             Process process = start(output, List.of(command));
-            if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new IOException(String.join(" ", command) + " has not ended: " + Files.readString(output));
             }
@@ -74,12 +74,12 @@ record Installation(Path folder) {
         Path log = folder.resolve("node.out");
         Process process = start(log, node);
         try {
-            await().atMost(PATIENCE).pollDelay(Duration.ofSeconds(1)).until(() -> {
+            await().atMost(TIMEOUT).pollDelay(Duration.ofSeconds(1)).until(() -> {
                 assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
                 return run(status.toArray(String[]::new)).code() == 0;
             });
             process.destroy();
-            assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
             assertThat(process.exitValue()).as(Files.readString(log)).isZero();
         } finally {
             process.destroyForcibly();

@@ -20,7 +20,7 @@ final class Attachments {
 
     /**
      * Attaches the session to this channel, unless it has a newer one. Requests of an old connection may be handled
-     * last, and the session's news must not go there again.
+     * last, and the session's notifications must not go there again.
      */
     void attach(SessionId session, NodeChannel channel) {
         channels.merge(session, channel, (there, offered) -> offered.number() > there.number() ? offered : there);
@@ -42,12 +42,12 @@ final class Attachments {
         return sessions;
     }
 
-    /** Sends news to the session's process, if it is connected to this node. */
+    /** Sends notifications to the session's process, if it is connected to this node. */
     void tell(SessionId session, Consumer<GroupNews> message) {
         NodeChannel channel = channelOf(session);
-        GroupNews news = channel == null ? null : channel.news();
-        if (news != null) {
-            asked.run(() -> message.accept(news));
+        GroupNews listener = channel == null ? null : channel.groupListener();
+        if (listener != null) {
+            asked.run(() -> message.accept(listener));
         }
     }
 

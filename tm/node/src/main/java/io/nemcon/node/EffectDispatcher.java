@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the effects of applied entries: leases, news for the processes concerned, log messages for operators.
- * Apply thread only.
+ * Carries out the effects of applied entries: leases, notifications for the processes concerned, log messages for
+ * operators. Apply thread only.
  */
 final class EffectDispatcher {
 
@@ -25,14 +25,14 @@ final class EffectDispatcher {
     private final LeaderDuties duties;
     private final JoinedCommits joinedCommits;
     private final Attachments attachments;
-    private final Patience timeout;
+    private final DeferrableCommands timeout;
 
     EffectDispatcher(
             Host host,
             LeaderDuties duties,
             JoinedCommits joinedCommits,
             Attachments attachments,
-            Patience timeout,
+            DeferrableCommands timeout,
             RoutineLog routine) {
         this.routine = routine;
         this.host = host;
@@ -62,17 +62,17 @@ final class EffectDispatcher {
             }
         } else if (effect instanceof Effect.SessionEnded ended) {
             duties.leases().ended(ended.session());
-            attachments.tell(ended.session(), news -> news.sessionEnded(ended.session()));
+            attachments.tell(ended.session(), listener -> listener.sessionEnded(ended.session()));
             attachments.detach(ended.session());
             routine.log(LOG, "session {} ended: {}", ended.session(), ended.reason());
         } else if (effect instanceof Effect.JoinedDecided decided) {
             joinedCommits.decided(decided);
             decided.joins()
-                    .forEach(session ->
-                            attachments.tell(session, news -> news.joinedDecided(decided.gtrid(), decided.outcome())));
+                    .forEach(session -> attachments.tell(
+                            session, listener -> listener.joinedDecided(decided.gtrid(), decided.outcome())));
         } else if (effect instanceof Effect.AgentWanted wanted) {
             List<ResourceName> resources = wanted.resources();
-            attachments.tell(wanted.agent(), news -> news.agentWanted(resources));
+            attachments.tell(wanted.agent(), listener -> listener.agentWanted(resources));
         } else if (effect instanceof Effect.LockWanted wanted) {
             timeout.applied(wanted);
         } else if (effect instanceof Effect.LockAskedBack asked) {
@@ -120,6 +120,6 @@ final class EffectDispatcher {
     }
 
     private void tellOfLock(SessionId session, long claim, LockNews.Kind kind, long token) {
-        attachments.tell(session, news -> news.lockNews(new LockNews(session, claim, kind, token)));
+        attachments.tell(session, listener -> listener.lockNews(new LockNews(session, claim, kind, token)));
     }
 }

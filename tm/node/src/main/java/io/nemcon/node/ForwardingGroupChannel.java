@@ -76,8 +76,8 @@ public abstract class ForwardingGroupChannel implements GroupChannel {
     }
 
     @Override
-    public void onNews(GroupNews news) {
-        channel.onNews(news);
+    public void onNews(GroupNews groupListener) {
+        channel.onNews(groupListener);
     }
 
     @Override

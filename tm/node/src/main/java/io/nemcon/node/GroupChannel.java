@@ -93,8 +93,10 @@ public interface GroupChannel extends AutoCloseable {
      */
     Watch watch(Topics topics, WatchPoint from, WatchListener listener);
 
-    /** Sets the listener for the group's news to this session's process. Called once, before the first request. */
-    void onNews(GroupNews news);
+    /**
+     * Sets the listener for the group's notifications to this session's process. Called once, before the first request.
+     */
+    void onNews(GroupNews groupListener);
 
     @Override
     void close();

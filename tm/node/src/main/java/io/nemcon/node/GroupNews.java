@@ -30,7 +30,7 @@ public interface GroupNews {
     default void joinedDecided(Gtrid gtrid, Outcome outcome) {}
 
     /** A claim of one of this process's sessions on a lock has changed, see {@link LockNews.Kind}. */
-    default void lockNews(LockNews news) {}
+    default void lockNews(LockNews event) {}
 
     /**
      * Requests now reach another leader, or the same one over a new connection. The leader knows which session this

@@ -58,7 +58,7 @@ public final class LedgerNode implements AutoCloseable {
     private final Consumer<Throwable> onStopped;
     private final Answers answers;
     private final EntryTime time;
-    private final Patience timeout = new Patience();
+    private final DeferrableCommands timeout = new DeferrableCommands();
     private final Proposals proposals;
     private final VersionGate versions;
     private final LeaderDuties duties;
@@ -101,7 +101,8 @@ public final class LedgerNode implements AutoCloseable {
                 host,
                 () -> ledger,
                 command -> proposeOwn(command, this.log.state().term()),
-                (session, gtrid) -> attachments.tell(session, news -> news.votesWanted(session, List.of(gtrid))));
+                (session, gtrid) ->
+                        attachments.tell(session, listener -> listener.votesWanted(session, List.of(gtrid))));
         this.effectDispatcher =
                 new EffectDispatcher(host, duties, joinedCommits, attachments, timeout, config.routineLog());
         this.leaderless = new Leaderless(host::nanoTime);
@@ -336,7 +337,7 @@ public final class LedgerNode implements AutoCloseable {
                 byOwner.computeIfAbsent(gtrid.session(), owner -> new ArrayList<>())
                         .add(gtrid);
             }
-            byOwner.forEach((owner, asked) -> attachments.tell(owner, news -> news.ownerAsked(asked)));
+            byOwner.forEach((owner, asked) -> attachments.tell(owner, listener -> listener.ownerAsked(asked)));
             passedOn.complete(null);
         });
     }

@@ -19,8 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Protocol of the ledger's service: the numbers of its methods and news, and the encodings that core has no codec for.
- * Every answer is wrapped in a {@link Reply}. Shared by client and server; numbers are never reused.
+ * Protocol of the ledger's service: the numbers of its methods and notifications, and the encodings that core has no
+ * codec for. Every answer is wrapped in a {@link Reply}. Shared by client and server; numbers are never reused.
  */
 public final class LedgerProtocol {
 
@@ -87,28 +87,28 @@ public final class LedgerProtocol {
      */
     public static final int REPORT_HISTORY = 25;
 
-    /** News: a {@link WatchCodec.Told}. */
+    /** Notification: a {@link WatchCodec.Told}. */
     public static final int WATCH_TOLD = 20;
 
-    /** News: a {@link WatchCodec.Lost}. */
+    /** Notification: a {@link WatchCodec.Lost}. */
     public static final int WATCH_LOST = 21;
 
-    /** News: resource names. */
+    /** Notification: resource names. */
     public static final int AGENT_WANTED = 1;
 
-    /** News: gtrids. */
+    /** Notification: gtrids. */
     public static final int OWNER_ASKED = 2;
 
-    /** News: a session. */
+    /** Notification: a session. */
     public static final int SESSION_ENDED = 3;
 
-    /** News: a session, and gtrids that it has joined. */
+    /** Notification: a session, and gtrids that it has joined. */
     public static final int VOTES_WANTED = 4;
 
-    /** News: a gtrid and its outcome. */
+    /** Notification: a gtrid and its outcome. */
     public static final int JOINED_DECIDED = 5;
 
-    /** News: a {@link LockNews}. */
+    /** Notification: a {@link LockNews}. */
     public static final int LOCK_NEWS = 6;
 
     private static final int RESOURCES_MAX = 10_000;
@@ -205,18 +205,18 @@ public final class LedgerProtocol {
         return decided;
     }
 
-    public static byte[] encodeLockNews(LockNews news) {
-        ByteWriter out = new ByteWriter(32).writeVar(news.session().index()).writeVar(news.claim());
-        Enums.write(out, news.kind());
-        return out.writeVar(news.token()).toByteArray();
+    public static byte[] encodeLockNews(LockNews event) {
+        ByteWriter out = new ByteWriter(32).writeVar(event.session().index()).writeVar(event.claim());
+        Enums.write(out, event.kind());
+        return out.writeVar(event.token()).toByteArray();
     }
 
     public static LockNews decodeLockNews(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
-        LockNews news = new LockNews(
+        LockNews event = new LockNews(
                 new SessionId(in.readVar()), in.readVar(), Enums.read(in, LockNews.Kind.values()), in.readVar());
         in.requireEnd("news of a lock");
-        return news;
+        return event;
     }
 
     public static byte[] encodeAlive(boolean alive) {

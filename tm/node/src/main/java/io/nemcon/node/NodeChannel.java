@@ -27,7 +27,7 @@ final class NodeChannel implements GroupChannel {
     private final String peer;
     private final long number;
     private final AtomicBoolean closed = new AtomicBoolean();
-    private volatile @Nullable GroupNews news;
+    private volatile @Nullable GroupNews groupListener;
 
     /** @param number is higher for channels made later */
     NodeChannel(LedgerNode node, String peer, long number) {
@@ -143,7 +143,7 @@ final class NodeChannel implements GroupChannel {
 
     @Override
     public void onNews(GroupNews listener) {
-        news = listener;
+        groupListener = listener;
     }
 
     boolean isClosed() {
@@ -151,8 +151,8 @@ final class NodeChannel implements GroupChannel {
     }
 
     @Nullable
-    GroupNews news() {
-        return closed.get() ? null : news;
+    GroupNews groupListener() {
+        return closed.get() ? null : groupListener;
     }
 
     /** Called when the process, or the connection to it, is gone. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Batches commands into log entries. The command of a single caller is sent at once; those of many share entries
- * ({@link GroupCommit}). Commands that may wait ({@link Patience}) go along with others. Thread-safe.
+ * ({@link GroupCommit}). Commands that may wait ({@link DeferrableCommands}) go along with others. Thread-safe.
  *
  * <p>Futures complete on the log's apply thread or, where many share an entry and the next one waits, on
  * {@link Answers}' thread; those of refused commands on the caller's. Futures of {@link #proposeOwn} always complete on
@@ -40,7 +40,7 @@ final class Proposals {
     /** Time that a command may wait for another one to take it along: this long at least, and at most twice that. */
     private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** @param patient whether the command may still wait, see {@link Patience} */
+    /** @param patient whether the command may still wait, see {@link DeferrableCommands} */
     private record Waiting(
             LoggedCommand command, long term, CompletableFuture<Result> result, boolean own, BooleanSupplier patient) {
 
@@ -100,11 +100,12 @@ final class Proposals {
     /**
      * Proposes a client's command.
      *
-     * @param patient whether the command may wait for another one to share an entry with, see {@link Patience}
+     * @param patient whether the command may wait for another one to share an entry with, see {@link
+     *     DeferrableCommands}
      */
     CompletableFuture<Result> propose(LoggedCommand command, long term, BooleanSupplier patient) {
         CompletableFuture<Result> result = propose(command, term, false, patient);
-        if (patient != Patience.NONE && !waiting.isEmpty()) {
+        if (patient != DeferrableCommands.NONE && !waiting.isEmpty()) {
             timeoutEnds.wake();
         }
         return result;
@@ -112,7 +113,7 @@ final class Proposals {
 
     /** Proposes a command of this node, which continues on the apply thread when it is done. */
     CompletableFuture<Result> proposeOwn(LoggedCommand command, long term) {
-        return propose(command, term, true, Patience.NONE);
+        return propose(command, term, true, DeferrableCommands.NONE);
     }
 
     private CompletableFuture<Result> propose(LoggedCommand command, long term, boolean own, BooleanSupplier patient) {

@@ -82,10 +82,10 @@ class FailingRequestsTest {
         assertThat(failures).isEmpty();
     }
 
-    private static void assertRefused(CompletableFuture<?> request, String words) {
+    private static void assertRefused(CompletableFuture<?> request, String message) {
         assertThatThrownBy(() -> get(request))
                 .cause()
-                .hasMessageContaining(words)
+                .hasMessageContaining(message)
                 .isInstanceOfSatisfying(GroupException.class, refused -> assertThat(refused.knowledge())
                         .isEqualTo(GroupException.Knowledge.REFUSED));
     }
@@ -123,7 +123,7 @@ class FailingRequestsTest {
             public void sessionEnded(SessionId session) {}
 
             @Override
-            public void lockNews(LockNews news) {
+            public void lockNews(LockNews event) {
                 told.complete(null);
                 throw new IllegalStateException("a listener's fault");
             }

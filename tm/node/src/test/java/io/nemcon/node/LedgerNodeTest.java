@@ -155,8 +155,8 @@ class LedgerNodeTest {
         LedgerNodeConfig config = LedgerNodeConfig.forGroup().withDisconnectGrace(Duration.ofMillis(100));
         try (LedgerNode node = start(config)) {
             GroupChannel agent = node.channel("agent");
-            NewsQueue news = new NewsQueue();
-            agent.onNews(news);
+            ReceivedEvents events = new ReceivedEvents();
+            agent.onNews(events);
             SessionId agentSession = open(agent, 1, 600_000);
             get(agent.propose(new Command.FromSession(
                     new RequestHeader(agentSession, 0, 0, 0), new SessionCommand.RegisterAgent(ORDERS, 1))));
@@ -166,7 +166,7 @@ class LedgerNodeTest {
 
             app.close();
 
-            assertThat(news.take()).isEqualTo("wanted [orders]");
+            assertThat(events.take()).isEqualTo("wanted [orders]");
             assertThat(get(agent.heartbeat(appSession))).isFalse();
             assertThat(get(agent.heartbeat(agentSession))).isTrue();
         }
@@ -233,8 +233,8 @@ class LedgerNodeTest {
     /** Another session's connection dies, and its grace is over. */
     private static void outliveTheGrace(LedgerNode node) throws Exception {
         GroupChannel watching = node.channel("watching");
-        NewsQueue news = new NewsQueue();
-        watching.onNews(news);
+        ReceivedEvents events = new ReceivedEvents();
+        watching.onNews(events);
         SessionId agent = open(watching, 8, 600_000);
         get(watching.propose(new Command.FromSession(
                 new RequestHeader(agent, 0, 0, 0), new SessionCommand.RegisterAgent(ORDERS, 1))));
@@ -242,7 +242,7 @@ class LedgerNodeTest {
         open(dying, 9, 600_000);
         status(node);
         dying.close();
-        assertThat(news.take()).isEqualTo("wanted [orders]");
+        assertThat(events.take()).isEqualTo("wanted [orders]");
     }
 
     /** Only a lease that ran out ends a session, and its own client is told. */
@@ -250,10 +250,10 @@ class LedgerNodeTest {
     void aSilentSessionEndsAfterItsTtl() throws Exception {
         try (LedgerNode node = start(LedgerNodeConfig.forGroup())) {
             GroupChannel channel = node.channel("app");
-            NewsQueue news = new NewsQueue();
-            channel.onNews(news);
+            ReceivedEvents events = new ReceivedEvents();
+            channel.onNews(events);
             SessionId session = open(channel, 1, 200);
-            assertThat(news.take()).isEqualTo("ended " + session);
+            assertThat(events.take()).isEqualTo("ended " + session);
             assertThat(get(channel.heartbeat(session))).isFalse();
         }
     }
@@ -262,13 +262,13 @@ class LedgerNodeTest {
     void theOwnerOfALongPendingTransactionIsAsked() throws Exception {
         try (LedgerNode node = start(LedgerNodeConfig.forGroup())) {
             GroupChannel owner = node.channel("owner");
-            NewsQueue news = new NewsQueue();
-            owner.onNews(news);
+            ReceivedEvents events = new ReceivedEvents();
+            owner.onNews(events);
             SessionId session = open(owner, 1, 600_000);
             get(owner.heartbeat(session));
             Gtrid gtrid = new Gtrid(status(owner).group(), 1, session, 3);
             get(node.channel("agent").inquire(List.of(gtrid)));
-            assertThat(news.take()).isEqualTo("asked [" + gtrid + "]");
+            assertThat(events.take()).isEqualTo("asked [" + gtrid + "]");
         }
     }
 
@@ -293,8 +293,8 @@ class LedgerNodeTest {
         HoldingLog log = new HoldingLog(new LocalLog(LocalLogConfig.of(folder)));
         try (LedgerNode node = grudging(log)) {
             GroupChannel watching = node.channel("watching");
-            NewsQueue news = new NewsQueue();
-            watching.onNews(news);
+            ReceivedEvents events = new ReceivedEvents();
+            watching.onNews(events);
             SessionId agent = open(watching, 8, 600_000);
             get(watching.propose(new Command.FromSession(
                     new RequestHeader(agent, 0, 0, 0), new SessionCommand.RegisterAgent(ORDERS, 1))));
@@ -308,7 +308,7 @@ class LedgerNodeTest {
                     .isInstanceOf(GroupException.class)
                     .hasMessageContaining("is overloaded");
             log.full(false);
-            assertThat(news.take()).isEqualTo("wanted [orders]");
+            assertThat(events.take()).isEqualTo("wanted [orders]");
         }
     }
 
@@ -372,7 +372,7 @@ class LedgerNodeTest {
     }
 
     /** News as sentences, to be awaited. */
-    private static final class NewsQueue implements GroupNews {
+    private static final class ReceivedEvents implements GroupNews {
 
         private final BlockingQueue<String> sentences = new LinkedBlockingQueue<>();
 

@@ -58,11 +58,11 @@ class LedgerReadsTest {
         asked.remove().ready();
     }
 
-    private static void assertNotDone(CompletableFuture<?> read, String words) {
+    private static void assertNotDone(CompletableFuture<?> read, String message) {
         assertThatThrownBy(read::join)
                 .cause()
                 .isInstanceOf(GroupException.class)
-                .hasMessageContaining(words);
+                .hasMessageContaining(message);
     }
 
     @Test

@@ -59,8 +59,8 @@ class LocksOfANodeTest {
             }
 
             @Override
-            public void lockNews(LockNews news) {
-                told.add(name + " " + news.kind());
+            public void lockNews(LockNews event) {
+                told.add(name + " " + event.kind());
             }
         });
         Command opening = new Command.OpenSession(7, key, SessionKind.CLIENT, name, 600_000);

@@ -200,7 +200,7 @@ class ProposalsTest {
     }
 
     private List<CompletableFuture<Result>> proposeAsClients(int count) {
-        return Stream.generate(() -> proposals.propose(COMMAND, 1, Patience.NONE))
+        return Stream.generate(() -> proposals.propose(COMMAND, 1, DeferrableCommands.NONE))
                 .limit(count)
                 .toList();
     }

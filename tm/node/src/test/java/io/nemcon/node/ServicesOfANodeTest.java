@@ -69,7 +69,7 @@ class ServicesOfANodeTest {
     /** What is told, signs of life aside. */
     private static final class Heard implements WatchListener {
 
-        private final BlockingQueue<WatchNews> news = new LinkedBlockingQueue<>();
+        private final BlockingQueue<WatchNews> events = new LinkedBlockingQueue<>();
         private final BlockingQueue<WatchPoint> points = new LinkedBlockingQueue<>();
         private volatile WatchPoint point = WatchPoint.NOWHERE;
 
@@ -77,14 +77,14 @@ class ServicesOfANodeTest {
         public boolean told(WatchNews told) {
             point = told.point();
             points.add(point);
-            return !told.fresh() && told.changes().isEmpty() || news.add(told);
+            return !told.fresh() && told.changes().isEmpty() || events.add(told);
         }
 
         @Override
         public void lost(String why, boolean refused) {}
 
         WatchNews next() throws InterruptedException {
-            WatchNews next = news.poll(60, TimeUnit.SECONDS);
+            WatchNews next = events.poll(60, TimeUnit.SECONDS);
             assertThat(next).as("news").isNotNull();
             return next;
         }
@@ -122,7 +122,7 @@ class ServicesOfANodeTest {
         try (LedgerNode node = start()) {
             node.channel("app").watch(Topics.service(CART), heard.point, heard);
             assertThat(heard.next())
-                    .matches(news -> !news.fresh())
+                    .matches(event -> !event.fresh())
                     .extracting(WatchNews::changes)
                     .isEqualTo(List.of(new Change.InstanceRemoved(KEY, Removal.DEREGISTERED)));
         }
@@ -144,7 +144,7 @@ class ServicesOfANodeTest {
             assertThat(now)
                     .as("a sign of life after session %s was opened", session)
                     .isNotNull();
-            assertThat(heard.news).isEmpty();
+            assertThat(heard.events).isEmpty();
         }
     }
 }

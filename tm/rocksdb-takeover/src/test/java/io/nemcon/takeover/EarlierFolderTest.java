@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class EarlierFolderTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int DECIDED = 40;
     private static final Pattern NAME = Pattern.compile("group\\.name=(\\S+)");
     private static final Pattern SELF = Pattern.compile("(?m)^self=(.*)$");
@@ -75,7 +75,7 @@ class EarlierFolderTest {
     private static void work(NodeConfig config) throws Exception {
         try (TmServer node = new TmServer(config, "test")) {
             node.start();
-            await().atMost(PATIENCE).until(() -> node.state().role() == Role.LEADER);
+            await().atMost(TIMEOUT).until(() -> node.state().role() == Role.LEADER);
         }
     }
 

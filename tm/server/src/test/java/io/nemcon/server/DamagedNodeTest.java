@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The only node of a group has a damaged log: what the refusal says can be done. */
 class DamagedNodeTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern NAME = Pattern.compile("group\\.name=(\\S+)");
 
     @TempDir
@@ -47,7 +47,7 @@ class DamagedNodeTest {
     private static void work(NodeConfig config) throws Exception {
         try (TmServer node = new TmServer(config, "test")) {
             node.start();
-            await().atMost(PATIENCE).until(() -> node.state().role() == Role.LEADER);
+            await().atMost(TIMEOUT).until(() -> node.state().role() == Role.LEADER);
         }
     }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node's release is set back after the group had gone on to a later version of the ledger. */
 class OlderReleaseTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     Path folder;
@@ -47,8 +47,8 @@ class OlderReleaseTest {
         LedgerVersions later = new LedgerVersions(ours + 1, command -> 1);
         try (TmServer node = new TmServer(Host.real(), config, "later", later)) {
             node.start();
-            await().atMost(PATIENCE).until(() -> node.state().role() == Role.LEADER);
-            await().atMost(PATIENCE).until(() -> {
+            await().atMost(TIMEOUT).until(() -> node.state().role() == Role.LEADER);
+            await().atMost(TIMEOUT).until(() -> {
                 node.snapshot();
                 return hasSnapshot();
             });

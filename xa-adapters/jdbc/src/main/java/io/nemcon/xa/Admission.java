@@ -34,7 +34,7 @@ final class Admission {
         /** The driver's own connections. */
         final ConnectionMap<Boolean> connections = new ConnectionMap<>();
 
-        volatile String life = "";
+        volatile String incarnation = "";
 
         Admitted(long suspension) {
             this.suspension = suspension;
@@ -43,7 +43,7 @@ final class Admission {
 
     private volatile Admitted admitted = new Admitted(0);
 
-    private record Refused(String life, String why, long untilNanos) {}
+    private record Refused(String incarnation, String why, long untilNanos) {}
 
     private volatile @Nullable Refused refused;
 
@@ -76,22 +76,22 @@ final class Admission {
             }
             known.connections.remove(physical);
         }
-        String life = database.lifeOf(pooled);
-        if (life != null && !life.equals(known.life)) {
-            admit(life, pooled);
-            known.life = life;
+        String incarnation = database.lifeOf(pooled);
+        if (incarnation != null && !incarnation.equals(known.incarnation)) {
+            admit(incarnation, pooled);
+            known.incarnation = incarnation;
         }
         known.connections.put(physical, true);
     }
 
-    private void admit(String life, Connection pooled) throws SQLException {
+    private void admit(String incarnation, Connection pooled) throws SQLException {
         Refused before = refused;
-        if (before != null && before.life().equals(life) && System.nanoTime() - before.untilNanos() < 0) {
+        if (before != null && before.incarnation().equals(incarnation) && System.nanoTime() - before.untilNanos() < 0) {
             throw refusal(before.why());
         }
         String why = registrar.refusal(name, database.whereaboutsOf(pooled));
         if (!why.isEmpty()) {
-            refused = new Refused(life, why, System.nanoTime() + REFUSED_FOR_NANOS);
+            refused = new Refused(incarnation, why, System.nanoTime() + REFUSED_FOR_NANOS);
             throw refusal(why);
         }
     }

@@ -35,7 +35,7 @@ import org.springframework.transaction.jta.JtaTransactionManager;
 @OnTwoDatabases
 class MessagesTest {
 
-    private static final long PATIENCE_MS = 60_000;
+    private static final long TIMEOUT_MS = 60_000;
     private static final long SHORT_MS = 100;
 
     private final TwoDatabases databases;
@@ -72,7 +72,7 @@ class MessagesTest {
     }
 
     private void seeThatItWasShippedOnce() throws Exception {
-        assertThat(queues.receive("shipped", PATIENCE_MS)).isEqualTo("item " + ITEM);
+        assertThat(queues.receive("shipped", TIMEOUT_MS)).isEqualTo("item " + ITEM);
         assertThat(queues.receive("shipped", SHORT_MS)).isNull();
         assertThat(attempts).hasValue(2);
         assertThat(databases.piecesCommitted()).isEqualTo(TwoDatabases.PIECES - 1);
@@ -90,7 +90,7 @@ class MessagesTest {
         }
 
         assertThat(databases.ordersCommitted()).isEqualTo(1);
-        assertThat(queues.receive("orders", PATIENCE_MS)).isEqualTo("" + ITEM);
+        assertThat(queues.receive("orders", TIMEOUT_MS)).isEqualTo("" + ITEM);
         assertThat(queues.receive("orders", SHORT_MS)).isNull();
     }
 

@@ -1,7 +1,7 @@
 package io.nemcon.samples.demo.app;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.harness.TransactionCalls;
 import io.nemcon.harness.database.BankDatabase;
 import io.nemcon.samples.demo.bank.Note;
@@ -57,14 +57,14 @@ final class RandomTransfers {
      * @throws SystemException if no transaction could be begun
      * @throws IOException if the outcome could not be noted; then nothing that this app does can be checked any more
      */
-    ToldOutcome transferOnce() throws NotSupportedException, SystemException, IOException {
+    ObservedOutcome transferOnce() throws NotSupportedException, SystemException, IOException {
         long begunNs = System.nanoTime();
         transaction.begin();
         Gtrid gtrid = TransactionCalls.current(registry);
         boolean worked = work(gtrid);
         notes.asked(gtrid);
         long endBeganMs = System.currentTimeMillis();
-        ToldOutcome told =
+        ObservedOutcome told =
                 (worked ? TransactionCalls.commit(transaction) : TransactionCalls.rollback(transaction)).told();
         long toldMs = System.currentTimeMillis();
         notes.told(new Note(gtrid, told, endBeganMs, toldMs, (System.nanoTime() - begunNs) / 1_000));

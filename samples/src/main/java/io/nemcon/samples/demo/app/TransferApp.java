@@ -2,7 +2,7 @@ package io.nemcon.samples.demo.app;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.harness.Counts;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.process.ChildMain;
 import io.nemcon.harness.process.CountedProcess;
@@ -98,7 +98,7 @@ public final class TransferApp {
         }
     }
 
-    private synchronized void count(ToldOutcome told) {
+    private synchronized void count(ObservedOutcome told) {
         counts = counts.plus(told);
     }
 

@@ -2,7 +2,7 @@ package io.nemcon.samples.demo.bank;
 
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.harness.LineFile;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ public record AppNotes(List<Note> told, Set<Gtrid> unanswered) {
         return new AppNotes(told, unanswered);
     }
 
-    public long count(ToldOutcome what) {
+    public long count(ObservedOutcome what) {
         return told.stream().filter(note -> note.told() == what).count();
     }
 

@@ -1,7 +1,7 @@
 package io.nemcon.samples.demo.bank;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 
 /**
  * One line of an app's notes: the outcome of a transfer, and when the app was told it. Immutable.
@@ -13,7 +13,7 @@ import io.nemcon.harness.ToldOutcome;
  * @param toldMs when that call ended
  * @param tookMicros from the transfer's begin until that call ended
  */
-public record Note(Gtrid gtrid, ToldOutcome told, long endBeganMs, long toldMs, long tookMicros) {
+public record Note(Gtrid gtrid, ObservedOutcome told, long endBeganMs, long toldMs, long tookMicros) {
 
     /** @throws IllegalArgumentException if the text has another form than {@link #text} gives it */
     static Note parse(String text) {
@@ -23,7 +23,7 @@ public record Note(Gtrid gtrid, ToldOutcome told, long endBeganMs, long toldMs, 
         }
         return new Note(
                 gtrid(fields[0]),
-                ToldOutcome.valueOf(fields[1]),
+                ObservedOutcome.valueOf(fields[1]),
                 Long.parseLong(fields[2]),
                 Long.parseLong(fields[3]),
                 Long.parseLong(fields[4]));

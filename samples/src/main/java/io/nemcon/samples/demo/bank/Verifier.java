@@ -1,7 +1,7 @@
 package io.nemcon.samples.demo.bank;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.harness.database.BankDatabase;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -34,24 +34,24 @@ public final class Verifier {
         return new BankVerdict(
                 moneyBefore,
                 first.money() + second.money(),
-                count(notes, ToldOutcome.COMMITTED),
-                count(notes, ToldOutcome.ROLLED_BACK),
-                count(notes, ToldOutcome.UNKNOWN)
+                count(notes, ObservedOutcome.COMMITTED),
+                count(notes, ObservedOutcome.ROLLED_BACK),
+                count(notes, ObservedOutcome.UNKNOWN)
                         + notes.stream()
                                 .mapToLong(app -> app.unanswered().size())
                                 .sum(),
-                count(notes, ToldOutcome.COMMITTED, inBoth.negate()),
-                count(notes, ToldOutcome.ROLLED_BACK, inAny),
+                count(notes, ObservedOutcome.COMMITTED, inBoth.negate()),
+                count(notes, ObservedOutcome.ROLLED_BACK, inAny),
                 onlyIn(inFirst, inSecond) + onlyIn(inSecond, inFirst),
                 unasked(notes, inFirst, inSecond),
                 inDoubtLeft);
     }
 
-    private static long count(List<AppNotes> notes, ToldOutcome told) {
+    private static long count(List<AppNotes> notes, ObservedOutcome told) {
         return count(notes, told, gtrid -> true);
     }
 
-    private static long count(List<AppNotes> notes, ToldOutcome told, Predicate<Gtrid> which) {
+    private static long count(List<AppNotes> notes, ObservedOutcome told, Predicate<Gtrid> which) {
         return notes.stream()
                 .flatMap(app -> app.told().stream())
                 .filter(note -> note.told() == told && which.test(note.gtrid()))

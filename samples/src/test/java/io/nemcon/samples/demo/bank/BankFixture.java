@@ -3,7 +3,7 @@ package io.nemcon.samples.demo.bank;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.harness.database.BankDatabase;
 import io.nemcon.harness.database.PlainSql;
 import java.sql.SQLException;
@@ -35,7 +35,7 @@ final class BankFixture {
         return new Gtrid(new GroupId(0x1234), 0, new SessionId(session), sequence);
     }
 
-    static Note note(Gtrid gtrid, ToldOutcome told) {
+    static Note note(Gtrid gtrid, ObservedOutcome told) {
         return new Note(gtrid, told, 1, 2, 3_000);
     }
 

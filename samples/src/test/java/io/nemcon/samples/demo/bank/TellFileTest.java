@@ -5,7 +5,7 @@ import static io.nemcon.samples.demo.bank.BankFixture.note;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -36,7 +36,8 @@ class TellFileTest {
 
     @Test
     void whatWasNotedIsReadAgain() throws IOException {
-        Note committed = new Note(gtrid(7, 1), ToldOutcome.COMMITTED, 1_700_000_000_000L, 1_700_000_000_012L, 12_345);
+        Note committed =
+                new Note(gtrid(7, 1), ObservedOutcome.COMMITTED, 1_700_000_000_000L, 1_700_000_000_012L, 12_345);
         try (TellFile notes = TellFile.create(file())) {
             notes.asked(gtrid(7, 1));
             notes.asked(gtrid(7, 2));
@@ -52,9 +53,9 @@ class TellFileTest {
             notes.asked(gtrid(7, 1));
             assertThat(AppNotes.read(file()).unanswered()).containsExactly(gtrid(7, 1));
 
-            notes.told(note(gtrid(7, 1), ToldOutcome.UNKNOWN));
+            notes.told(note(gtrid(7, 1), ObservedOutcome.UNKNOWN));
             assertThat(AppNotes.read(file()).unanswered()).isEmpty();
-            assertThat(AppNotes.read(file()).count(ToldOutcome.UNKNOWN)).isEqualTo(1);
+            assertThat(AppNotes.read(file()).count(ObservedOutcome.UNKNOWN)).isEqualTo(1);
         }
     }
 
@@ -70,7 +71,7 @@ class TellFileTest {
                 work.add(() -> {
                     for (int i = 1; i <= each; i++) {
                         notes.asked(gtrid(session, i));
-                        notes.told(note(gtrid(session, i), ToldOutcome.COMMITTED));
+                        notes.told(note(gtrid(session, i), ObservedOutcome.COMMITTED));
                     }
                     return null;
                 });

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.harness.database.PlainSql;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -33,11 +33,11 @@ class VerifierTest {
     @BeforeEach
     void aGoodRun() throws SQLException {
         bank.transfer(gtrid(7, 1), 30);
-        told.add(note(gtrid(7, 1), ToldOutcome.COMMITTED));
-        told.add(note(gtrid(7, 2), ToldOutcome.ROLLED_BACK));
+        told.add(note(gtrid(7, 1), ObservedOutcome.COMMITTED));
+        told.add(note(gtrid(7, 2), ObservedOutcome.ROLLED_BACK));
         bank.transfer(gtrid(7, 3), 50);
-        told.add(note(gtrid(7, 3), ToldOutcome.UNKNOWN));
-        told.add(note(gtrid(7, 4), ToldOutcome.UNKNOWN));
+        told.add(note(gtrid(7, 3), ObservedOutcome.UNKNOWN));
+        told.add(note(gtrid(7, 4), ObservedOutcome.UNKNOWN));
         bank.transfer(gtrid(7, 5), -20);
         unanswered.add(gtrid(7, 5));
         unanswered.add(gtrid(7, 6));
@@ -63,7 +63,7 @@ class VerifierTest {
     void notesOfSeveralAppsAreTakenTogether() throws SQLException {
         bank.transfer(gtrid(8, 1), 1);
         AppNotes first = new AppNotes(told, unanswered);
-        AppNotes second = new AppNotes(List.of(note(gtrid(8, 1), ToldOutcome.COMMITTED)), Set.of());
+        AppNotes second = new AppNotes(List.of(note(gtrid(8, 1), ObservedOutcome.COMMITTED)), Set.of());
 
         BankVerdict verdict = new Verifier(bank.first, bank.second).verify(MONEY, List.of(first, second), 0);
 
@@ -73,7 +73,7 @@ class VerifierTest {
 
     @Test
     void aTransferToldCommittedAndMissingInBothIsSeen() throws SQLException {
-        told.add(note(gtrid(7, 9), ToldOutcome.COMMITTED));
+        told.add(note(gtrid(7, 9), ObservedOutcome.COMMITTED));
 
         assertThat(verdict().toldCommittedMissing()).isEqualTo(1);
         assertThat(verdict().torn()).isZero();
@@ -83,7 +83,7 @@ class VerifierTest {
     @Test
     void aTransferToldCommittedAndMissingInOneIsSeen() throws SQLException {
         half(bank.second, gtrid(7, 9), 0);
-        told.add(note(gtrid(7, 9), ToldOutcome.COMMITTED));
+        told.add(note(gtrid(7, 9), ObservedOutcome.COMMITTED));
 
         assertThat(verdict().toldCommittedMissing()).isEqualTo(1);
         assertThat(verdict().torn()).isEqualTo(1);
@@ -94,7 +94,7 @@ class VerifierTest {
     void aTransferToldRolledBackAndPresentIsSeenEvenInOneDatabase() throws SQLException {
         bank.transfer(gtrid(7, 2), 1);
         half(bank.first, gtrid(7, 9), 0);
-        told.add(note(gtrid(7, 9), ToldOutcome.ROLLED_BACK));
+        told.add(note(gtrid(7, 9), ObservedOutcome.ROLLED_BACK));
 
         assertThat(verdict().toldRolledBackPresent()).isEqualTo(2);
         assertThat(verdict().ok()).isFalse();

@@ -168,11 +168,11 @@ public final class GroupClient implements AutoCloseable {
     }
 
     /** Lists the members; null if no leader answers within this time. */
-    public @Nullable MemberList membersWithin(Duration patience) throws InterruptedException {
+    public @Nullable MemberList membersWithin(Duration waitTimeout) throws InterruptedException {
         try {
             byte[] answer = group.ask(
                             LedgerProtocol.MEMBERS, MemberRequest.list().toBytes())
-                    .get(patience.toMillis(), TimeUnit.MILLISECONDS)
+                    .get(waitTimeout.toMillis(), TimeUnit.MILLISECONDS)
                     .answer();
             return MemberList.fromBytes(answer);
         } catch (ExecutionException | TimeoutException silent) {

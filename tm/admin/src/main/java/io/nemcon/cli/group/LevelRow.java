@@ -16,7 +16,7 @@ import java.util.Locale;
  */
 public record LevelRow(String logger, String level, String usual, long leftMs) {
 
-    /** Returns a length of time in words, rounded up. */
+    /** Returns a length of time as text, rounded up. */
     public static String time(long ms) {
         long seconds = (ms + 999) / 1_000;
         return seconds < 120 ? seconds + " s" : (seconds + 59) / 60 + " min";

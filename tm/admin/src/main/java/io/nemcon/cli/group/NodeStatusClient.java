@@ -37,18 +37,18 @@ public class NodeStatusClient implements AutoCloseable {
      * that could not be reached just before gets less time, so that a dead node does not hold up whoever asks again and
      * again.
      */
-    public CompletableFuture<NodeStatus> ask(WireEndpoint endpoint, Duration patience) {
-        return call(endpoint, LedgerProtocol.SERVICE, LedgerProtocol.NODE_STATUS, new byte[0], patience)
+    public CompletableFuture<NodeStatus> ask(WireEndpoint endpoint, Duration waitTimeout) {
+        return call(endpoint, LedgerProtocol.SERVICE, LedgerProtocol.NODE_STATUS, new byte[0], waitTimeout)
                 .thenApply(reply -> NodeStatus.fromBytes(Reply.fromBytes(reply).body()));
     }
 
     /** Returns a node's answer to any request, as {@link #ask} does. */
     public CompletableFuture<byte[]> call(
-            WireEndpoint endpoint, int service, int method, byte[] request, Duration patience) {
+            WireEndpoint endpoint, int service, int method, byte[] request, Duration waitTimeout) {
         Line line = lines.computeIfAbsent(endpoint, this::open);
         boolean dead =
                 !line.connection().isUp() && !line.connection().lastFailure().isEmpty();
-        Duration timeout = dead && patience.compareTo(DEAD) > 0 ? DEAD : patience;
+        Duration timeout = dead && waitTimeout.compareTo(DEAD) > 0 ? DEAD : waitTimeout;
         return line.up()
                 .copy()
                 .thenCompose(up -> line.connection().call(service, method, request, timeout))

@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events of a transaction, in order and in words. The ledger keeps the decision, incidents and the word of
+ * Events of a transaction, in order and as text. The ledger keeps the decision, incidents and the word of
  * an operator; the rest is as complete as the leader's memory.
  */
 final class TimeLine {
@@ -63,10 +63,10 @@ final class TimeLine {
         decided |= event.what() == TransactionEvent.What.DECIDED || event.what() == TransactionEvent.What.TOLD;
         String by = event.name().isEmpty() ? "session " + event.session() : event.name();
         String resource = event.resource().isEmpty() ? null : event.resource();
-        events.add(new Event(event.atMs(), event.what().name(), by, resource, words(event, by)));
+        events.add(new Event(event.atMs(), event.what().name(), by, resource, message(event, by)));
     }
 
-    private String words(TransactionEvent event, String by) {
+    private String message(TransactionEvent event, String by) {
         String there = event.resource().isEmpty() ? "a database" : event.resource();
         return switch (event.what()) {
             case JOINED -> by + " joined it";
@@ -87,8 +87,8 @@ final class TimeLine {
     private void addDecision() {
         boolean known = info.outcome() == Outcome.COMMITTED || info.outcome() == Outcome.ABORTED;
         if (known && !decided && info.reason() != Reason.OPERATOR) {
-            String words = decision(info.outcome()) + " decided" + because(info.reason());
-            events.add(new Event(info.sinceMs(), "DECIDED", null, null, words));
+            String message = decision(info.outcome()) + " decided" + because(info.reason());
+            events.add(new Event(info.sinceMs(), "DECIDED", null, null, message));
         }
     }
 
@@ -107,15 +107,15 @@ final class TimeLine {
                 what + ", " + incident.kind() + " of " + resource + ": " + incident.evidence()));
         Closing closing = incident.closing();
         if (closing != null) {
-            String words = what + " closed by " + closing.who() + ": " + closing.why();
-            events.add(new Event(closing.closedMs(), "INCIDENT_CLOSED", closing.who(), resource, words));
+            String message = what + " closed by " + closing.who() + ": " + closing.why();
+            events.add(new Event(closing.closedMs(), "INCIDENT_CLOSED", closing.who(), resource, message));
         }
     }
 
     private void add(@Nullable Resolution word) {
         if (word != null) {
-            String words = word.decision() + " decided by operator " + word.who() + ": " + word.why();
-            events.add(new Event(word.resolvedMs(), "RESOLVED", word.who(), null, words));
+            String message = word.decision() + " decided by operator " + word.who() + ": " + word.why();
+            events.add(new Event(word.resolvedMs(), "RESOLVED", word.who(), null, message));
         }
     }
 

@@ -82,7 +82,7 @@ final class BackupTransfer {
             Thread.sleep(PAUSE_MS);
         } while (System.nanoTime() - endNs < 0);
         boolean refused = failures.values().stream().allMatch(BackupTransfer::isFinal);
-        throw new AskFailedException(refused ? ExitCodes.FAILED : ExitCodes.NO_LEADER, inWords(failures));
+        throw new AskFailedException(refused ? ExitCodes.FAILED : ExitCodes.NO_LEADER, describe(failures));
     }
 
     private void fetch(WireEndpoint node, BackupWriter writer)
@@ -124,7 +124,7 @@ final class BackupTransfer {
                 .toList();
     }
 
-    /** Returns what the node said; if it said nothing, the exception that says why in words. */
+    /** Returns what the node said; if it said nothing, the exception that says why as text. */
     private static Throwable reasonOf(ExecutionException failed) {
         Throwable words = Objects.requireNonNull(failed.getCause());
         for (Throwable cause = words; cause != null; cause = cause.getCause()) {
@@ -141,16 +141,16 @@ final class BackupTransfer {
         return status == WireStatus.UNKNOWN_METHOD || status == WireStatus.REFUSED;
     }
 
-    private static String inWords(Map<WireEndpoint, Throwable> failures) {
-        StringBuilder words = new StringBuilder("no node sent a backup");
+    private static String describe(Map<WireEndpoint, Throwable> failures) {
+        StringBuilder text = new StringBuilder("no node sent a backup");
         failures.forEach((node, reason) -> {
             boolean older = reason instanceof WireException known && known.status() == WireStatus.UNKNOWN_METHOD;
-            words.append("; ").append(node).append(": ");
-            words.append(
+            text.append("; ").append(node).append(": ");
+            text.append(
                     older
                             ? "its release can't: upgrade it, or copy its data folder while it is stopped"
                             : String.valueOf(reason.getMessage()));
         });
-        return words.toString();
+        return text.toString();
     }
 }

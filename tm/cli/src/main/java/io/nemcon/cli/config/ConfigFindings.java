@@ -22,29 +22,29 @@ final class ConfigFindings {
 
     private final List<Finding> all = new ArrayList<>();
 
-    void fault(String words) {
-        all.add(new Finding(Weight.fault, words));
+    void fault(String message) {
+        all.add(new Finding(Weight.fault, message));
     }
 
-    void warning(String words) {
-        all.add(new Finding(Weight.warning, words));
+    void warning(String message) {
+        all.add(new Finding(Weight.warning, message));
     }
 
-    void note(String words) {
-        all.add(new Finding(Weight.note, words));
+    void note(String message) {
+        all.add(new Finding(Weight.note, message));
     }
 
     /** Adds a fault unless the words are empty. */
-    void faultIfAny(String words) {
-        if (!words.isEmpty()) {
-            fault(words);
+    void faultIfAny(String message) {
+        if (!message.isEmpty()) {
+            fault(message);
         }
     }
 
     /** Adds a warning unless the words are empty. */
-    void warningIfAny(String words) {
-        if (!words.isEmpty()) {
-            warning(words);
+    void warningIfAny(String message) {
+        if (!message.isEmpty()) {
+            warning(message);
         }
     }
 

@@ -43,8 +43,8 @@ abstract class ContextTask implements Callable<Integer> {
     }
 
     /** Prints a message to standard error, apart from the output that programs read. */
-    final void say(String words) {
-        CommandAnswer.say(command, words);
+    final void say(String message) {
+        CommandAnswer.say(command, message);
     }
 
     /** Refuses a context that does not exist. */

@@ -93,12 +93,12 @@ final class BrokerTrial {
                 }
             }
         } catch (JMSException | XAException | ResourceUnreachableException | RuntimeException failed) {
-            found.add(Finding.problem("trial", words(failed), ""));
+            found.add(Finding.problem("trial", message(failed), ""));
         }
         return List.copyOf(found);
     }
 
-    private static String words(Exception failed) {
+    private static String message(Exception failed) {
         Throwable cause = failed.getCause();
         String code = failed instanceof XAException xa ? "XA error code " + xa.errorCode + ", " : "";
         return code + failed.getMessage() + (cause == null ? "" : ": " + cause.getMessage());

@@ -54,10 +54,10 @@ final class DiagnosisReport {
     }
 
     /** Wraps a text at blanks to the width of its column. */
-    private static String wrapped(String words) {
+    private static String wrapped(String message) {
         StringBuilder text = new StringBuilder();
         int column = 0;
-        for (String word : words.split(" ", -1)) {
+        for (String word : message.split(" ", -1)) {
             if (column > 0 && column + word.length() + 1 > WIDTH - INDENT.length()) {
                 text.append(System.lineSeparator()).append(INDENT);
                 column = 0;

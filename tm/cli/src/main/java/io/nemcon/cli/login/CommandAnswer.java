@@ -33,10 +33,10 @@ public final class CommandAnswer {
     private CommandAnswer() {}
 
     /** Prints a message to standard error, apart from the output that programs read. */
-    public static void say(@Nullable CommandSpec command, String words) {
+    public static void say(@Nullable CommandSpec command, String message) {
         CommandSpec spec = Objects.requireNonNull(command);
         PrintWriter err = spec.commandLine().getErr();
-        err.println(spec.qualifiedName() + ": " + words);
+        err.println(spec.qualifiedName() + ": " + message);
         err.flush();
     }
 

@@ -14,10 +14,10 @@ public final class Details {
     }
 
     /** Prints one line. With an empty label it continues the line before. */
-    public Details line(String label, String words) {
+    public Details line(String label, String message) {
         StringBuilder line = new StringBuilder(label).append(" ".repeat(LABEL_WIDTH - label.length()));
         int column = LABEL_WIDTH;
-        for (String word : Text.clean(words).split(" ", -1)) {
+        for (String word : Text.clean(message).split(" ", -1)) {
             if (column > LABEL_WIDTH && column + 1 + word.length() > Table.WIDTH) {
                 line.append(System.lineSeparator()).append(" ".repeat(LABEL_WIDTH));
                 column = LABEL_WIDTH;

@@ -55,10 +55,10 @@ public abstract class GroupTask implements Callable<Integer> {
     }
 
     /** Prints a message to standard error, apart from the output that programs read. */
-    protected final void say(String words) {
+    protected final void say(String message) {
         CommandSpec command = Objects.requireNonNull(spec);
         PrintWriter err = command.commandLine().getErr();
-        err.println(command.qualifiedName() + ": " + Text.clean(words));
+        err.println(command.qualifiedName() + ": " + Text.clean(message));
         err.flush();
     }
 

@@ -18,7 +18,7 @@ final class GroupWatch {
 
     /** Receives all changes of a log entry together. */
     interface Reader {
-        void read(WatchNews news) throws IOException;
+        void read(WatchNews event) throws IOException;
     }
 
     private static final long PAUSE_MS = 100;
@@ -37,9 +37,9 @@ final class GroupWatch {
     private volatile boolean stateWanted;
 
     /** Called on an event loop. */
-    private void hear(WatchNews news) {
-        incomplete &= !news.fresh();
-        if (!incomplete && !unread.offer(news)) {
+    private void hear(WatchNews event) {
+        incomplete &= !event.fresh();
+        if (!incomplete && !unread.offer(event)) {
             incomplete = true;
             stateWanted = true;
         }
@@ -57,9 +57,9 @@ final class GroupWatch {
             long beganNs = 0;
             boolean began = false;
             while (!began || System.nanoTime() - beganNs < length.toNanos()) {
-                WatchNews news = unread.poll(PAUSE_MS, TimeUnit.MILLISECONDS);
-                if (news != null) {
-                    reader.read(news);
+                WatchNews event = unread.poll(PAUSE_MS, TimeUnit.MILLISECONDS);
+                if (event != null) {
+                    reader.read(event);
                     beganNs = began ? beganNs : System.nanoTime();
                     began = true;
                 } else if (stateWanted) {

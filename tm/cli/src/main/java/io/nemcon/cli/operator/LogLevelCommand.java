@@ -126,7 +126,7 @@ public class LogLevelCommand implements Callable<Integer> {
         if (json) {
             out.println(CommandAnswer.json(to -> write(to, answers)));
         } else {
-            answers.forEach((node, rows) -> rows.forEach(row -> out.println(words(node, row))));
+            answers.forEach((node, rows) -> rows.forEach(row -> out.println(message(node, row))));
         }
         out.flush();
         return code;
@@ -176,7 +176,7 @@ public class LogLevelCommand implements Callable<Integer> {
         return refused ? CommandAnswer.FAILED : CommandAnswer.NO_ANSWER;
     }
 
-    private static String words(WireEndpoint node, LevelRow row) {
+    private static String message(WireEndpoint node, LevelRow row) {
         String level = node + "  " + row.logger() + "  " + row.level();
         return row.leftMs() == 0
                 ? level

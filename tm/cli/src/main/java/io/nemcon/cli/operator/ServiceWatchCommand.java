@@ -51,21 +51,21 @@ final class ServiceWatchCommand extends GroupTask {
         Topics topics =
                 prefix || service.isEmpty() ? Topics.services(service) : Topics.service(new ServiceName(service));
         Duration length = Duration.ofSeconds(Math.min(seconds, EVER_SECONDS));
-        new GroupWatch().read(client.group(), topics, length, client.timeout(), news -> {
+        new GroupWatch().read(client.group(), topics, length, client.timeout(), event -> {
             if (isJson()) {
-                printJson(news, out);
+                printJson(event, out);
             } else {
-                print(news, out);
+                print(event, out);
             }
             out.flush();
         });
         return ExitCodes.DONE;
     }
 
-    private static void printJson(WatchNews news, PrintWriter out) throws IOException {
-        long index = news.point().index();
-        if (news.fresh()) {
-            List<RegisteredInstance> state = news.changes().stream()
+    private static void printJson(WatchNews event, PrintWriter out) throws IOException {
+        long index = event.point().index();
+        if (event.fresh()) {
+            List<RegisteredInstance> state = event.changes().stream()
                     .filter(Change.InstanceChanged.class::isInstance)
                     .map(change -> ((Change.InstanceChanged) change).instance())
                     .toList();
@@ -80,7 +80,7 @@ final class ServiceWatchCommand extends GroupTask {
             }));
             return;
         }
-        for (Change change : news.changes()) {
+        for (Change change : event.changes()) {
             out.println(JsonText.object(json -> {
                 json.writeNumberField("index", index);
                 ServiceJson.changeFields(json, change);
@@ -88,17 +88,17 @@ final class ServiceWatchCommand extends GroupTask {
         }
     }
 
-    private static void print(WatchNews news, PrintWriter out) {
+    private static void print(WatchNews event, PrintWriter out) {
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-        if (news.fresh()) {
-            out.println(now + "  " + news.changes().size() + " instances");
+        if (event.fresh()) {
+            out.println(now + "  " + event.changes().size() + " instances");
         }
-        for (Change change : news.changes()) {
-            out.println(Text.cut(Text.clean(now + "  " + words(change)), Table.WIDTH));
+        for (Change change : event.changes()) {
+            out.println(Text.cut(Text.clean(now + "  " + message(change)), Table.WIDTH));
         }
     }
 
-    private static String words(Change change) {
+    private static String message(Change change) {
         if (change instanceof Change.InstanceChanged changed) {
             RegisteredInstance instance = changed.instance();
             return instance.key() + "  " + ServiceShowCommand.health(instance) + "  at "

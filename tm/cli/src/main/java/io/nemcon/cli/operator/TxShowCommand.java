@@ -48,7 +48,7 @@ final class TxShowCommand extends GroupTask {
         return ExitCodes.DONE;
     }
 
-    private static String inWords(Deciders deciders, TransactionInfo info) {
+    private static String describe(Deciders deciders, TransactionInfo info) {
         String resources = names(deciders.resources());
         if (!deciders.silent().isEmpty()) {
             String which = deciders.resources().size() == 1 ? resources : "one of " + resources;
@@ -72,7 +72,7 @@ final class TxShowCommand extends GroupTask {
             out.line("", "presumed; if it changed only one database, it may have been committed there in one phase");
         }
         if (!deciders.resources().isEmpty()) {
-            out.line("decided by", inWords(deciders, info));
+            out.line("decided by", describe(deciders, info));
         }
         out.line("owner", owner(info));
         for (JoinedSession one : detail.joined()) {

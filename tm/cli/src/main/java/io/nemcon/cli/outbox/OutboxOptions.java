@@ -99,7 +99,7 @@ final class OutboxOptions {
     }
 
     /** Prints a message to standard error, apart from the output that programs read. */
-    void say(String words) {
-        CommandAnswer.say(command, words);
+    void say(String text) {
+        CommandAnswer.say(command, text);
     }
 }

@@ -123,7 +123,7 @@ final class RedoListCommand implements Callable<Integer> {
                     json.writeStartObject();
                     head(json, line.branch(), line.rows());
                     json.writeStringField(
-                            "database", words(presence.get(line.branch().id())));
+                            "database", message(presence.get(line.branch().id())));
                     json.writeEndObject();
                 }
                 json.writeEndArray();
@@ -134,7 +134,7 @@ final class RedoListCommand implements Callable<Integer> {
                 "%-24s  %-56s  %7s  %-16s  %s%n",
                 "COMMITTED", "TRANSACTION", "ROWS", "APPLICATION", presence.isEmpty() ? "" : "DATABASE");
         for (Line line : newest.lines) {
-            String there = words(presence.get(line.branch().id()));
+            String there = message(presence.get(line.branch().id()));
             out.printf(
                     "%-24s  %-56s  %7d  %-16s  %s%n",
                     Instant.ofEpochMilli(line.branch().votedMs()),
@@ -157,7 +157,7 @@ final class RedoListCommand implements Callable<Integer> {
         json.writeNumberField("rows", rows);
     }
 
-    private static @Nullable String words(@Nullable Presence presence) {
+    private static @Nullable String message(@Nullable Presence presence) {
         return presence == null
                 ? null
                 : presence.name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -125,7 +125,7 @@ final class RedoOptions {
     }
 
     /** Prints a message to standard error, apart from the output that programs read. */
-    void say(String words) {
-        CommandAnswer.say(command, words);
+    void say(String message) {
+        CommandAnswer.say(command, message);
     }
 }

@@ -95,7 +95,7 @@ final class RedoShowCommand implements Callable<Integer> {
                     part.application().isEmpty() ? "" : " by " + part.application());
         }
         for (ChangedRow row : part.rows()) {
-            out.printf("  %s %s: %s%n", kind(row), row.table(), words(row));
+            out.printf("  %s %s: %s%n", kind(row), row.table(), message(row));
         }
     }
 
@@ -107,7 +107,7 @@ final class RedoShowCommand implements Callable<Integer> {
      * Describes a change: all values of an inserted or deleted row; of an updated one the first column, by which people
      * recognize it, and the changed ones.
      */
-    private static String words(ChangedRow row) {
+    private static String message(ChangedRow row) {
         List<String> words = new ArrayList<>();
         for (int i = 0; i < row.table().columns().size(); i++) {
             String column = row.table().columns().get(i);

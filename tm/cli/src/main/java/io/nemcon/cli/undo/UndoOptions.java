@@ -102,8 +102,8 @@ final class UndoOptions {
     }
 
     /** Prints a message to standard error, apart from the output that programs read. */
-    void say(String words) {
-        CommandAnswer.say(command, words);
+    void say(String message) {
+        CommandAnswer.say(command, message);
     }
 
     static void strings(JsonGenerator json, String name, List<String> all) throws IOException {

@@ -122,7 +122,7 @@ public interface Branch {
 
     /**
      * For a branch that can't be prepared: what an application or an administrator can do so that it may take part
-     * beside others, in words. Empty if nothing is known. Must not ask the database.
+     * beside others, as text. Empty if nothing is known. Must not ask the database.
      */
     default String wayBesideOthers() {
         return "";
@@ -133,7 +133,7 @@ public interface Branch {
      * each. Called before each transaction that it is to decide, and before the group is told that the session decides
      * there. May ask the database, but should do so seldom.
      *
-     * @return why it can't decide, and how to change that, in words; empty if it can
+     * @return why it can't decide, and how to change that, as text; empty if it can
      */
     default String readyToDecide() {
         return "";

@@ -6,7 +6,7 @@ import io.nemcon.core.commit.Ended;
  * Result of phase two of a branch.
  *
  * @param ended the known result, verified in the database
- * @param why details in words, for all but a plain COMMITTED or ROLLED_BACK
+ * @param why details as text, for all but a plain COMMITTED or ROLLED_BACK
  */
 public record BranchEnd(Ended ended, String why) {
 

@@ -68,7 +68,7 @@ public interface Enlister {
         /**
          * Marks the transaction for rollback. Does nothing once its end has begun.
          *
-         * @param why the reason in words, to follow a colon
+         * @param why the reason as text, to follow a colon
          * @param cause becomes the cause of the application's RollbackException
          */
         void setRollbackOnly(String why, Throwable cause);

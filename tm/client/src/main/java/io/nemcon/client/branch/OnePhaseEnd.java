@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Result of a one-phase commit.
  *
- * @param why details in words, for all but COMMITTED
+ * @param why details as text, for all but COMMITTED
  * @param cause what the driver threw, for the application; null if nothing was
  */
 public record OnePhaseEnd(Ended ended, String why, @Nullable Throwable cause) {

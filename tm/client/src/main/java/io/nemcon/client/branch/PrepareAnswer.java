@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param vote null if there was no answer and the database could not settle it: the branch may be prepared, now or
  *     later
  * @param witness proves a later commit of this branch; only with YES
- * @param why the reason in words, for NO and for no answer
+ * @param why the reason as text, for NO and for no answer
  * @param cause what the driver threw, for the application; null if nothing was
  */
 public record PrepareAnswer(

@@ -66,7 +66,7 @@ public final class RemoteGroup implements GroupChannel {
     /** Index of the newest entry that any answer may depend on. */
     private final AtomicLong sawIndex = new AtomicLong();
 
-    private volatile GroupNews news = new GroupNews() {};
+    private volatile GroupNews groupListener = new GroupNews() {};
     private volatile boolean closed;
 
     /** @param lines opens the connections; closed with this */
@@ -184,16 +184,16 @@ public final class RemoteGroup implements GroupChannel {
 
     @Override
     public void onNews(GroupNews listener) {
-        news = listener;
+        groupListener = listener;
     }
 
     private void onLeaderFound() {
-        news.leaderFound();
+        groupListener.leaderFound();
     }
 
     /** Passes on what a node sends unasked. Runs on an event loop. */
     private void onPush(int service, int method, byte[] payload) {
-        GroupNews listener = news;
+        GroupNews listener = groupListener;
         if (service != LedgerProtocol.SERVICE) {
             return;
         }

@@ -82,9 +82,9 @@ final class RemoteRequest<T> {
         }
         long patienceNanos = route.timeout(group.attemptTimeout(), attempts).toNanos();
         attempts++;
-        Duration patience = Duration.ofNanos(Math.min(leftNanos, patienceNanos));
+        Duration waitTimeout = Duration.ofNanos(Math.min(leftNanos, patienceNanos));
         long askedNs = group.host().nanoTime();
-        line.call(LedgerProtocol.SERVICE, method, payload, patience).whenComplete((reply, failure) -> {
+        line.call(LedgerProtocol.SERVICE, method, payload, waitTimeout).whenComplete((reply, failure) -> {
             if (reply != null) {
                 onReply(line, reply, askedNs);
             } else {

@@ -52,7 +52,7 @@ final class RemoteWatches {
             return () -> {};
         }
         Long number = numbers.incrementAndGet();
-        open.put(number, new Open(line, listener)); // first, for news may overtake the answer
+        open.put(number, new Open(line, listener)); // first, for notifications may overtake the answer
         byte[] request = WatchCodec.encode(new WatchCodec.Request(number, topics, from));
         line.call(LedgerProtocol.SERVICE, LedgerProtocol.WATCH, request, timeout)
                 .whenComplete((taken, failure) -> {
@@ -78,7 +78,7 @@ final class RemoteWatches {
         }
     }
 
-    /** Passes news on. If a part is missing the watch ends, so that no gap goes unnoticed. */
+    /** Passes notifications on. If a part is missing the watch ends, so that no gap goes unnoticed. */
     void told(WatchCodec.Told told) {
         Open watch = open.get(told.watch());
         if (watch == null) {

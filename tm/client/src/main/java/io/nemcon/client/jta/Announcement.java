@@ -21,7 +21,7 @@ record Announcement(Step.Answers protocol, TransactionDeadline deadline) {
         } catch (TimeoutException over) {
             return protocol.notAnnounced(
                     Reason.TIMEOUT,
-                    deadline.inWords() + ", before its branches in undo mode were announced to the group");
+                    deadline.describe() + ", before its branches in undo mode were announced to the group");
         } catch (ExecutionException broken) {
             return protocol.notAnnounced(
                     Reason.OWNER_FAILED,

@@ -172,7 +172,7 @@ final class BranchCalls {
         }
         answers.forEach(answer -> noteThrown(answer.cause()));
         if (cancelled) {
-            protocol.timeUp(parts.deadline().inWords());
+            protocol.timeUp(parts.deadline().describe());
         }
         List<Step> next = List.of();
         for (int i = 0; i < asked.size(); i++) {
@@ -188,7 +188,7 @@ final class BranchCalls {
         reportsAtOnce |= answer.vote() == Vote.YES && !answer.witness().isPresent();
         String said = answer.vote() == null ? " gave no answer to prepare: " : " voted NO: ";
         return protocol.prepareAnswered(
-                branch.number(), answer.vote(), answer.witness(), inWords(branch, answer, said));
+                branch.number(), answer.vote(), answer.witness(), description(branch, answer, said));
     }
 
     private static boolean agreed(PrepareAnswer answer) {
@@ -196,7 +196,7 @@ final class BranchCalls {
     }
 
     /** Describes what went wrong. Makes no text if nothing did, for every commit passes here. */
-    static String inWords(Enlistment branch, PrepareAnswer answer, String said) {
+    static String description(Enlistment branch, PrepareAnswer answer, String said) {
         return agreed(answer) ? "" : branch.describe() + said + answer.why();
     }
 
@@ -215,7 +215,7 @@ final class BranchCalls {
             }
             BranchEnd end = Objects.requireNonNull(answers.apply(i));
             ends.note(branch, phase, end);
-            next = protocol.branchEnded(branch.number(), end.ended(), BranchIncidents.inWords(branch, end));
+            next = protocol.branchEnded(branch.number(), end.ended(), BranchIncidents.description(branch, end));
         }
         return next;
     }

@@ -26,7 +26,7 @@ record BranchIncidents(Sessions sessions, Gtrid gtrid) {
         IncidentKind against = against(phase == Phase.COMMIT, end.ended());
         if (against != null) {
             String decided = phase == Phase.COMMIT ? "decided COMMIT, and " : "it was to be rolled back, and ";
-            callAPerson(against, branch, decided + inWords(branch, end));
+            callAPerson(against, branch, decided + description(branch, end));
         } else if (!end.why().isEmpty()) {
             LOG.warn("tx {}: {} of {}: {} ({})", gtrid, phase, branch.describe(), end.ended(), end.why());
         }
@@ -43,12 +43,12 @@ record BranchIncidents(Sessions sessions, Gtrid gtrid) {
     }
 
     /** Describes the end, for messages; empty if there is nothing to say. */
-    static String inWords(Enlistment branch, BranchEnd end) {
+    static String description(Enlistment branch, BranchEnd end) {
         return end.why().isEmpty() ? "" : branch.describe() + " is " + end.ended() + " (" + end.why() + ")";
     }
 
     /** Describes the end of a commit in one phase, for all but a plain COMMITTED. */
-    static String inWords(Enlistment branch, OnePhaseEnd end) {
+    static String description(Enlistment branch, OnePhaseEnd end) {
         return end.ended() == Ended.COMMITTED ? "" : branch.describe() + ": " + end.why();
     }
 

@@ -152,7 +152,7 @@ final class BranchList {
         }
     }
 
-    /** Returns why a branch can't take part beside those that there are, in words; empty if it can. */
+    /** Returns why a branch can't take part beside those that there are, as text; empty if it can. */
     private String refusalBeside(Enlistment added) {
         for (Enlistment there : branches) {
             if (standsAlone(there)) {
@@ -176,8 +176,8 @@ final class BranchList {
     }
 
     private static String wayOut(Enlistment unprepared) {
-        String words = unprepared.branch().wayBesideOthers();
-        return words.isEmpty() ? "" : "; " + words;
+        String message = unprepared.branch().wayBesideOthers();
+        return message.isEmpty() ? "" : "; " + message;
     }
 
     private String besideOnePhase(Enlistment onePhase, String other) {

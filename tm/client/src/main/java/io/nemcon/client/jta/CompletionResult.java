@@ -29,9 +29,9 @@ record CompletionResult(Gtrid gtrid, Told told, @Nullable Throwable thrown) {
                                 + RollbackCause.wayOut(told.reason(), told.why()),
                         told.reason(),
                         thrown);
-            case MIXED -> throw caused(new HeuristicMixedException(words()));
-            case HEURISTIC_ROLLBACK -> throw caused(new HeuristicRollbackException(words()));
-            case HEURISTIC_COMMIT -> throw heuristic(new HeuristicCommitException(words()));
+            case MIXED -> throw caused(new HeuristicMixedException(message()));
+            case HEURISTIC_ROLLBACK -> throw caused(new HeuristicRollbackException(message()));
+            case HEURISTIC_COMMIT -> throw heuristic(new HeuristicCommitException(message()));
             case UNKNOWN -> throw new OutcomeUnknownException(gtrid, told.why(), thrown);
         }
     }
@@ -47,13 +47,13 @@ record CompletionResult(Gtrid gtrid, Told told, @Nullable Throwable thrown) {
             }
             case COMMITTED ->
                 throw new IllegalStateException("tx " + gtrid + " can't be rolled back: its commit came first");
-            case MIXED -> throw heuristic(new HeuristicMixedException(words()));
-            case HEURISTIC_COMMIT -> throw heuristic(new HeuristicCommitException(words()));
+            case MIXED -> throw heuristic(new HeuristicMixedException(message()));
+            case HEURISTIC_COMMIT -> throw heuristic(new HeuristicCommitException(message()));
             case UNKNOWN -> throw new OutcomeUnknownException(gtrid, told.why(), thrown);
         }
     }
 
-    private String words() {
+    private String message() {
         return "tx " + gtrid + ": " + told.why();
     }
 
@@ -65,7 +65,7 @@ record CompletionResult(Gtrid gtrid, Told told, @Nullable Throwable thrown) {
     }
 
     private SystemException heuristic(Exception heuristic) {
-        SystemException exception = new SystemException(words());
+        SystemException exception = new SystemException(message());
         exception.initCause(caused(heuristic));
         return exception;
     }

@@ -91,7 +91,7 @@ final class Enlistment {
         return end(branch::commitOnePhase, OnePhaseEnd::unknown, "commitOnePhase");
     }
 
-    /** Returns why its database can't decide, in words; empty if it is ready to. */
+    /** Returns why its database can't decide, as text; empty if it is ready to. */
     String readyToDecide() {
         return said(branch::readyToDecide, "readyToDecide", "it is not known why");
     }

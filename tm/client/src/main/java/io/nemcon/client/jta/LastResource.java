@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Last resource commit for one transaction: chooses the branch whose own commit decides, registers its database with the
- * group, and commits it. Used by one thread at a time.
+ * Last resource commit for one transaction: chooses the branch whose own commit decides, registers its database with
+ * the group, and commits it. Used by one thread at a time.
  */
 final class LastResource {
 
@@ -234,8 +234,9 @@ final class LastResource {
     }
 
     /**
-     * Returns what takes the news whether the group has acknowledged the commit. Only then may the database's record of
-     * the decision go: a branch that a crash or a restore brings back as prepared is decided by one of the two.
+     * Returns what takes the notification whether the group has acknowledged the commit. Only then may the database's
+     * record of the decision go: a branch that a crash or a restore brings back as prepared is decided by one of the
+     * two.
      *
      * @param finished whether all other branches are committed
      */

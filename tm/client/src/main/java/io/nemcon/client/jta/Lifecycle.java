@@ -335,7 +335,7 @@ final class Lifecycle {
         return allTold;
     }
 
-    /** Returns why it accepts no more work, in words; empty if it does. */
+    /** Returns why it accepts no more work, as text; empty if it does. */
     String refusalOfWork() {
         if (status == Status.STATUS_ACTIVE) {
             return "";
@@ -346,7 +346,7 @@ final class Lifecycle {
                 return "";
             }
             if (cause != null) {
-                return "tx " + gtrid + " takes no more work: " + cause.inWords();
+                return "tx " + gtrid + " takes no more work: " + cause.describe();
             }
             return stage == Stage.DONE
                     ? "tx " + gtrid + " takes no more work: it was ended by thread " + nameOf(endedBy)

@@ -30,8 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives the commit or rollback of a transaction that began in this process. It asks {@link CommitProtocol} for the next
- * steps, and carries each out: with the branches ({@link BranchCalls}), with the {@link LastResource}, or with the group.
+ * Drives the commit or rollback of a transaction that began in this process. It asks {@link CommitProtocol} for the
+ * next steps, and carries each out: with the branches ({@link BranchCalls}), with the {@link LastResource}, or with the
+ * group.
  *
  * <p>Used by one thread at a time: the application's, and another one for what is left after {@code commit()} has
  * returned.
@@ -245,12 +246,12 @@ final class LocalCommitDriver {
 
     private List<Step> readOnlyAnswered(Enlistment branch, PrepareAnswer answer) {
         return protocol.readOnlyAnswered(
-                branch.number(), answer.vote(), BranchCalls.inWords(branch, answer, " is broken: "));
+                branch.number(), answer.vote(), BranchCalls.description(branch, answer, " is broken: "));
     }
 
     private List<Step> onePhaseEnded(Enlistment only, OnePhaseEnd end) {
         branches.noteOnePhaseEnd(only, end);
-        String why = BranchIncidents.inWords(only, end);
+        String why = BranchIncidents.description(only, end);
         if (end.ended() == Ended.MIXED) {
             new BranchIncidents(environment.sessions(), slot.gtrid()).mixedInOnePhase(only, why);
             mixedStatus = Status.STATUS_COMMITTED;
@@ -265,7 +266,7 @@ final class LocalCommitDriver {
         if (end.ended() == Ended.COMMITTED) {
             mixedStatus = Status.STATUS_COMMITTED;
         }
-        return protocol.decidedThere(decider.number(), end.ended(), BranchIncidents.inWords(decider, end));
+        return protocol.decidedThere(decider.number(), end.ended(), BranchIncidents.description(decider, end));
     }
 
     /** Reports the database's decision to the group, later. */

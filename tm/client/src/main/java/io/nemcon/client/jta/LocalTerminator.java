@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls the synchronizations before and after {@link LocalCommitDriver}, and rolls back on a timeout, for a transaction that
- * began in this process. The synchronizations run on the committing thread, with the transaction as that thread's own.
- * The timeout may come at any time.
+ * Calls the synchronizations before and after {@link LocalCommitDriver}, and rolls back on a timeout, for a transaction
+ * that began in this process. The synchronizations run on the committing thread, with the transaction as that thread's
+ * own. The timeout may come at any time.
  *
  * <p>{@link #commit} and {@link #rollback} are called once, by the thread that {@link Lifecycle} gave the end to;
  * {@link #timeUp} by any thread.
@@ -180,7 +180,7 @@ final class LocalTerminator implements Terminator {
         boolean spansServices = transaction.isPropagated();
         RollbackCause cause = spansServices
                 ? RollbackCause.timeoutAcrossServices(parts.deadline())
-                : new RollbackCause(Reason.TIMEOUT, parts.deadline().inWords());
+                : new RollbackCause(Reason.TIMEOUT, parts.deadline().describe());
         if (lifecycle.mark(cause)) {
             if (spansServices) { // a thread that waits for a service sees only that service's error
                 LOG.warn("{} is rolled back: {}", transaction, cause.why());

@@ -301,7 +301,7 @@ public class NemconTransaction implements Transaction {
         if (!lifecycle.beforeEnd()) {
             RollbackCause cause = lifecycle.cause();
             throw new IllegalStateException("tx " + gtrid() + ": " + what + ": "
-                    + (cause == null ? "its commit or rollback has begun, or it is over" : cause.inWords()));
+                    + (cause == null ? "its commit or rollback has begun, or it is over" : cause.describe()));
         }
     }
 
@@ -314,7 +314,7 @@ public class NemconTransaction implements Transaction {
 
     private RolledBackException rolledBack(RollbackCause cause) {
         return new RolledBackException(
-                "tx " + gtrid() + " can only roll back: " + cause.inWords(), cause.reason(), cause.exception());
+                "tx " + gtrid() + " can only roll back: " + cause.describe(), cause.reason(), cause.exception());
     }
 
     /**
@@ -364,7 +364,7 @@ public class NemconTransaction implements Transaction {
     private IllegalStateException cleared() {
         RollbackCause cause = lifecycle.cause();
         return new IllegalStateException(
-                "tx " + gtrid() + " no longer keeps values: " + (cause == null ? "it is over" : cause.inWords()));
+                "tx " + gtrid() + " no longer keeps values: " + (cause == null ? "it is over" : cause.describe()));
     }
 
     /** Whether it is over and the application was told, so that no thread has it as its own any more. */

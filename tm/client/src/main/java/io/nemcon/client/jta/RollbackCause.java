@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The reason why a transaction can only roll back.
  *
- * @param why the reason in words, to follow "because" or a colon
+ * @param why the reason as text, to follow "because" or a colon
  * @param exception what was thrown; null if nothing was
  */
 record RollbackCause(Reason reason, String why, @Nullable Throwable exception) {
@@ -21,11 +21,11 @@ record RollbackCause(Reason reason, String why, @Nullable Throwable exception) {
 
     /** The timeout of a transaction that other processes may work in. */
     static RollbackCause timeoutAcrossServices(TransactionDeadline deadline) {
-        return new RollbackCause(Reason.TIMEOUT, deadline.inWords() + WAITS_FOR_ITSELF);
+        return new RollbackCause(Reason.TIMEOUT, deadline.describe() + WAITS_FOR_ITSELF);
     }
 
-    /** Returns the reason in words, with what to do about it where that is known. */
-    String inWords() {
+    /** Returns the reason as text, with what to do about it where that is known. */
+    String describe() {
         return why + wayOut(reason, why);
     }
 

@@ -47,7 +47,7 @@ record TransactionDeadline(Host host, long timeoutMs, long atNanos) {
     }
 
     /** Describes the timeout, for messages; follows a colon. */
-    String inWords() {
+    String describe() {
         return "it timed out after "
                 + (timeoutMs % MS_A_SECOND == 0 ? timeoutMs / MS_A_SECOND + " s" : timeoutMs + " ms");
     }

@@ -137,7 +137,7 @@ final class XaBranch implements Branch {
     public PrepareAnswer prepare() {
         XAException endFailed = endWork();
         if (endFailed != null) {
-            return noAfter(XaCodes.inWords("end", endFailed), endFailed);
+            return noAfter(XaCodes.describe("end", endFailed), endFailed);
         }
         try {
             int vote = askForVote();
@@ -147,7 +147,7 @@ final class XaBranch implements Branch {
                 default -> noAfter("prepare answered " + vote + ", which is not a vote", null);
             };
         } catch (XAException failed) {
-            String said = XaCodes.inWords("prepare", failed);
+            String said = XaCodes.describe("prepare", failed);
             return isRolledBack(failed) ? PrepareAnswer.no(said, failed) : noAfter(said, failed);
         }
     }
@@ -183,7 +183,7 @@ final class XaBranch implements Branch {
             try {
                 XaAssociations.call(() -> resource.rollback(xid));
             } catch (XAException failed) {
-                said = XaCodes.inWords("rollback", failed);
+                said = XaCodes.describe("rollback", failed);
                 BranchEnd byItself = endedByItself(failed, Ended.ROLLED_BACK, said);
                 if (byItself != null) {
                     return byItself;
@@ -208,7 +208,7 @@ final class XaBranch implements Branch {
         }
         XAException endFailed = endWork();
         if (endFailed != null) {
-            return neverSent(XaCodes.inWords("end", endFailed), endFailed);
+            return neverSent(XaCodes.describe("end", endFailed), endFailed);
         }
         try {
             XaAssociations.call(() -> resource.commit(xid, true));
@@ -241,7 +241,7 @@ final class XaBranch implements Branch {
     }
 
     private OnePhaseEnd onePhaseFailed(XAException failed) {
-        String said = XaCodes.inWords("one-phase commit", failed);
+        String said = XaCodes.describe("one-phase commit", failed);
         switch (failed.errorCode) {
             case XAException.XA_HEURCOM -> {
                 forget();
@@ -271,7 +271,7 @@ final class XaBranch implements Branch {
                 XaAssociations.call(() -> resource.commit(xid, false));
                 return BranchEnd.COMMITTED;
             } catch (XAException failed) {
-                said = XaCodes.inWords("commit", failed);
+                said = XaCodes.describe("commit", failed);
                 BranchEnd byItself = endedByItself(failed, Ended.COMMITTED, said);
                 if (byItself != null) {
                     return byItself;
@@ -340,7 +340,7 @@ final class XaBranch implements Branch {
             if (XaCodes.isRollback(failed)) {
                 return BranchEnd.ROLLED_BACK;
             }
-            BranchEnd byItself = endedByItself(failed, Ended.ROLLED_BACK, XaCodes.inWords("rollback", failed));
+            BranchEnd byItself = endedByItself(failed, Ended.ROLLED_BACK, XaCodes.describe("rollback", failed));
             return byItself == null ? rollBackAndLook() : byItself;
         }
     }

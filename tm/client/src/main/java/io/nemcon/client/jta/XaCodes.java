@@ -81,16 +81,16 @@ final class XaCodes {
     }
 
     /** Describes the failure: its code, and what the driver says. */
-    static String inWords(String call, XAException failed) {
-        StringBuilder words = new StringBuilder(call + " failed with " + name(failed.errorCode));
+    static String describe(String call, XAException failed) {
+        StringBuilder text = new StringBuilder(call + " failed with " + name(failed.errorCode));
         Throwable said = failed;
         if (failed.getMessage() == null && failed.getCause() != null) {
             said = failed.getCause();
         }
         if (said.getMessage() != null) {
-            words.append(" (").append(said.getMessage()).append(')');
+            text.append(" (").append(said.getMessage()).append(')');
         }
-        return words.toString();
+        return text.toString();
     }
 
     private static String name(int code) {

@@ -89,7 +89,7 @@ final class XaEnlisting {
             }
             return null;
         } catch (XAException failed) {
-            String why = "resource " + name + " is not enlisted: " + XaCodes.inWords("start", failed);
+            String why = "resource " + name + " is not enlisted: " + XaCodes.describe("start", failed);
             if (XaCodes.isRollback(failed)) {
                 return new RollbackCause(Reason.VOTED_NO, why, failed);
             }
@@ -172,7 +172,7 @@ final class XaEnlisting {
             RollbackCause cause = failure != null
                     ? new RollbackCause(Reason.APPLICATION, failure, failed)
                     : new RollbackCause(
-                            Reason.VOTED_NO, branch.describe() + ": " + XaCodes.inWords("end", failed), failed);
+                            Reason.VOTED_NO, branch.describe() + ": " + XaCodes.describe("end", failed), failed);
             return new Delisted(XaCodes.isRollback(failed), cause); // XA_RB*: the association is ended all the same
         }
     }

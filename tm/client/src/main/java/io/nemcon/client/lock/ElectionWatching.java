@@ -68,9 +68,9 @@ final class ElectionWatching implements AutoCloseable {
         }
 
         @Override
-        public void told(WatchNews news) {
+        public void told(WatchNews event) {
             Leader leader = null;
-            for (Change change : news.changes()) {
+            for (Change change : event.changes()) {
                 if (change instanceof Change.LeaderChanged changed) {
                     leader = changed.term() == 0
                             ? null

@@ -156,7 +156,7 @@ public final class GroupRegistry implements Registry, AutoCloseable {
         CompletableFuture<LastingWatch> begun = new CompletableFuture<>();
         ListenerCalls calls =
                 new ListenerCalls(listenerThreads, listener, () -> begun.thenAccept(LastingWatch::beginAnew));
-        LastingWatch watch = means.watch(topics, news -> calls.told(news.fresh(), news.changes()));
+        LastingWatch watch = means.watch(topics, event -> calls.told(event.fresh(), event.changes()));
         begun.complete(watch);
         Long number = watchCount.incrementAndGet();
         watches.put(number, watch);

@@ -42,8 +42,8 @@ public final class ServiceDirectory implements AutoCloseable {
         this.watch = means.watch(Topics.service(service), this::told);
     }
 
-    private void told(WatchNews news) {
-        copy.take(news.fresh(), news.changes());
+    private void told(WatchNews event) {
+        copy.take(event.fresh(), event.changes());
         balance = Balance.of(copy.all(), zone);
         known.complete(null);
     }

@@ -61,7 +61,7 @@ public final class JoinRequests {
         return sessions.group().query(new Query.Outcomes(gtrids));
     }
 
-    /** Sets the listener for the group's news about joined transactions. */
+    /** Sets the listener for the group's notifications about joined transactions. */
     public void onNews(JoinedListener listener) {
         sessions.tellJoined(listener);
     }

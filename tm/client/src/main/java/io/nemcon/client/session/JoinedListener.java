@@ -5,7 +5,7 @@ import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Outcome;
 import java.util.List;
 
-/** Receives the group's news about transactions that this process has joined. Must not block. */
+/** Receives the group's notifications about transactions that this process has joined. Must not block. */
 public interface JoinedListener {
 
     /** The leader asks for this session's votes. */

@@ -132,15 +132,15 @@ public final class LockClaims {
         return sessions.group().query(query);
     }
 
-    /** Handles news of a claim, which the group sends unasked. */
-    void heard(LockNews news) {
-        ClientSession session = sessions.succession().find(news.session());
-        LockClaim claim = session == null ? null : session.claims().get(news.claim());
+    /** Handles the notification of a claim, which the group sends unasked. */
+    void heard(LockNews event) {
+        ClientSession session = sessions.succession().find(event.session());
+        LockClaim claim = session == null ? null : session.claims().get(event.claim());
         if (claim == null) {
             return;
         }
-        switch (news.kind()) {
-            case GRANTED -> claim.granted(news.token());
+        switch (event.kind()) {
+            case GRANTED -> claim.granted(event.token());
             case LOST -> forget(claim, new Result.NotApplicable());
             case ASKED_BACK -> claim.askedBack();
         }
@@ -159,7 +159,7 @@ public final class LockClaims {
         claim.lost(why);
     }
 
-    /** Asks the group about waiting claims, in case news of a grant was lost. */
+    /** Asks the group about waiting claims, in case the notification of a grant was lost. */
     void look() {
         for (ClientSession session : sessions.succession().all()) {
             List<Long> waiting = new ArrayList<>();

@@ -92,8 +92,8 @@ final class SessionNotifications implements GroupNews {
     }
 
     @Override
-    public void lockNews(LockNews news) {
-        sessions.claims().heard(news);
+    public void lockNews(LockNews event) {
+        sessions.claims().heard(event);
     }
 
     @Override

@@ -52,7 +52,7 @@ public final class Sessions implements AutoCloseable {
     private final IncidentReports incidents = new IncidentReports(this);
     private final AdmittedRuns runs = new AdmittedRuns(this);
     private final Heartbeats heartbeats = new Heartbeats(this);
-    private final SessionNotifications news = new SessionNotifications(this);
+    private final SessionNotifications events = new SessionNotifications(this);
     private final Succession succession;
     private final LockClaims claims = new LockClaims(this);
     private final NeededTimer lookingAtClaims;
@@ -93,7 +93,7 @@ public final class Sessions implements AutoCloseable {
      */
     public static Sessions open(Host host, GroupChannel group, SessionConfig config) {
         Sessions sessions = new Sessions(host, group, config);
-        group.onNews(sessions.news);
+        group.onNews(sessions.events);
         try {
             sessions.succession.openFirst();
         } catch (GroupException failed) {
@@ -204,17 +204,17 @@ public final class Sessions implements AutoCloseable {
     }
 
     void tellJoined(JoinedListener listener) {
-        news.tellJoined(listener);
+        events.tellJoined(listener);
     }
 
     /** Adds a listener that is called when the process has a new session, on the heartbeats' thread. Must not block. */
     public void onReplaced(Runnable listener) {
-        news.tellReplaced(listener);
+        events.tellReplaced(listener);
     }
 
     /** Sets the listener that is told at which resources there may be branches to finish. Must not block. */
     public void onAgentWanted(Consumer<List<ResourceName>> listener) {
-        news.tellAgent(listener);
+        events.tellAgent(listener);
     }
 
     /** Tells each transaction whose timeout has passed. Called by a timer. */
@@ -326,7 +326,7 @@ public final class Sessions implements AutoCloseable {
         soon(heartbeats::send);
         if (insteadOfAnother) {
             soon(() -> runs.sendFor(succession.current()));
-            news.replaced();
+            events.replaced();
         }
     }
 
@@ -376,7 +376,7 @@ public final class Sessions implements AutoCloseable {
         return channelClosed;
     }
 
-    /** A lock was claimed. Waiting claims are looked up from now on, in case news of a grant gets lost. */
+    /** A lock was claimed. Waiting claims are looked up from now on, in case the notification of a grant gets lost. */
     void claimed() {
         lookingAtClaims.wake();
     }

@@ -29,8 +29,8 @@ public final class LastingWatch implements AutoCloseable {
      */
     public interface Listener {
 
-        /** @param news complete */
-        void told(WatchNews news);
+        /** @param event complete */
+        void told(WatchNews event);
     }
 
     /** Silence after which a node is given up. A node that can be reached sends something every second. */
@@ -165,12 +165,12 @@ public final class LastingWatch implements AutoCloseable {
         private boolean over;
 
         @Override
-        public boolean told(WatchNews news) {
+        public boolean told(WatchNews event) {
             lock.lock();
             try {
                 if (current == this) {
                     heardNs = host.nanoTime();
-                    take(news);
+                    take(event);
                 }
             } finally {
                 lock.unlock();
@@ -178,16 +178,16 @@ public final class LastingWatch implements AutoCloseable {
             return true;
         }
 
-        private void take(WatchNews news) {
-            if (news.fresh()) {
+        private void take(WatchNews event) {
+            if (event.fresh()) {
                 parts.clear();
                 fresh = true;
             }
-            parts.addAll(news.changes());
-            if (!news.complete()) {
+            parts.addAll(event.changes());
+            if (!event.complete()) {
                 return;
             }
-            point = news.point();
+            point = event.point();
             LastingWatch.this.heardNs = heardNs;
             backoff = new Backoff(host, BACKOFF_FIRST_MS, BACKOFF_LONGEST_MS);
             if (fresh || !parts.isEmpty()) {

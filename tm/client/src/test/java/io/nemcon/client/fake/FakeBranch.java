@@ -212,8 +212,8 @@ public class FakeBranch implements Branch, BranchFactory {
     }
 
     /** One of its statements has committed what was done before. */
-    public FakeBranch hadCommitted(String inWords) {
-        partCommitted = inWords;
+    public FakeBranch hadCommitted(String description) {
+        partCommitted = description;
         return this;
     }
 

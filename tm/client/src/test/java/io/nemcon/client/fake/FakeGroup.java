@@ -65,7 +65,7 @@ public final class FakeGroup implements GroupChannel {
     private final List<Rule> rules = new ArrayList<>();
     private final List<Command> proposed = new ArrayList<>();
     private final List<Held> held = new ArrayList<>();
-    private final AtomicReference<GroupNews> news = new AtomicReference<>();
+    private final AtomicReference<GroupNews> groupListener = new AtomicReference<>();
     private final Map<Class<?>, Runnable> listeners = new ConcurrentHashMap<>();
     private final AtomicInteger awaited = new AtomicInteger();
     private volatile boolean silent;
@@ -248,7 +248,7 @@ public final class FakeGroup implements GroupChannel {
 
     @Override
     public CompletableFuture<Void> inquire(List<Gtrid> gtrids) {
-        news.get().ownerAsked(gtrids);
+        groupListener.get().ownerAsked(gtrids);
         return CompletableFuture.completedFuture(null);
     }
 
@@ -272,11 +272,11 @@ public final class FakeGroup implements GroupChannel {
 
     @Override
     public void onNews(GroupNews listener) {
-        news.set(listener);
+        groupListener.set(listener);
     }
 
-    public GroupNews news() {
-        return news.get();
+    public GroupNews groupListener() {
+        return groupListener.get();
     }
 
     /** Ends the session in the ledger, without telling anybody. */

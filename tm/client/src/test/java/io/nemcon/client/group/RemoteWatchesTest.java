@@ -35,8 +35,8 @@ class RemoteWatchesTest {
 
     private final WatchListener listener = new WatchListener() {
         @Override
-        public boolean told(WatchNews news) {
-            return heard.add("entry " + news.point().index());
+        public boolean told(WatchNews event) {
+            return heard.add("entry " + event.point().index());
         }
 
         @Override
@@ -46,8 +46,8 @@ class RemoteWatchesTest {
     };
 
     private static byte[] part(long watch, long part) {
-        WatchNews news = new WatchNews(false, true, new WatchPoint(1, 10 + part), List.of());
-        return WatchCodec.encode(new WatchCodec.Told(watch, part, news));
+        WatchNews event = new WatchNews(false, true, new WatchPoint(1, 10 + part), List.of());
+        return WatchCodec.encode(new WatchCodec.Told(watch, part, event));
     }
 
     @Test
@@ -58,7 +58,7 @@ class RemoteWatchesTest {
                         new RemoteGroupConfig("test", List.of(node.endpoint()), LONG, LONG, LONG, List.of()),
                         new WireLines("test", WireSecurity.none(), WireLimits.defaults()))) {
             node.leads().trick(call -> answersWatch(node, call));
-            group.onNews(new NoNews());
+            group.onNews(new IgnoredNotifications());
             group.query(new Query.Status()).get(60, TimeUnit.SECONDS);
             group.watch(Topics.services(""), WatchPoint.NOWHERE, listener);
 
@@ -67,7 +67,7 @@ class RemoteWatchesTest {
         }
     }
 
-    private static final class NoNews implements GroupNews {
+    private static final class IgnoredNotifications implements GroupNews {
         @Override
         public void agentWanted(List<ResourceName> resources) {}
 

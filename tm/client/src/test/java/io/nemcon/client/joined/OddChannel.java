@@ -55,13 +55,13 @@ final class OddChannel extends ForwardingGroupChannel {
     }
 
     @Override
-    public void onNews(GroupNews news) {
+    public void onNews(GroupNews listener) {
         super.onNews((GroupNews) Proxy.newProxyInstance(
                 GroupNews.class.getClassLoader(), new Class<?>[] {GroupNews.class}, (proxy, method, arguments) -> {
                     if (lies && method.getName().equals("joinedDecided")) {
                         arguments[1] = Outcome.COMMITTED;
                     }
-                    return method.invoke(news, arguments);
+                    return method.invoke(listener, arguments);
                 }));
     }
 }

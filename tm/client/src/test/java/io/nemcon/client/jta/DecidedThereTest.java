@@ -190,7 +190,7 @@ class DecidedThereTest {
         commitOne();
         rig.group.end(rig.sessions.id());
         rig.group.loseLeader();
-        rig.group.news().sessionEnded(rig.sessions.id());
+        rig.group.groupListener().sessionEnded(rig.sessions.id());
         commitOne();
         commitOne();
     }
@@ -202,7 +202,7 @@ class DecidedThereTest {
             commitOne(impatient);
             impatient.group.end(impatient.sessions.id());
             impatient.group.loseLeader();
-            impatient.group.news().sessionEnded(impatient.sessions.id());
+            impatient.group.groupListener().sessionEnded(impatient.sessions.id());
             commitOne(impatient);
 
             LockWant wanted = new LockWant(new LockName("account"), LockWant.WHOLE, LockWant.WHOLE);

@@ -33,7 +33,7 @@ class RestartedServerTest {
     private final FakeGroup group = new FakeGroup();
     private final Sessions agent = open("agent");
 
-    /** Is opened last, because the group sends its news to the last listener. */
+    /** Is opened last, because the group sends its notifications to the last listener. */
     private final Sessions shop = open("shop");
 
     private Sessions open(String name) {
@@ -60,7 +60,7 @@ class RestartedServerTest {
     private void replaceSessionOfShop() {
         SessionId old = shop.id();
         group.end(old);
-        group.news().sessionEnded(old);
+        group.groupListener().sessionEnded(old);
         await().until(() -> !shop.id().equals(old));
     }
 

@@ -151,7 +151,7 @@ class SessionsTest {
     void aNewLeaderHearsAHeartbeatAtOnce() throws Exception {
         open(Duration.ofHours(1));
         group.awaitHeartbeatsInAll(1); // the one of the opening; the next is due in twelve minutes
-        group.news().leaderFound();
+        group.groupListener().leaderFound();
         group.awaitHeartbeatsInAll(2);
     }
 
@@ -193,8 +193,8 @@ class SessionsTest {
         sessions.onAgentWanted(resources -> heard.add("wanted " + resources));
         sessions.onReplaced(() -> heard.add("replaced"));
         group.end(old);
-        group.news().sessionEnded(old);
-        group.news().agentWanted(List.of(ORDERS));
+        group.groupListener().sessionEnded(old);
+        group.groupListener().agentWanted(List.of(ORDERS));
         Awaitility.await().until(() -> heard.contains("replaced"));
 
         assertThat(heard).contains("wanted [orders]");
@@ -207,7 +207,7 @@ class SessionsTest {
         SessionId old = sessions.id();
         begin(sessions).close();
         group.end(old);
-        group.news().sessionEnded(old);
+        group.groupListener().sessionEnded(old);
         TransactionSlot after = begin(sessions);
 
         assertThat(sessions.succession().find(old)).isNull();
@@ -220,7 +220,7 @@ class SessionsTest {
         TransactionSlot before = begin(sessions);
         SessionId old = sessions.id();
         group.end(old);
-        group.news().sessionEnded(old);
+        group.groupListener().sessionEnded(old);
         begin(sessions);
         assertThat(sessions.succession().find(old)).isNotNull();
         before.close();
@@ -234,7 +234,7 @@ class SessionsTest {
         SessionId old = sessions.id();
         group.next(Command.OpenSession.class, Fate.NOT_DONE, 3);
         group.end(old);
-        group.news().sessionEnded(old);
+        group.groupListener().sessionEnded(old);
 
         assertThat(begin(sessions).gtrid().session()).isNotEqualTo(old);
         assertThat(group.sessions()).hasSize(1);
@@ -247,7 +247,7 @@ class SessionsTest {
         opened.add(sessions);
         group.next(Command.OpenSession.class, Fate.NOT_DONE, Integer.MAX_VALUE);
         group.end(sessions.id());
-        group.news().sessionEnded(sessions.id());
+        group.groupListener().sessionEnded(sessions.id());
 
         assertThatThrownBy(() -> begin(sessions))
                 .isInstanceOf(SessionException.class)

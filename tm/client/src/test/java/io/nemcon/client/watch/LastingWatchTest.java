@@ -47,7 +47,8 @@ class LastingWatchTest {
                 host.timer("test"),
                 group,
                 Topics.services(""),
-                news -> told.add((news.fresh() ? "state " : "") + news.changes().size()));
+                event -> told.add(
+                        (event.fresh() ? "state " : "") + event.changes().size()));
         pass(Duration.ofMillis(1));
     }
 
@@ -60,7 +61,7 @@ class LastingWatchTest {
         host.pass(time.toNanos());
     }
 
-    private static WatchNews news(boolean fresh, boolean complete, long index, int changes) {
+    private static WatchNews event(boolean fresh, boolean complete, long index, int changes) {
         List<Change> some = new ArrayList<>();
         for (int i = 0; i < changes; i++) {
             some.add(new Change.InstanceRemoved(
@@ -71,9 +72,9 @@ class LastingWatchTest {
 
     @Test
     void aNodeThatFallsSilentIsLeftForAnotherFromTheSamePoint() {
-        asked.get(0).listener().told(news(true, true, 10, 3));
+        asked.get(0).listener().told(event(true, true, 10, 3));
         pass(Duration.ofSeconds(4));
-        asked.get(0).listener().told(news(false, true, 12, 0));
+        asked.get(0).listener().told(event(false, true, 12, 0));
         pass(Duration.ofSeconds(4));
         assertThat(asked).as("a sign of life is enough").hasSize(1);
         assertThat(Duration.ofNanos(watch.ageNanos())).isEqualTo(Duration.ofSeconds(4));
@@ -82,39 +83,39 @@ class LastingWatchTest {
         assertThat(asked).hasSize(2);
         assertThat(asked.get(1).from()).isEqualTo(new WatchPoint(7, 12));
         assertThat(closed).isEqualTo(1);
-        asked.get(0).listener().told(news(false, true, 13, 1)); // it comes back, too late
-        asked.get(1).listener().told(news(false, true, 13, 1));
+        asked.get(0).listener().told(event(false, true, 13, 1)); // it comes back, too late
+        asked.get(1).listener().told(event(false, true, 13, 1));
         assertThat(told).containsExactly("state 3", "1");
     }
 
     @Test
     void whatWasToldInPartDoesNotCount() {
-        asked.get(0).listener().told(news(true, true, 10, 0));
-        asked.get(0).listener().told(news(false, false, 11, 5));
+        asked.get(0).listener().told(event(true, true, 10, 0));
+        asked.get(0).listener().told(event(false, false, 11, 5));
         asked.get(0).listener().lost("its node died", false);
         pass(Duration.ofSeconds(1));
         assertThat(asked.get(1).from()).isEqualTo(new WatchPoint(7, 10));
-        asked.get(1).listener().told(news(false, false, 11, 5));
-        asked.get(1).listener().told(news(false, true, 11, 2));
+        asked.get(1).listener().told(event(false, false, 11, 5));
+        asked.get(1).listener().told(event(false, true, 11, 2));
         assertThat(told).containsExactly("state 0", "7");
     }
 
     @Test
     void whoLostSomethingIsToldTheStateAnew() {
-        asked.get(0).listener().told(news(true, true, 10, 3));
+        asked.get(0).listener().told(event(true, true, 10, 3));
         watch.beginAnew();
-        asked.get(0).listener().told(news(false, true, 11, 1));
+        asked.get(0).listener().told(event(false, true, 11, 1));
         pass(Duration.ofMillis(1));
         assertThat(closed).isEqualTo(1);
         assertThat(asked).hasSize(2);
         assertThat(asked.get(1).from()).isEqualTo(WatchPoint.NOWHERE);
-        asked.get(1).listener().told(news(true, true, 11, 4));
+        asked.get(1).listener().told(event(true, true, 11, 4));
         assertThat(told).containsExactly("state 3", "state 4");
     }
 
     @Test
     void anewWhileTheNextAttemptIsOnItsWayMakesNoSecondOne() {
-        asked.get(0).listener().told(news(true, true, 10, 3));
+        asked.get(0).listener().told(event(true, true, 10, 3));
         asked.get(0).listener().lost("its node died", false);
         watch.beginAnew();
         pass(Duration.ofSeconds(1));
@@ -125,7 +126,7 @@ class LastingWatchTest {
     @Test
     void aClosedOneIsAskedForNoMore() {
         watch.close();
-        asked.get(0).listener().told(news(true, true, 10, 3));
+        asked.get(0).listener().told(event(true, true, 10, 3));
         asked.get(0).listener().lost("its node died", false);
         pass(Duration.ofMinutes(1));
         assertThat(asked).hasSize(1);

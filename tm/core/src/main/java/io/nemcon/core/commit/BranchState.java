@@ -49,7 +49,7 @@ final class BranchState {
     }
 
     /** Takes the answer to phase two, or to a rollback. */
-    void ended(Ended how, Decision decision, String inWords) {
+    void ended(Ended how, Decision decision, String description) {
         if (how.is(decision)) {
             state = State.ENDED;
         } else if (how == Ended.UNSETTLED) {
@@ -57,7 +57,7 @@ final class BranchState {
             state = wasPrepared ? State.UNSETTLED : State.ENDED;
         } else {
             state = how == Ended.MIXED ? State.MIXED : State.AGAINST_DECISION;
-            against = inWords;
+            against = description;
         }
     }
 

@@ -194,25 +194,25 @@ public final class CommitProtocol implements Step.Answers {
     }
 
     /** Begins the rollback, asked for by the application or by a timeout, of work that was never prepared. */
-    public List<Step> rollback(List<Participant> participants, Reason cause, String inWords) {
+    public List<Step> rollback(List<Participant> participants, Reason cause, String description) {
         begin(participants);
-        return rollBackLocally(cause, inWords);
+        return rollBackLocally(cause, description);
     }
 
     /** Says that the deadline has passed. Failures count as timeouts from now on; if all agree, it still commits. */
     @Override
-    public void timeUp(String inWords) {
-        verdict.timeUp(inWords);
+    public void timeUp(String description) {
+        verdict.timeUp(description);
     }
 
     /** Takes a vote: YES if it wrote, and is open as before; NO or null if it is broken, and was never prepared. */
-    public List<Step> readOnlyAnswered(int number, @Nullable Vote vote, String inWords) {
+    public List<Step> readOnlyAnswered(int number, @Nullable Vote vote, String description) {
         require(Phase.CHECKING);
         BranchState branch = branches.answered(number);
         if (vote == Vote.READ_ONLY) {
             branch.state = State.READ_ONLY;
         } else if (vote != Vote.YES) {
-            verdict.noteNo(Reason.VOTED_NO, inWords);
+            verdict.noteNo(Reason.VOTED_NO, description);
         }
         if (isOneAsked()) {
             return List.of();
@@ -234,19 +234,19 @@ public final class CommitProtocol implements Step.Answers {
     }
 
     @Override
-    public List<Step> notAnnounced(Reason cause, String inWords) {
+    public List<Step> notAnnounced(Reason cause, String description) {
         require(Phase.ANNOUNCING);
-        return rollBackLocally(verdict.isTimeUp() ? Reason.TIMEOUT : cause, inWords);
+        return rollBackLocally(verdict.isTimeUp() ? Reason.TIMEOUT : cause, description);
     }
 
     @Override
-    public List<Step> prepareAnswered(int number, @Nullable Vote vote, Witness witness, String inWords) {
+    public List<Step> prepareAnswered(int number, @Nullable Vote vote, Witness witness, String description) {
         require(Phase.PREPARING);
         BranchState branch = branches.answered(number);
         if (vote == null) {
             branch.state = State.UNANSWERED;
             branch.wasPrepared = true;
-            verdict.noteNo(Reason.PREPARE_UNANSWERED, inWords);
+            verdict.noteNo(Reason.PREPARE_UNANSWERED, description);
         } else {
             switch (vote) {
                 case YES -> {
@@ -257,7 +257,7 @@ public final class CommitProtocol implements Step.Answers {
                 case READ_ONLY -> branch.state = State.READ_ONLY;
                 case NO -> {
                     branch.state = State.ENDED;
-                    verdict.noteNo(Reason.VOTED_NO, inWords);
+                    verdict.noteNo(Reason.VOTED_NO, description);
                 }
             }
         }
@@ -286,7 +286,7 @@ public final class CommitProtocol implements Step.Answers {
     }
 
     /** Takes the end of the decider's commit, which decides. */
-    public List<Step> decidedThere(int number, Ended ended, String inWords) {
+    public List<Step> decidedThere(int number, Ended ended, String description) {
         require(Phase.DECIDING_THERE);
         BranchState branch = branches.answered(number);
         return switch (ended) {
@@ -297,18 +297,18 @@ public final class CommitProtocol implements Step.Answers {
             }
             case ROLLED_BACK, HEURISTIC_ROLLBACK, LOST -> {
                 branch.state = State.ENDED;
-                yield rollBackLocally(Reason.VOTED_NO, inWords);
+                yield rollBackLocally(Reason.VOTED_NO, description);
             }
-            case MIXED, UNSETTLED -> leaveToTheAgents(inWords);
+            case MIXED, UNSETTLED -> leaveToTheAgents(description);
         };
     }
 
     /** Leaves all to the agents, which ask the decider later. Neither connections nor the application wait for that. */
-    private List<Step> leaveToTheAgents(String inWords) {
+    private List<Step> leaveToTheAgents(String description) {
         become(Phase.DONE);
         List<Step> steps = new ArrayList<>();
         steps.add(new Step.LeaveToTheAgents(decision(Decision.ABORT, Reason.PREPARE_UNANSWERED, List.of())));
-        verdict.tell(steps, new Told(Told.Kind.UNKNOWN, Reason.NONE, inWords));
+        verdict.tell(steps, new Told(Told.Kind.UNKNOWN, Reason.NONE, description));
         return steps;
     }
 
@@ -318,14 +318,15 @@ public final class CommitProtocol implements Step.Answers {
     }
 
     /** Takes the end of the only branch's one-phase commit. */
-    public List<Step> onePhaseEnded(Ended ended, String inWords) {
+    public List<Step> onePhaseEnded(Ended ended, String description) {
         require(Phase.ONE_PHASE);
         return switch (ended) {
             case COMMITTED -> finish(Told.COMMITTED);
-            case ROLLED_BACK, LOST -> finish(verdict.seen(new Told(Told.Kind.ROLLED_BACK, Reason.VOTED_NO, inWords)));
-            case HEURISTIC_ROLLBACK -> finish(new Told(Told.Kind.HEURISTIC_ROLLBACK, Reason.NONE, inWords));
-            case MIXED -> finish(new Told(Told.Kind.MIXED, Reason.NONE, inWords));
-            case UNSETTLED -> finish(new Told(Told.Kind.UNKNOWN, Reason.NONE, inWords));
+            case ROLLED_BACK, LOST ->
+                finish(verdict.seen(new Told(Told.Kind.ROLLED_BACK, Reason.VOTED_NO, description)));
+            case HEURISTIC_ROLLBACK -> finish(new Told(Told.Kind.HEURISTIC_ROLLBACK, Reason.NONE, description));
+            case MIXED -> finish(new Told(Told.Kind.MIXED, Reason.NONE, description));
+            case UNSETTLED -> finish(new Told(Told.Kind.UNKNOWN, Reason.NONE, description));
         };
     }
 
@@ -356,10 +357,10 @@ public final class CommitProtocol implements Step.Answers {
     }
 
     /** Takes the refusal of DECIDE(COMMIT) because of a limit: nothing is decided. */
-    public List<Step> decideRefused(String inWords) {
+    public List<Step> decideRefused(String description) {
         require(Phase.DECIDING);
-        Invariant.check(!verdict.hasFailed(), "tx %s: DECIDE(ABORT) was refused: %s", gtrid, inWords);
-        verdict.noteFailure(Reason.LIMIT_REACHED, inWords);
+        Invariant.check(!verdict.hasFailed(), "tx %s: DECIDE(ABORT) was refused: %s", gtrid, description);
+        verdict.noteFailure(Reason.LIMIT_REACHED, description);
         return decide(Decision.ABORT);
     }
 
@@ -383,17 +384,17 @@ public final class CommitProtocol implements Step.Answers {
     }
 
     @Override
-    public void partCommitted(int number, String inWords) {
-        branches.require(number).partCommitted = inWords;
+    public void partCommitted(int number, String description) {
+        branches.require(number).partCommitted = description;
     }
 
     @Override
-    public List<Step> branchEnded(int number, Ended ended, String inWords) {
+    public List<Step> branchEnded(int number, Ended ended, String description) {
         if (phase != Phase.ROLLING_BACK && phase != Phase.COMMITTING && phase != Phase.ABORTING) {
             throw new IllegalStateException("tx " + gtrid + " is " + phase + ", no branch is about to end");
         }
         BranchState branch = branches.answered(number);
-        branch.ended(ended, phase == Phase.COMMITTING ? Decision.COMMIT : Decision.ABORT, inWords);
+        branch.ended(ended, phase == Phase.COMMITTING ? Decision.COMMIT : Decision.ABORT, description);
         if (isOneAsked()) {
             return List.of();
         }
@@ -436,8 +437,8 @@ public final class CommitProtocol implements Step.Answers {
         return steps.isEmpty() ? phaseTwoEnded() : steps;
     }
 
-    private List<Step> rollBackLocally(Reason cause, String inWords) {
-        verdict.noteFailure(cause, inWords);
+    private List<Step> rollBackLocally(Reason cause, String description) {
+        verdict.noteFailure(cause, description);
         become(Phase.ROLLING_BACK);
         List<Step> steps = branches.ask(
                 branch -> branch.state == State.OPEN || branch.state == State.PREPARED, Step.Rollback::new);

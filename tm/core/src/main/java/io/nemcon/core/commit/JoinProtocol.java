@@ -111,19 +111,19 @@ public final class JoinProtocol implements Step.Answers {
     }
 
     @Override
-    public List<Step> notAnnounced(Reason cause, String inWords) {
+    public List<Step> notAnnounced(Reason cause, String description) {
         require(phase == Phase.ANNOUNCING);
-        return giveUp(inWords);
+        return giveUp(description);
     }
 
     /** Rolls back work that was never prepared, for this reason. */
-    public List<Step> giveUp(List<Participant> participants, String inWords) {
+    public List<Step> giveUp(List<Participant> participants, String description) {
         begin(participants);
-        return giveUp(inWords);
+        return giveUp(description);
     }
 
     @Override
-    public List<Step> prepareAnswered(int number, @Nullable Vote answer, Witness witness, String inWords) {
+    public List<Step> prepareAnswered(int number, @Nullable Vote answer, Witness witness, String description) {
         require(phase == Phase.PREPARING);
         BranchState branch = branches.answered(number);
         if (answer == null) {
@@ -137,7 +137,7 @@ public final class JoinProtocol implements Step.Answers {
             branch.witness = witness;
         }
         if (answer != Vote.YES && answer != Vote.READ_ONLY && why.isEmpty()) {
-            why = inWords;
+            why = description;
         }
         return isOneAsked() ? List.of() : allVotesAreIn();
     }
@@ -159,8 +159,8 @@ public final class JoinProtocol implements Step.Answers {
         return List.of();
     }
 
-    private List<Step> giveUp(String inWords) {
-        why = inWords;
+    private List<Step> giveUp(String description) {
+        why = description;
         phase = Phase.GIVING_UP;
         List<Step> steps = branches.ask(
                 branch -> branch.state == State.OPEN || branch.state == State.PREPARED, Step.Rollback::new);
@@ -195,7 +195,7 @@ public final class JoinProtocol implements Step.Answers {
     }
 
     @Override
-    public List<Step> branchEnded(int number, Ended ended, String inWords) {
+    public List<Step> branchEnded(int number, Ended ended, String description) {
         require(phase == Phase.GIVING_UP || phase == Phase.FINISHING);
         BranchState branch = branches.answered(number);
         branch.state = ended.is(decision)

@@ -116,28 +116,28 @@ public sealed interface Step {
         List<Step> announced();
 
         /** Takes the group's refusal to keep the locks, or its silence: nothing is prepared. */
-        List<Step> notAnnounced(Reason cause, String inWords);
+        List<Step> notAnnounced(Reason cause, String description);
 
         /** Takes a branch's vote. Null stands for no answer: the branch may be prepared, now or later. */
-        List<Step> prepareAnswered(int number, @Nullable Vote vote, Witness witness, String inWords);
+        List<Step> prepareAnswered(int number, @Nullable Vote vote, Witness witness, String description);
 
         /** Says that the deadline has passed. Only the side that answers the application takes note. */
-        default void timeUp(String inWords) {}
+        default void timeUp(String description) {}
 
         /**
          * Notes that a statement had committed a part of the branch's work by itself, which no rollback undoes. Called
          * before the answer to the step that ended the branch. Only the side that answers the application takes note.
          *
-         * @param inWords which branch and which statement
+         * @param description which branch and which statement
          */
-        default void partCommitted(int number, String inWords) {}
+        default void partCommitted(int number, String description) {}
 
         /**
          * Takes the end of a branch in phase two, or of its rollback.
          *
-         * @param inWords the branch and its resource's message, for a person who has to settle it
+         * @param description the branch and its resource's message, for a person who has to settle it
          */
-        List<Step> branchEnded(int number, Ended ended, String inWords);
+        List<Step> branchEnded(int number, Ended ended, String description);
 
         /** Takes the end of a branch about which there is nothing more to say. */
         default List<Step> branchEnded(int number, Ended ended) {

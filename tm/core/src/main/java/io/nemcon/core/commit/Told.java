@@ -5,7 +5,7 @@ import io.nemcon.core.protocol.Reason;
 /**
  * The answer that the application gets to a commit or rollback.
  *
- * @param why in words, for all but COMMITTED
+ * @param why as text, for all but COMMITTED
  */
 public record Told(Kind kind, Reason reason, String why) {
 

@@ -40,23 +40,23 @@ final class Verdict {
     }
 
     /** Says that the deadline has passed: a branch that fails from now on fails because of the timeout. */
-    void timeUp(String inWords) {
-        timeUp = inWords;
+    void timeUp(String description) {
+        timeUp = description;
     }
 
     /** Notes that a branch did not agree. */
-    void noteNo(Reason cause, String inWords) {
+    void noteNo(Reason cause, String description) {
         if (timeUp == null) {
-            noteFailure(cause, inWords);
+            noteFailure(cause, description);
         } else {
-            noteFailure(Reason.TIMEOUT, timeUp + ": " + inWords);
+            noteFailure(Reason.TIMEOUT, timeUp + ": " + description);
         }
     }
 
-    void noteFailure(Reason cause, String inWords) {
+    void noteFailure(Reason cause, String description) {
         if (reason == Reason.NONE) {
             reason = cause;
-            why = inWords;
+            why = description;
         }
     }
 
@@ -83,14 +83,15 @@ final class Verdict {
         if (against + branches.count(State.MIXED) == 0) {
             return committed ? asDecided : unlessInPartCommitted(asDecided);
         }
-        String words = " ended against the decision (decided " + asDecided.kind() + ")" + all(branch -> branch.against);
+        String message =
+                " ended against the decision (decided " + asDecided.kind() + ")" + all(branch -> branch.against);
         if (against + branches.count(State.READ_ONLY) == branches.size()) {
             return new Told(
                     committed ? Told.Kind.HEURISTIC_ROLLBACK : Told.Kind.HEURISTIC_COMMIT,
                     asDecided.reason(),
-                    "every branch" + words);
+                    "every branch" + message);
         }
-        return new Told(Told.Kind.MIXED, asDecided.reason(), "a branch" + words);
+        return new Told(Told.Kind.MIXED, asDecided.reason(), "a branch" + message);
     }
 
     private Told unlessInPartCommitted(Told rolledBack) {

@@ -34,7 +34,7 @@ final class Deadlock {
     /**
      * Result of a search, with its cost.
      *
-     * @param circle the circle of waiting threads, in words; null if there is none
+     * @param circle the circle of waiting threads, as text; null if there is none
      * @param looksMax about how many claims were looked at on each way
      */
     record Finding(@Nullable String circle, int looksMax) {}

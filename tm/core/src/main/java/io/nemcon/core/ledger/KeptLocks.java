@@ -60,7 +60,7 @@ final class KeptLocks {
     }
 
     /**
-     * Takes the news that the transaction was committed by a database.
+     * Takes the notification that the transaction was committed by a database.
      *
      * @param over whether every branch is known to be committed
      * @param left whether branches are known that are not

@@ -19,7 +19,7 @@ import io.nemcon.core.protocol.Result;
  * a session that has ended       any: the instance is the sender's from then on. A suspect one that lived as long as
  *                                its session is brought back by register alone
  * an older session, alive        register alone: a process that was started anew has not waited for its old session
- * a newer session, alive         none; register is refused in words, because two processes use one id
+ * a newer session, alive         none; register is refused with a message, because two processes use one id
  * </pre>
  */
 final class RegistryRunner implements RegistryCommand.Visitor<Result> {

@@ -293,7 +293,7 @@ public sealed interface Answer
     }
 
     /**
-     * What an operator said, and what came of it, in words: so a client can show the deeds of later releases too.
+     * What an operator said, and what came of it, as text: so a client can show the deeds of later releases too.
      *
      * @param lastMs when it was said for the last time, if the same was said again at once
      * @param times how often

@@ -12,7 +12,7 @@ import java.util.List;
  * it is sent again as often as the leader asks.
  *
  * @param branches the prepared branches; for YES alone
- * @param why in words, for NO
+ * @param why as text, for NO
  */
 public record JoinedVote(SessionId session, Gtrid gtrid, Vote vote, List<DecidedBranch> branches, String why) {
 

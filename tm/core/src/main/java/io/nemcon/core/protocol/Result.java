@@ -80,7 +80,7 @@ public sealed interface Result {
     /**
      * The claim would wait for ever, because threads would wait for each other. It is not queued.
      *
-     * @param cycle the circle of waiting threads, in words
+     * @param cycle the circle of waiting threads, as text
      */
     record LockDeadlock(String cycle) implements Result {}
 

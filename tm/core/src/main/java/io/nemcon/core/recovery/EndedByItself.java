@@ -13,14 +13,14 @@ final class EndedByItself {
     private final Listed listed;
     private final Decision decision;
     private final Heuristic how;
-    private final String words;
+    private final String message;
     private long forgetAskedMs = Long.MIN_VALUE;
 
-    EndedByItself(Listed listed, Decision decision, Heuristic how, String words) {
+    EndedByItself(Listed listed, Decision decision, Heuristic how, String message) {
         this.listed = listed;
         this.decision = decision;
         this.how = how;
-        this.words = words;
+        this.message = message;
     }
 
     Listed listed() {
@@ -40,7 +40,7 @@ final class EndedByItself {
     }
 
     String evidence() {
-        return "decided " + decision + ", and the resource had ended it by itself: " + words;
+        return "decided " + decision + ", and the resource had ended it by itself: " + message;
     }
 
     /** Whether the resource should be asked now to forget the branch, for the first time or again. */

@@ -335,12 +335,12 @@ public final class RecoveryProtocol {
     }
 
     /** Takes the answer that the resource had ended the branch by itself before, in the resource's words. */
-    public List<RecoveryStep> endedByItself(RecoveryStep command, Heuristic how, String words) {
+    public List<RecoveryStep> endedByItself(RecoveryStep command, Heuristic how, String message) {
         require(Phase.COMMANDING);
         if (command instanceof RecoveryStep.Commit commit) {
-            note(new EndedByItself(commit.prepared(), Decision.COMMIT, how, words));
+            note(new EndedByItself(commit.prepared(), Decision.COMMIT, how, message));
         } else if (command instanceof RecoveryStep.Rollback rollback) {
-            note(new EndedByItself(rollback.prepared(), Decision.ABORT, how, words));
+            note(new EndedByItself(rollback.prepared(), Decision.ABORT, how, message));
         }
         return nextCommand();
     }
@@ -349,12 +349,12 @@ public final class RecoveryProtocol {
      * Takes the answer that a person has to settle something in the database, in these words, before the branch can be
      * undone. It is tried again in each round.
      */
-    public List<RecoveryStep> notUndone(RecoveryStep.Rollback command, String words) {
+    public List<RecoveryStep> notUndone(RecoveryStep.Rollback command, String message) {
         require(Phase.COMMANDING);
         BranchId branch = command.prepared().known();
         notUndone.add(branch);
         becomesAnothers(branch);
-        reports.incident(IncidentKind.HEURISTIC_COMMIT, branch.toString(), IncidentInfo.NOT_UNDONE + words);
+        reports.incident(IncidentKind.HEURISTIC_COMMIT, branch.toString(), IncidentInfo.NOT_UNDONE + message);
         return nextCommand();
     }
 
@@ -415,18 +415,18 @@ public final class RecoveryProtocol {
         }
     }
 
-    public List<RecoveryStep> witnessAnswered(BranchId branch, Testimony testimony) {
+    public List<RecoveryStep> witnessAnswered(BranchId branch, Testimony status) {
         require(Phase.WITNESS);
         UnfinishedBranch one = open.get(branch);
         if (one != null) {
-            believe(one, testimony);
+            believe(one, status);
         }
         return --waitingFor > 0 ? List.of() : endRound();
     }
 
-    private void believe(UnfinishedBranch one, Testimony testimony) {
+    private void believe(UnfinishedBranch one, Testimony status) {
         boolean commit = one.decision() == Decision.COMMIT;
-        switch (testimony) {
+        switch (status) {
             case COMMITTED -> {
                 if (commit) {
                     reports.finished(one.branch());

@@ -14,13 +14,13 @@ import java.util.Set;
 /** Reports of one round, sent to the group at its end. Not thread-safe. */
 final class RoundReports {
 
-    private final IncidentsTold incidents;
+    private final ReportedIncidents incidents;
     private final Set<BranchId> finished = new LinkedHashSet<>();
     private final List<RecoveryStep> others = new ArrayList<>();
     private long nowMs;
 
     RoundReports(ResourceName resource) {
-        this.incidents = new IncidentsTold(resource);
+        this.incidents = new ReportedIncidents(resource);
     }
 
     void beginRound(long monotonicMs) {

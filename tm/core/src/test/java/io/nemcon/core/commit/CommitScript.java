@@ -43,22 +43,23 @@ final class CommitScript implements Script {
         return out;
     }
 
-    private List<Step> event(StoryLine words) {
-        return switch (words.at(0)) {
-            case "commit" -> commit.commit(take(words.from(1)));
+    private List<Step> event(StoryLine storyLine) {
+        return switch (storyLine.at(0)) {
+            case "commit" -> commit.commit(take(storyLine.from(1)));
             case "rollback" ->
-                commit.rollback(take(words.from(1)), Reason.valueOf(words.option("reason", "APPLICATION")), "as asked");
+                commit.rollback(
+                        take(storyLine.from(1)), Reason.valueOf(storyLine.option("reason", "APPLICATION")), "as asked");
             case "decided" ->
-                commit.decided(Outcome.valueOf(words.at(1)), Reason.valueOf(words.option("reason", "NONE")));
-            case "refused:" -> commit.decideRefused(words.textFrom(1));
+                commit.decided(Outcome.valueOf(storyLine.at(1)), Reason.valueOf(storyLine.option("reason", "NONE")));
+            case "refused:" -> commit.decideRefused(storyLine.textFrom(1));
             case "handed-out" -> said(commit::propagated);
             case "under-a-lock" -> said(() -> commit.guardedBy(List.of(7L)));
             case "locks-are-kept" -> said(commit::locksAreKept);
             case "announced" -> commit.announced();
-            case "not-announced:" -> commit.notAnnounced(Reason.valueOf(words.at(1)), words.textFrom(2));
-            case "time-up:" -> said(() -> commit.timeUp(words.textFrom(1)));
+            case "not-announced:" -> commit.notAnnounced(Reason.valueOf(storyLine.at(1)), storyLine.textFrom(2));
+            case "time-up:" -> said(() -> commit.timeUp(storyLine.textFrom(1)));
             case "time" -> commit.timeOver();
-            default -> answer(words);
+            default -> answer(storyLine);
         };
     }
 
@@ -71,25 +72,25 @@ final class CommitScript implements Script {
      * {@code orders votes YES w1}, {@code orders reads READ_ONLY}, {@code orders one-phase COMMITTED}, {@code orders
      * ends ...}, {@code orders in-part: ...}
      */
-    private List<Step> answer(StoryLine words) {
-        int number = number(words.at(0));
-        String said = words.at(2);
-        return switch (words.at(1)) {
+    private List<Step> answer(StoryLine storyLine) {
+        int number = number(storyLine.at(0));
+        String said = storyLine.at(2);
+        return switch (storyLine.at(1)) {
             case "votes" ->
                 commit.prepareAnswered(
                         number,
                         vote(said),
-                        new Witness(said.equals("YES") ? words.textFrom(3) : ""),
-                        words.textFrom(3));
-            case "reads" -> commit.readOnlyAnswered(number, vote(said), words.textFrom(3));
-            case "one-phase" -> commit.onePhaseEnded(Ended.valueOf(said), words.textFrom(3));
-            case "decides" -> commit.decidedThere(number, Ended.valueOf(said), words.textFrom(3));
-            case "ends" -> commit.branchEnded(number, Ended.valueOf(said), words.textFrom(3));
+                        new Witness(said.equals("YES") ? storyLine.textFrom(3) : ""),
+                        storyLine.textFrom(3));
+            case "reads" -> commit.readOnlyAnswered(number, vote(said), storyLine.textFrom(3));
+            case "one-phase" -> commit.onePhaseEnded(Ended.valueOf(said), storyLine.textFrom(3));
+            case "decides" -> commit.decidedThere(number, Ended.valueOf(said), storyLine.textFrom(3));
+            case "ends" -> commit.branchEnded(number, Ended.valueOf(said), storyLine.textFrom(3));
             case "in-part:" -> {
-                commit.partCommitted(number, words.textFrom(2));
+                commit.partCommitted(number, storyLine.textFrom(2));
                 yield List.of();
             }
-            default -> throw words.unknown();
+            default -> throw storyLine.unknown();
         };
     }
 
@@ -158,19 +159,19 @@ final class CommitScript implements Script {
             return "decide by committing " + name(one.number());
         } else if (step instanceof Step.CarriedOut done) {
             return "what " + name(done.decider()) + " decided is carried out"
-                    + (done.left().isEmpty() ? "" : " but for " + words(done.left()));
+                    + (done.left().isEmpty() ? "" : " but for " + message(done.left()));
         } else if (step instanceof Step.LeaveToTheAgents leave) {
-            return "leave to the agents " + words(leave.command().branches());
+            return "leave to the agents " + message(leave.command().branches());
         } else if (step instanceof Step.Decide decide) {
             return "DECIDE " + decide.command().decision()
                     + reason(decide.command().reason()) + ": "
                     + decide.command().branches().stream()
-                            .map(CommitScript::words)
+                            .map(CommitScript::message)
                             .collect(Collectors.joining(", "));
         } else if (step instanceof Step.Announce announce) {
             return "ANNOUNCE "
                     + announce.command().branches().stream()
-                            .map(CommitScript::words)
+                            .map(CommitScript::message)
                             .collect(Collectors.joining(", "));
         } else if (step instanceof Step.ReportFinished report) {
             return "report finished: "
@@ -185,11 +186,11 @@ final class CommitScript implements Script {
         throw new IllegalArgumentException("no words for " + step);
     }
 
-    private static String words(List<DecidedBranch> branches) {
-        return branches.stream().map(CommitScript::words).collect(Collectors.joining(", "));
+    private static String message(List<DecidedBranch> branches) {
+        return branches.stream().map(CommitScript::message).collect(Collectors.joining(", "));
     }
 
-    private static String words(DecidedBranch branch) {
+    private static String message(DecidedBranch branch) {
         return branch.resource()
                 + (branch.witness().isPresent() ? " " + branch.witness().evidence() : "");
     }

@@ -50,7 +50,7 @@ final class LedgerLines {
         } else if (result instanceof Result.Duplicate) {
             return "dropped: a repeat of what was acknowledged";
         } else if (result instanceof Result.Refused refused) {
-            return "refused: " + cast.inWords(refused.why());
+            return "refused: " + cast.describe(refused.why());
         }
         return new LockLines(cast).result(result);
     }
@@ -65,10 +65,10 @@ final class LedgerLines {
         } else if (effect instanceof Effect.SessionEnded ended) {
             return "-> " + cast.name(ended.session()) + " has ended: " + ended.reason();
         } else if (effect instanceof Effect.AgentWanted wanted) {
-            return "-> " + cast.name(wanted.agent()) + " is wanted for " + words(wanted.resources());
+            return "-> " + cast.name(wanted.agent()) + " is wanted for " + message(wanted.resources());
         } else if (effect instanceof Effect.JoinedDecided decided) {
             return "-> " + agents(decided.joins()) + " hear that "
-                    + cast.inWords(decided.gtrid().toString()) + " is " + outcome(decided.outcome(), decided.reason());
+                    + cast.describe(decided.gtrid().toString()) + " is " + outcome(decided.outcome(), decided.reason());
         } else if (effect instanceof Effect.Changed changed) {
             return "-> watchers hear that " + change(changed.change());
         } else if (effect instanceof Effect.IncidentOpened opened) {
@@ -77,7 +77,7 @@ final class LedgerLines {
             return "-> settled: " + incident(closed.incident());
         } else if (effect instanceof Effect.TransactionResolved resolved) {
             return "-> " + resolved.who() + " decided " + resolved.decision() + " for "
-                    + cast.inWords(resolved.gtrid().toString()) + at(resolved.branches()) + ": " + resolved.why();
+                    + cast.describe(resolved.gtrid().toString()) + at(resolved.branches()) + ": " + resolved.why();
         }
         if (effect instanceof Effect.ResourceRemoved removed) {
             return "-> " + removed.who() + " removed " + removed.resource() + " with " + removed.branches()
@@ -106,13 +106,13 @@ final class LedgerLines {
                 + (registered.suspect() ? " and suspect" : "") + ", of " + cast.name(registered.session());
     }
 
-    private static String words(List<ResourceName> names) {
+    private static String message(List<ResourceName> names) {
         return names.stream().map(ResourceName::value).collect(Collectors.joining(", "));
     }
 
     private String incident(Answer.IncidentInfo incident) {
         Answer.Closing closing = incident.closing();
-        return incident.kind() + " of " + incident.resource() + ", " + cast.inWords(incident.branch()) + ": "
+        return incident.kind() + " of " + incident.resource() + ", " + cast.describe(incident.branch()) + ": "
                 + incident.evidence()
                 + (incident.reports() > 1 ? " (" + incident.reports() + " reports)" : "")
                 + (closing == null ? "" : "; closed by " + closing.who() + ": " + closing.why());
@@ -127,10 +127,10 @@ final class LedgerLines {
     }
 
     private String transaction(Answer.TransactionInfo info) {
-        return cast.inWords(info.gtrid().toString()) + " " + outcome(info.outcome(), info.reason())
+        return cast.describe(info.gtrid().toString()) + " " + outcome(info.outcome(), info.reason())
                 + (info.owner().isEmpty() ? ", owner unknown" : ", owner " + info.owner())
                 + (info.ownerAlive() ? " alive" : "") + ", " + info.unfinished() + " of " + info.branches() + " left"
-                + (info.resources().isEmpty() ? "" : " at " + words(info.resources()));
+                + (info.resources().isEmpty() ? "" : " at " + message(info.resources()));
     }
 
     private List<String> detail(Answer.TransactionDetail detail) {
@@ -166,7 +166,7 @@ final class LedgerLines {
         List<String> lines = new ArrayList<>();
         if (answer instanceof Answer.Outcomes outcomes) {
             outcomes.outcomes()
-                    .forEach(one -> lines.add(cast.inWords(one.gtrid().toString()) + " "
+                    .forEach(one -> lines.add(cast.describe(one.gtrid().toString()) + " "
                             + outcome(one.outcome(), one.reason()) + owner(one.ownerAlive())));
         } else if (answer instanceof Answer.Sessions sessions) {
             sessions.sessions()
@@ -200,13 +200,13 @@ final class LedgerLines {
             instances.instances().forEach(one -> lines.add(instance(one)));
             lines.add(instances.instances().size() + " instances");
         } else if (answer instanceof Answer.Deciders deciders) {
-            lines.add("decided in " + words(deciders.resources())
-                    + (deciders.silent().isEmpty() ? "" : ", no word yet from " + words(deciders.silent())));
+            lines.add("decided in " + message(deciders.resources())
+                    + (deciders.silent().isEmpty() ? "" : ", no word yet from " + message(deciders.silent())));
         } else if (answer instanceof Answer.Rehearsed rehearsed) {
             lines.add(
                     rehearsed.refusal().isEmpty()
                             ? "would be done"
-                            : "would be refused: " + cast.inWords(rehearsed.refusal()));
+                            : "would be refused: " + cast.describe(rehearsed.refusal()));
         } else if (answer instanceof Answer.Status status) {
             lines.add("term " + status.term() + ", " + status.sessionsAlive() + " sessions alive, "
                     + status.transactionsUnfinished() + " transactions unfinished, " + status.committed()

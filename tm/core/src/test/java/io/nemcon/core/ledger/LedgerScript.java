@@ -27,7 +27,7 @@ final class LedgerScript implements Script {
     private record Logged(long index, long term, byte[] bytes) {}
 
     private final StoryNames cast = new StoryNames();
-    private final LedgerWords words = new LedgerWords(cast);
+    private final LedgerStoryCommands words = new LedgerStoryCommands(cast);
     private final LedgerLines lines = new LedgerLines(cast);
     private final List<Logged> log = new ArrayList<>();
     private Ledger ledger = new Ledger();

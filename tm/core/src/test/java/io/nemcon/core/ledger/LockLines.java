@@ -25,7 +25,7 @@ final class LockLines {
         } else if (result instanceof Result.LockTaken) {
             return "taken";
         } else if (result instanceof Result.LockDeadlock deadlock) {
-            return "deadlock: " + cast.inWords(deadlock.cycle());
+            return "deadlock: " + cast.describe(deadlock.cycle());
         }
         throw new IllegalArgumentException("no words for " + result);
     }

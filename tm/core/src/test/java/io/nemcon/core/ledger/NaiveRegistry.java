@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The registry as {@link RegistryRunner} and {@link Expiry} say it in words, by looking through one list. */
+/** The registry as {@link RegistryRunner} and {@link Expiry} say it as text, by looking through one list. */
 final class NaiveRegistry {
 
     /** An instance that is there. */

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class OperatorPagesTest {
 
     private final StoryNames cast = new StoryNames();
-    private final LedgerWords words = new LedgerWords(cast);
+    private final LedgerStoryCommands words = new LedgerStoryCommands(cast);
     private final Ledger ledger = new Ledger();
 
     @BeforeEach
@@ -167,7 +167,7 @@ class OperatorPagesTest {
         Query.Search search = new Query.Search(0, 10, outcome, owner, resource);
         return ((Answer.Transactions) ledger.answer(search))
                 .transactions().stream()
-                        .map(row -> cast.inWords(row.gtrid().toString()))
+                        .map(row -> cast.describe(row.gtrid().toString()))
                         .toList();
     }
 

@@ -114,7 +114,7 @@ class StateHashTest {
 
     private static long hashAfter(String last) {
         StoryNames cast = new StoryNames();
-        LedgerWords words = new LedgerWords(cast);
+        LedgerStoryCommands words = new LedgerStoryCommands(cast);
         Ledger ledger = new Ledger();
         ledger.apply(1, 1, new Entry(1, List.of(new Command.FormGroup(StoryNames.GROUP, StoryNames.INCARNATION))));
         for (String line : BEFORE) {
@@ -124,7 +124,7 @@ class StateHashTest {
         return ledger.hash();
     }
 
-    private static void apply(Ledger ledger, LedgerWords words, StoryNames cast, String line) {
+    private static void apply(Ledger ledger, LedgerStoryCommands words, StoryNames cast, String line) {
         StoryLine said = new StoryLine(line);
         Command command = words.command(said, ledger);
         ledger.apply(ledger.index() + 1, 1, new Entry(ledger.index(), List.of(command)));

@@ -86,7 +86,7 @@ final class StoryNames {
     }
 
     String name(BranchId branch, ResourceName resource) {
-        return inWords(branch.gtrid().toString()) + "/" + resource + "#" + branch.number();
+        return describe(branch.gtrid().toString()) + "/" + resource + "#" + branch.number();
     }
 
     /** {@code orders,stock:w731,audit#7}: a resource, its number (else its place in the list), its witness. */
@@ -104,14 +104,14 @@ final class StoryNames {
     }
 
     /** The text with the names of the story in place of ids. */
-    String inWords(String text) {
-        String words = text;
+    String describe(String text) {
+        String message = text;
         for (Map.Entry<String, String> entry : spoken.entrySet()) {
-            words = words.replace(entry.getKey(), entry.getValue());
+            message = message.replace(entry.getKey(), entry.getValue());
         }
         for (Map.Entry<String, SessionId> entry : sessions.entrySet()) {
-            words = words.replaceAll("\\b" + entry.getValue() + "\\b", entry.getKey());
+            message = message.replaceAll("\\b" + entry.getValue() + "\\b", entry.getKey());
         }
-        return words;
+        return message;
     }
 }

@@ -32,18 +32,18 @@ class CodecTest {
     private record Codec<T>(
             String name,
             int kinds,
-            Function<RandomWords, T> any,
+            Function<RandomMessages, T> any,
             Function<T, byte[]> encode,
             Function<byte[], T> decode) {}
 
     private static final List<Codec<?>> CODECS = List.of(
-            new Codec<>("command", 12, RandomWords::command, CommandCodec::encode, CommandCodec::decode),
+            new Codec<>("command", 12, RandomMessages::command, CommandCodec::encode, CommandCodec::decode),
             new Codec<>("entry", 1, CodecTest::entry, EntryCodec::encode, EntryCodec::decode),
-            new Codec<>("vote", 1, RandomWords::vote, JoinedVote::toBytes, JoinedVote::fromBytes),
-            new Codec<>("result", 18, RandomWords::result, ResultCodec::encode, ResultCodec::decode),
-            new Codec<>("query", 25, RandomWords::query, QueryCodec::encode, QueryCodec::decode),
-            new Codec<>("answer", 18, RandomWords::answer, AnswerCodec::encode, AnswerCodec::decode),
-            new Codec<>("change", 3, RandomWords::change, CodecTest::encodeChange, CodecTest::decodeChange));
+            new Codec<>("vote", 1, RandomMessages::vote, JoinedVote::toBytes, JoinedVote::fromBytes),
+            new Codec<>("result", 18, RandomMessages::result, ResultCodec::encode, ResultCodec::decode),
+            new Codec<>("query", 25, RandomMessages::query, QueryCodec::encode, QueryCodec::decode),
+            new Codec<>("answer", 18, RandomMessages::answer, AnswerCodec::encode, AnswerCodec::decode),
+            new Codec<>("change", 3, RandomMessages::change, CodecTest::encodeChange, CodecTest::decodeChange));
 
     private static byte[] encodeChange(Change change) {
         ByteWriter out = new ByteWriter();
@@ -63,7 +63,7 @@ class CodecTest {
         }
     }
 
-    private static Entry entry(RandomWords words) {
+    private static Entry entry(RandomMessages words) {
         return new Entry(
                 words.session().index(),
                 Stream.generate(words::command)
@@ -79,7 +79,7 @@ class CodecTest {
     private static <T> void readBack(Codec<T> codec) {
         TreeSet<String> kinds = new TreeSet<>();
         Seeds.each(5, seed -> {
-            RandomWords words = new RandomWords(seed);
+            RandomMessages words = new RandomMessages(seed);
             for (int i = 0; i < 200; i++) {
                 T original = codec.any.apply(words);
                 kinds.add(original.getClass().getSimpleName());
@@ -100,7 +100,7 @@ class CodecTest {
     /** A flipped bit may give another word; it must never give another exception or ask for much memory. */
     private static <T> void refuseDamage(Codec<T> codec) {
         Seeds.each(2, seed -> {
-            RandomWords words = new RandomWords(seed);
+            RandomMessages words = new RandomMessages(seed);
             Random random = new Random(seed);
             for (int i = 0; i < 60; i++) {
                 byte[] good = codec.encode.apply(codec.any.apply(words));
@@ -231,7 +231,7 @@ class CodecTest {
     /** Tags and ordinals are in logs and snapshots on disks: they stay what they are. */
     @Test
     void tagsAndOrdinalsStayWhatTheyAre() {
-        RandomWords words = new RandomWords(1);
+        RandomMessages words = new RandomMessages(1);
         TreeSet<Integer> tags = new TreeSet<>();
         IntStream.range(0, 2_000).forEach(i -> tags.add((int) CommandCodec.encode(words.command())[0]));
         assertThat(tags)

@@ -55,14 +55,14 @@ final class RecoveryScript implements Script {
         return out;
     }
 
-    private List<RecoveryStep> event(StoryLine words) {
-        return switch (words.at(0)) {
+    private List<RecoveryStep> event(StoryLine storyLine) {
+        return switch (storyLine.at(0)) {
             case "no-witness" -> {
                 recovery = new RecoveryProtocol(GROUP, ORDERS, false, RecoverySettings.DEFAULTS);
                 yield List.of();
             }
             case "time" -> {
-                nowMs += StoryLine.milliseconds(words.at(1));
+                nowMs += StoryLine.milliseconds(storyLine.at(1));
                 yield List.of();
             }
             case "begin" -> recovery.begin(nowMs);
@@ -70,16 +70,18 @@ final class RecoveryScript implements Script {
                 recovery.abandon();
                 yield List.of();
             }
-            case "unfinished" -> recovery.unfinishedAnswered(unfinished(words));
+            case "unfinished" -> recovery.unfinishedAnswered(unfinished(storyLine));
             case "prepared" ->
-                recovery.preparedListed(words.from(1).stream().map(this::listed).toList());
+                recovery.preparedListed(
+                        storyLine.from(1).stream().map(this::listed).toList());
             case "outcomes" ->
                 recovery.outcomesAnswered(
-                        words.from(1).stream().map(this::outcome).toList());
+                        storyLine.from(1).stream().map(this::outcome).toList());
             case "settled" ->
-                recovery.settled(words.from(1).stream().map(Outcome::valueOf).toList());
-            case "witness" -> recovery.witnessAnswered(branch(words.at(1)), Testimony.valueOf(words.at(2)));
-            default -> commanded(words);
+                recovery.settled(
+                        storyLine.from(1).stream().map(Outcome::valueOf).toList());
+            case "witness" -> recovery.witnessAnswered(branch(storyLine.at(1)), Testimony.valueOf(storyLine.at(2)));
+            default -> commanded(storyLine);
         };
     }
 
@@ -87,27 +89,27 @@ final class RecoveryScript implements Script {
      * {@code t1 was-committed}, {@code t1 was-rolled-back} or {@code t1 failed}; {@code t1 had-ended COMMITTED
      * rollback} where it was to be rolled back.
      */
-    private List<RecoveryStep> commanded(StoryLine words) {
-        Listed prepared = seen.get(words.at(0));
-        if (words.at(1).equals("had-ended")) {
-            RecoveryStep step = words.at(3).equals("rollback")
+    private List<RecoveryStep> commanded(StoryLine storyLine) {
+        Listed prepared = seen.get(storyLine.at(0));
+        if (storyLine.at(1).equals("had-ended")) {
+            RecoveryStep step = storyLine.at(3).equals("rollback")
                     ? new RecoveryStep.Rollback(prepared)
                     : new RecoveryStep.Commit(prepared);
-            return recovery.endedByItself(step, Heuristic.valueOf(words.at(2)), "heuristic");
+            return recovery.endedByItself(step, Heuristic.valueOf(storyLine.at(2)), "heuristic");
         }
-        if (words.at(1).equals("is-not-undone:")) {
-            return recovery.notUndone(new RecoveryStep.Rollback(prepared), words.textFrom(2));
+        if (storyLine.at(1).equals("is-not-undone:")) {
+            return recovery.notUndone(new RecoveryStep.Rollback(prepared), storyLine.textFrom(2));
         }
-        RecoveryStep command = words.at(1).equals("was-rolled-back")
+        RecoveryStep command = storyLine.at(1).equals("was-rolled-back")
                 ? new RecoveryStep.Rollback(prepared)
                 : new RecoveryStep.Commit(prepared);
-        return recovery.commanded(command, !words.at(1).equals("failed"));
+        return recovery.commanded(command, !storyLine.at(1).equals("failed"));
     }
 
     /** {@code t1:COMMIT:w1:alive:500ms}; all but the decision may be left out. */
-    private Unfinished unfinished(StoryLine words) {
+    private Unfinished unfinished(StoryLine storyLine) {
         List<UnfinishedBranch> branches = new ArrayList<>();
-        for (String item : words.from(1)) {
+        for (String item : storyLine.from(1)) {
             List<String> parts = List.of(item.split(":"));
             BranchId named = branch(parts.get(0));
             seen.putIfAbsent(parts.get(0), new Listed(named, named.toString(), 0));
@@ -127,7 +129,7 @@ final class RecoveryScript implements Script {
                     StoryLine.milliseconds(ago)));
         }
         return new Unfinished(
-                words.number("index", 50), words.option("scan", "no").equals("wanted"), branches);
+                storyLine.number("index", 50), storyLine.option("scan", "no").equals("wanted"), branches);
     }
 
     /** {@code t1:500ms}, {@code t1:500ms:one-phase} or {@code t1:at-work} */
@@ -182,9 +184,9 @@ final class RecoveryScript implements Script {
         } else if (step instanceof RecoveryStep.ListPrepared) {
             return "list what is prepared";
         } else if (step instanceof RecoveryStep.QueryOutcomes query) {
-            return "ask the group about " + words(query.gtrids());
+            return "ask the group about " + message(query.gtrids());
         } else if (step instanceof RecoveryStep.Settle settle) {
-            return "have databases asked about " + words(settle.gtrids());
+            return "have databases asked about " + message(settle.gtrids());
         } else if (step instanceof RecoveryStep.Commit commit) {
             return "commit " + name(commit.prepared().text());
         } else if (step instanceof RecoveryStep.Rollback rollback) {
@@ -192,7 +194,7 @@ final class RecoveryScript implements Script {
         } else if (step instanceof RecoveryStep.AskWitness ask) {
             return "ask witness " + ask.witness().evidence() + " of " + name(ask.branch());
         } else if (step instanceof RecoveryStep.Inquire inquire) {
-            return "have the owner asked about " + words(inquire.gtrids());
+            return "have the owner asked about " + message(inquire.gtrids());
         } else if (step instanceof RecoveryStep.Report report) {
             return report(report.command());
         } else if (step instanceof RecoveryStep.Forget forget) {
@@ -203,7 +205,7 @@ final class RecoveryScript implements Script {
         throw new IllegalArgumentException("no words for " + step);
     }
 
-    private static String words(List<Gtrid> gtrids) {
+    private static String message(List<Gtrid> gtrids) {
         return gtrids.stream().map(gtrid -> "t" + gtrid.sequence()).collect(Collectors.joining(", "));
     }
 

@@ -188,15 +188,15 @@ public final class StandingAgent implements AutoCloseable {
             LOG.info("recovers resource {} at {}", address.name(), address.place());
             return true;
         } catch (ResourceUnreachableException unreachable) {
-            notOpen.put(address.name(), "it can't be opened: " + words(unreachable));
+            notOpen.put(address.name(), "it can't be opened: " + message(unreachable));
             if (attempt % TOLD_EVERY == 0) {
-                LOG.warn("resource {} can't be opened, trying again: {}", address.name(), words(unreachable));
+                LOG.warn("resource {} can't be opened, trying again: {}", address.name(), message(unreachable));
             }
             return false;
         }
     }
 
-    private static String words(ResourceUnreachableException unreachable) {
+    private static String message(ResourceUnreachableException unreachable) {
         Throwable cause = unreachable.getCause();
         return unreachable.getMessage()
                 + (cause == null ? "" : ": " + JdbcPasswords.masked(String.valueOf(cause.getMessage())));

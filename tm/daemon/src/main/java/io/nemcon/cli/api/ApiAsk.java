@@ -116,7 +116,7 @@ final class ApiAsk {
     /** Returns how many rows a page shall have. */
     int limit() {
         long rows = text("limit").isEmpty() ? LIMIT : number("limit");
-        return (int) Math.max(0, Math.min(rows, Query.PAGE_ROWS_MAX + 1L)); // the query refuses both ends, in words
+        return (int) Math.max(0, Math.min(rows, Query.PAGE_ROWS_MAX + 1L)); // the query refuses both ends, as text
     }
 
     boolean isDryRun() {

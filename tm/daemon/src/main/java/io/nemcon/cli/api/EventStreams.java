@@ -86,13 +86,13 @@ final class EventStreams implements AutoCloseable {
             open.add(this);
             watch.wake();
             try {
-                news();
+                events();
                 write("retry: 1000\n\n"); // the page connects again a second after this node is gone
                 long silentMs = 0;
                 while (!closed) {
                     host.sleep(TimeUnit.MILLISECONDS.toNanos(PAUSE_MS));
                     silentMs += PAUSE_MS;
-                    List<Topic> topics = news();
+                    List<Topic> topics = events();
                     if (!topics.isEmpty()) {
                         write("event: changed\ndata: " + json(topics) + "\n\n");
                         silentMs = 0;
@@ -107,7 +107,7 @@ final class EventStreams implements AutoCloseable {
         }
 
         /** Returns what has changed since the last call. */
-        private List<Topic> news() {
+        private List<Topic> events() {
             List<Topic> topics = new ArrayList<>();
             for (Topic topic : Topic.values()) {
                 long count = changes.count(topic);

@@ -122,14 +122,14 @@ final class LogLevels implements AutoCloseable {
      * @param said has names from outside
      */
     private static void set(Logger logger, @Nullable Level level, String said) {
-        String words = ForeignText.shown(said);
+        String message = ForeignText.shown(said);
         boolean heard = LOG.isWarnEnabled();
         if (heard) {
-            LOG.warn("{}", words);
+            LOG.warn("{}", message);
         }
         logger.setLevel(level);
         if (!heard) {
-            LOG.warn("{}", words);
+            LOG.warn("{}", message);
         }
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** The API while nobody asks or listens. */
 class IdleApiTest {
 
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     @Test
     void theConnectionIsClosedWhenNobodyAsksAnyMore() throws Exception {
@@ -40,7 +40,7 @@ class IdleApiTest {
             });
             long beganNs = System.nanoTime();
             while (group.ask(client -> client) == first) {
-                assertThat(System.nanoTime() - beganNs).isLessThan(PATIENCE_NS);
+                assertThat(System.nanoTime() - beganNs).isLessThan(TIMEOUT_NS);
                 Thread.sleep(50);
             }
         }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Answers of a node to those that restart it and send it work. */
 class NodeHealthTest {
 
-    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
 
     @TempDir
     Path folder;
@@ -69,7 +69,7 @@ class NodeHealthTest {
 
             long beganNs = System.nanoTime();
             while (ask(port, "/readyz").statusCode() != 200) {
-                assertThat(System.nanoTime() - beganNs).isLessThan(PATIENCE_NS);
+                assertThat(System.nanoTime() - beganNs).isLessThan(TIMEOUT_NS);
             }
             assertThat(ask(port, "/readyz?verbose").body()).isEqualTo("[+] log\n[+] leader\n[+] caught up\nok\n");
             assertThat(ask(port, "/livez").body()).isEqualTo("ok\n");
@@ -96,14 +96,14 @@ class NodeHealthTest {
             node.start();
             long beganNs = System.nanoTime();
             while (ask(port, "/readyz").statusCode() != 200) {
-                assertThat(System.nanoTime() - beganNs).isLessThan(PATIENCE_NS);
+                assertThat(System.nanoTime() - beganNs).isLessThan(TIMEOUT_NS);
             }
             Files.delete(folder.resolve("snapshots"));
             Files.writeString(folder.resolve("snapshots"), "a file in place of the folder");
 
             node.snapshot();
 
-            assertThat(node.stopped()).failsWithin(Duration.ofNanos(PATIENCE_NS));
+            assertThat(node.stopped()).failsWithin(Duration.ofNanos(TIMEOUT_NS));
             assertThat(node.stopped()).isCompletedExceptionally();
             HttpResponse<String> answer = ask(port, "/livez");
             assertThat(answer.statusCode()).isEqualTo(503);

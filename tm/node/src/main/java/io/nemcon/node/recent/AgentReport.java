@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param redoBehindMs time since everything committed was copied for the redo log; {@link #NONE} if nothing is copied
  * @param committed branches of others that the agent has committed since it was started
  * @param rolledBack branches of others that it has rolled back
- * @param faults what is wrong, in words; empty if all is well
+ * @param faults what is wrong, as text; empty if all is well
  */
 public record AgentReport(
         ResourceName resource,

@@ -68,13 +68,13 @@ public final class WatchCodec {
     }
 
     public static byte[] encode(Told told) {
-        WatchNews news = told.news;
-        ByteWriter out = new ByteWriter(64 + 200 * news.changes().size())
+        WatchNews event = told.news;
+        ByteWriter out = new ByteWriter(64 + 200 * event.changes().size())
                 .writeVar(told.watch)
                 .writeVar(told.part);
-        out.writeByte((news.fresh() ? FRESH : 0) | (news.complete() ? COMPLETE : 0));
-        writePoint(out, news.point()).writeVar(news.changes().size());
-        news.changes().forEach(change -> RegistryCodec.writeChange(out, change));
+        out.writeByte((event.fresh() ? FRESH : 0) | (event.complete() ? COMPLETE : 0));
+        writePoint(out, event.point()).writeVar(event.changes().size());
+        event.changes().forEach(change -> RegistryCodec.writeChange(out, change));
         return out.toByteArray();
     }
 

@@ -126,17 +126,17 @@ class WatchesTest {
         }
 
         @Override
-        public boolean told(WatchNews news) {
+        public boolean told(WatchNews event) {
             if (busy) {
                 return false;
             }
-            if (news.fresh()) {
+            if (event.fresh()) {
                 part.clear();
                 partIsFresh = true;
             }
-            part.addAll(news.changes());
-            if (news.complete()) {
-                count(news.point());
+            part.addAll(event.changes());
+            if (event.complete()) {
+                count(event.point());
             }
             return true;
         }
@@ -210,8 +210,8 @@ class WatchesTest {
         List<WatchNews> toldToFailing = new ArrayList<>();
         node.watches.open("somebody", ALL, WatchPoint.NOWHERE, new WatchListener() {
             @Override
-            public boolean told(WatchNews news) {
-                toldToFailing.add(news);
+            public boolean told(WatchNews event) {
+                toldToFailing.add(event);
                 throw new IllegalStateException("its own fault");
             }
 

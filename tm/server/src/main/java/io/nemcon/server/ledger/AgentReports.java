@@ -24,7 +24,7 @@ final class AgentReports {
     /** Time after which a report tells nothing about the present: the agent is gone, or told another leader. */
     static final long KEPT_MS = 30_000;
 
-    private record Heard(AgentReport report, long atNs, ToldHour hour) {}
+    private record Heard(AgentReport report, long atNs, HourOfReports hour) {}
 
     private final Host host;
     private final Map<ResourceName, Heard> latest = new HashMap<>();
@@ -58,7 +58,7 @@ final class AgentReports {
                             + " is not shown to operators");
         }
         Heard before = latest.get(report.resource());
-        ToldHour hour = before == null ? new ToldHour() : before.hour;
+        HourOfReports hour = before == null ? new HourOfReports() : before.hour;
         hour.add(report, nowNs);
         latest.put(report.resource(), new Heard(report, nowNs, hour));
     }

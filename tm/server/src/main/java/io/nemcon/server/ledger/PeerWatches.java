@@ -35,11 +35,11 @@ final class PeerWatches {
         }
     }
 
-    private boolean push(int method, byte[] news) {
-        return peer.push(LedgerProtocol.SERVICE, method, news);
+    private boolean push(int method, byte[] event) {
+        return peer.push(LedgerProtocol.SERVICE, method, event);
     }
 
-    /** Sends the news of a watch. What the peer's full buffer does not take is sent later. */
+    /** Sends the events of a watch. What the peer's full buffer does not take is sent later. */
     private final class Pushed implements WatchListener {
 
         private final long number;
@@ -52,8 +52,9 @@ final class PeerWatches {
         }
 
         @Override
-        public boolean told(WatchNews news) {
-            boolean taken = push(LedgerProtocol.WATCH_TOLD, WatchCodec.encode(new WatchCodec.Told(number, sent, news)));
+        public boolean told(WatchNews event) {
+            boolean taken =
+                    push(LedgerProtocol.WATCH_TOLD, WatchCodec.encode(new WatchCodec.Told(number, sent, event)));
             sent += taken ? 1 : 0;
             return taken;
         }

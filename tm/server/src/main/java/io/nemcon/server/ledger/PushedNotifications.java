@@ -10,7 +10,10 @@ import io.nemcon.node.LockNews;
 import io.nemcon.wire.WirePeer;
 import java.util.List;
 
-/** Sends news to a connected process. What its full buffer does not take is lost: nobody relies on news. */
+/**
+ * Sends notifications to a connected process. What its full buffer does not take is lost: nobody relies on
+ * notifications.
+ */
 record PushedNotifications(WirePeer peer) implements GroupNews {
 
     @Override
@@ -34,8 +37,8 @@ record PushedNotifications(WirePeer peer) implements GroupNews {
     }
 
     @Override
-    public void lockNews(LockNews news) {
-        push(LedgerProtocol.LOCK_NEWS, LedgerProtocol.encodeLockNews(news));
+    public void lockNews(LockNews event) {
+        push(LedgerProtocol.LOCK_NEWS, LedgerProtocol.encodeLockNews(event));
     }
 
     @Override
@@ -43,7 +46,7 @@ record PushedNotifications(WirePeer peer) implements GroupNews {
         push(LedgerProtocol.SESSION_ENDED, LedgerProtocol.encodeSession(session));
     }
 
-    private void push(int method, byte[] news) {
-        peer.push(LedgerProtocol.SERVICE, method, news);
+    private void push(int method, byte[] event) {
+        peer.push(LedgerProtocol.SERVICE, method, event);
     }
 }

@@ -161,8 +161,8 @@ final class ApplyThread {
     }
 
     /**
-     * Queues work whose amount is limited elsewhere: answers to proposals and reads, and news. Returns false if the
-     * thread has ended.
+     * Queues work whose amount is limited elsewhere: answers to proposals and reads, and notifications. Returns false
+     * if the thread has ended.
      */
     boolean submit(Runnable body) {
         lock.lock();

@@ -104,11 +104,11 @@ final class DataFolder implements AutoCloseable {
     }
 
     private static NodeIdentity found(Path folder, String group, WireEndpoint self) throws IOException {
-        long life = 0;
-        while (life == 0) {
-            life = new SecureRandom().nextLong();
+        long incarnation = 0;
+        while (incarnation == 0) {
+            incarnation = new SecureRandom().nextLong();
         }
-        NodeIdentity identity = new NodeIdentity(NodeIdentity.FORMAT, group, self.toString(), life, false);
+        NodeIdentity identity = new NodeIdentity(NodeIdentity.FORMAT, group, self.toString(), incarnation, false);
         DurableFile.write(folder.resolve(IDENTITY), identity.toText());
         return identity;
     }
@@ -192,8 +192,8 @@ final class DataFolder implements AutoCloseable {
         }
     }
 
-    long life() {
-        return identity.life();
+    long incarnation() {
+        return identity.incarnation();
     }
 
     Path log() {

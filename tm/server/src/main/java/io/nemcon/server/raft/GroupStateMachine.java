@@ -53,7 +53,7 @@ final class GroupStateMachine extends StateMachineAdapter {
     private final String wayBack;
     private final Executor background;
     private final Runnable snapshotDue;
-    private final CommitNotifier news;
+    private final CommitNotifier notifier;
     private final Reached reached;
     /** Index of the last entry that was handed on. State machine thread only. */
     private long handedOn;
@@ -71,7 +71,7 @@ final class GroupStateMachine extends StateMachineAdapter {
             RaftLogConfig config,
             Executor background,
             Runnable snapshotDue,
-            CommitNotifier news,
+            CommitNotifier notifier,
             Reached reached) {
         this.apply = apply;
         this.listener = listener;
@@ -82,7 +82,7 @@ final class GroupStateMachine extends StateMachineAdapter {
         this.wayBack = WayBack.of(config);
         this.background = background;
         this.snapshotDue = snapshotDue;
-        this.news = news;
+        this.notifier = notifier;
         this.reached = reached;
     }
 
@@ -122,7 +122,7 @@ final class GroupStateMachine extends StateMachineAdapter {
         List<Result> results = listener.onCommitted(entry.index(), entry.term(), entry.bytes());
         if (entry.proposal() != null) {
             proposals.committed(entry.proposal(), entry.index(), results);
-            news.committed(entry.index());
+            notifier.committed(entry.index());
         }
         if (pace.isDueWith(entry.bytes().length)) {
             try {

@@ -27,15 +27,15 @@ final class KnownIncarnations implements LifeBook {
 
     private final Path file;
     /** Lives of voters, as they are in the file. */
-    private final Map<String, Long> lives;
+    private final Map<String, Long> incarnations;
     /** Lives of other nodes, which may become voters. */
     private final Map<String, Long> met = new HashMap<>();
 
     private volatile Set<WireEndpoint> voters;
 
-    private KnownIncarnations(Path file, Map<String, Long> lives, Collection<WireEndpoint> voters) {
+    private KnownIncarnations(Path file, Map<String, Long> incarnations, Collection<WireEndpoint> voters) {
         this.file = file;
-        this.lives = new ConcurrentHashMap<>(lives);
+        this.incarnations = new ConcurrentHashMap<>(incarnations);
         this.voters = Set.copyOf(voters);
     }
 
@@ -61,22 +61,22 @@ final class KnownIncarnations implements LifeBook {
 
     @Override
     public long expected(WireEndpoint peer) {
-        return lives.getOrDefault(peer.toString(), 0L);
+        return incarnations.getOrDefault(peer.toString(), 0L);
     }
 
     @Override
-    public synchronized boolean learn(WireEndpoint peer, long life) {
+    public synchronized boolean learn(WireEndpoint peer, long incarnation) {
         long known = expected(peer);
         if (known != 0) {
-            return known == life; // also for a voter that the configuration does not name, because it came later
+            return known == incarnation; // also for a voter that the configuration does not name, because it came later
         }
         if (!voters.contains(peer)) {
-            met.put(peer.toString(), life);
+            met.put(peer.toString(), incarnation);
             return true;
         }
-        lives.put(peer.toString(), life);
+        incarnations.put(peer.toString(), incarnation);
         if (!write()) {
-            lives.remove(peer.toString());
+            incarnations.remove(peer.toString());
             return false;
         }
         return true;
@@ -86,10 +86,10 @@ final class KnownIncarnations implements LifeBook {
     synchronized void onVoters(Collection<WireEndpoint> now) {
         voters = Set.copyOf(now);
         Set<String> names = now.stream().map(WireEndpoint::toString).collect(Collectors.toSet());
-        boolean changed = lives.keySet().retainAll(names);
+        boolean changed = incarnations.keySet().retainAll(names);
         for (String name : names) {
-            Long life = met.remove(name);
-            changed |= life != null && lives.putIfAbsent(name, life) == null;
+            Long incarnation = met.remove(name);
+            changed |= incarnation != null && incarnations.putIfAbsent(name, incarnation) == null;
         }
         if (changed) {
             write();
@@ -97,7 +97,7 @@ final class KnownIncarnations implements LifeBook {
     }
 
     private boolean write() {
-        String text = new TreeMap<>(lives)
+        String text = new TreeMap<>(incarnations)
                 .entrySet().stream()
                         .map(entry -> entry.getKey() + " " + HexFormat.of().toHexDigits(entry.getValue()) + "\n")
                         .collect(Collectors.joining());

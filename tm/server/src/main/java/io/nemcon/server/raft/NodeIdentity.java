@@ -11,11 +11,12 @@ import org.jspecify.annotations.Nullable;
  * The identity of a data folder: which node of which group it belongs to.
  *
  * @param format {@link #IN_ROCKSDB} or {@link #FORMAT}
- * @param life a random number other than zero, drawn when the folder was made: a node with a wiped disk has another one
+ * @param incarnation a random number other than zero, drawn when the folder was made: a node with a wiped disk has
+ *     another one
  * @param begun whether its log ever had an entry, so that an empty log is a loss; false if an earlier release wrote
  *     this
  */
-record NodeIdentity(String format, String group, String self, long life, boolean begun) {
+record NodeIdentity(String format, String group, String self, long incarnation, boolean begun) {
 
     /** The format of releases that have the log in RocksDB. */
     static final String IN_ROCKSDB = "1";
@@ -34,17 +35,17 @@ record NodeIdentity(String format, String group, String self, long life, boolean
                         "format=" + format,
                         "group=" + group,
                         "self=" + self,
-                        "life=" + HexFormat.of().toHexDigits(life),
+                        "life=" + HexFormat.of().toHexDigits(incarnation),
                         begun ? BEGUN + "\n" : "")
                 .collect(Collectors.joining("\n"));
     }
 
     NodeIdentity withFormat(String other) {
-        return new NodeIdentity(other, group, self, life, begun);
+        return new NodeIdentity(other, group, self, incarnation, begun);
     }
 
     NodeIdentity withLogBegun() {
-        return new NodeIdentity(format, group, self, life, true);
+        return new NodeIdentity(format, group, self, incarnation, true);
     }
 
     /** Reads an identity; null if the text is not one that this version or an earlier one wrote. */

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Connects this node to the other members of the group, and remembers the lives of the voters. Thread-safe. */
-record Roster(WireEndpoint self, RaftTransport transport, KnownIncarnations lives) {
+record Roster(WireEndpoint self, RaftTransport transport, KnownIncarnations incarnations) {
 
     /** Called when the members have changed. May wait for the disk. */
     void onMembers(Collection<WireEndpoint> voters, Collection<WireEndpoint> observers) {
-        lives.onVoters(voters);
+        incarnations.onVoters(voters);
         connect(voters, observers);
     }
 

@@ -111,8 +111,8 @@ final class RunningLog {
         apply.start();
         transport.start(
                 config.group(),
-                folder.life(),
-                roster.lives(),
+                folder.incarnation(),
+                roster.incarnations(),
                 new EarlyElection(engine, transport, config.self(), background));
         roster.connect(config.voters(), config.observers());
         background.scheduleWithFixedDelay(() -> round(roster), ROUND_MILLIS, ROUND_MILLIS, TimeUnit.MILLISECONDS);

@@ -55,8 +55,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /**
- * A client that asks for anything: each request is answered or refused in words, the node goes on, and comes back after
- * a restart. What it says is in the log, and can do nothing there. Once on a group's log and once on an embedded one.
+ * A client that asks for anything: each request is answered or refused with a message, the node goes on, and comes back
+ * after a restart. What it says is in the log, and can do nothing there. Once on a group's log and once on an embedded
+ * one.
  */
 class DamagedRequestsTest {
 
@@ -194,7 +195,7 @@ class DamagedRequestsTest {
             return (Answer.Status) channel.query(new Query.Status()).get(60, TimeUnit.SECONDS);
         }
 
-        /** What was said to it, in words; empty for an answer. */
+        /** What was said to it, as text; empty for an answer. */
         CompletableFuture<String> ask(DamagedRequests.Request request) {
             return line.call(request.service(), request.method(), request.payload(), Duration.ofSeconds(50))
                     .handle((answer, refusal) -> refusal == null ? "" : String.valueOf(refusal.getMessage()));

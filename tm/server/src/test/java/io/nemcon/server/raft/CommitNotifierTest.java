@@ -20,7 +20,7 @@ class CommitNotifierTest {
     private int told;
     private long nanos;
 
-    private final CommitNotifier news = new CommitNotifier(
+    private final CommitNotifier notifier = new CommitNotifier(
             fake(Node.class, (method, arguments) -> {
                 assertThat(method).isEqualTo("readIndex");
                 told++;
@@ -52,8 +52,8 @@ class CommitNotifierTest {
 
     @Test
     void followersAreToldOnceWhenEntriesPause() {
-        news.committed(7);
-        news.committed(8);
+        notifier.committed(7);
+        notifier.committed(8);
         pass();
         assertThat(told).as("the next entry may come, as the last one did").isZero();
 
@@ -61,7 +61,7 @@ class CommitNotifierTest {
         assertThat(told).isEqualTo(1);
         assertThat(due).as("nothing more is to be told").isEmpty();
 
-        news.committed(9);
+        notifier.committed(9);
         pass();
         assertThat(told).isEqualTo(2);
     }
@@ -69,13 +69,13 @@ class CommitNotifierTest {
     /** Each time they are told costs as much as an entry. */
     @Test
     void whereEntriesFollowEachOtherCloselyAPauseIsLonger() {
-        news.committed(1);
+        notifier.committed(1);
         pass();
         nanos += TimeUnit.MILLISECONDS.toNanos(2);
-        news.committed(2);
+        notifier.committed(2);
         pass();
         nanos += TimeUnit.MILLISECONDS.toNanos(50);
-        news.committed(3);
+        notifier.committed(3);
 
         assertThat(pausesMs).containsExactly(1L, 5L, 1L);
     }

@@ -73,7 +73,7 @@ final class DamagedFolderTest {
     }
 
     private static List<String> entriesOnceItLeads(TestNode node) {
-        await().atMost(TestGroup.PATIENCE)
+        await().atMost(TestGroup.TIMEOUT)
                 .pollInterval(10, TimeUnit.MILLISECONDS)
                 .until(node::leads);
         return entries(node);

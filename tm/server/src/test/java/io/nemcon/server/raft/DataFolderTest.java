@@ -50,12 +50,12 @@ final class DataFolderTest {
 
     @Test
     void aNewFolderIsMadeAndKeepsItsLife() throws Exception {
-        long life;
+        long incarnation;
         try (DataFolder first = DataFolder.open(folder(), "g1", SELF)) {
-            life = first.life();
+            incarnation = first.incarnation();
         }
         try (DataFolder again = DataFolder.open(folder(), "g1", SELF)) {
-            assertThat(again.life()).isEqualTo(life).isNotZero();
+            assertThat(again.incarnation()).isEqualTo(incarnation).isNotZero();
         }
     }
 
@@ -135,7 +135,7 @@ final class DataFolderTest {
     @Test
     void aFolderInUseIsRefused() throws Exception {
         try (DataFolder inUse = DataFolder.open(folder(), "g1", SELF)) {
-            assertThat(inUse.life()).isNotZero();
+            assertThat(inUse.incarnation()).isNotZero();
             refuses("g1", SELF, "in use by another running node");
         }
     }

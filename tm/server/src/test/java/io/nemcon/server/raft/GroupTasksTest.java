@@ -1,6 +1,6 @@
 package io.nemcon.server.raft;
 
-import static io.nemcon.server.raft.TestGroup.PATIENCE;
+import static io.nemcon.server.raft.TestGroup.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,7 +25,7 @@ final class GroupTasksTest {
 
         run("prepared", () -> threads.add(Thread.currentThread().getName()));
 
-        await().atMost(PATIENCE).until(() -> !threads.isEmpty());
+        await().atMost(TIMEOUT).until(() -> !threads.isEmpty());
         assertThat(threads).allMatch(name -> name.startsWith("nemcon-raft-work"));
     }
 
@@ -44,7 +44,7 @@ final class GroupTasksTest {
         });
         run("waiting", behind::countDown);
 
-        await().atMost(PATIENCE).until(first::isDone);
+        await().atMost(TIMEOUT).until(first::isDone);
         first.get();
     }
 }

@@ -43,7 +43,7 @@ final class GrownGroup implements AutoCloseable {
     private static final int NODES = Integer.getInteger("nodes", 3);
     private static final int CLIENTS = 8;
     private static final long HEARTBEAT_MS = 2_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final List<Process> processes = new ArrayList<>();
     private final List<WireConnection> nodes = new ArrayList<>();
@@ -73,7 +73,7 @@ final class GrownGroup implements AutoCloseable {
             nodes.add(wire.connect(member));
         }
         for (WireConnection node : nodes) {
-            node.awaitUp(PATIENCE);
+            node.awaitUp(TIMEOUT);
         }
         for (int i = 0; i < CLIENTS; i++) {
             clients.add(new GrowingClient(this::ask, 1_000_000 + i));
@@ -120,15 +120,15 @@ final class GrownGroup implements AutoCloseable {
 
     private Void addOther(WireEndpoint node, long key) throws InterruptedException {
         WireConnection line = wire.connect(node);
-        line.awaitUp(PATIENCE);
+        line.awaitUp(TIMEOUT);
         GrowingClient client = new GrowingClient(command -> ask(line, command), key);
         WatchCodec.Request watch =
                 new WatchCodec.Request(1, Topics.service(new ServiceName("watched")), WatchPoint.NOWHERE);
-        line.call(LedgerProtocol.SERVICE, LedgerProtocol.WATCH, WatchCodec.encode(watch), PATIENCE)
+        line.call(LedgerProtocol.SERVICE, LedgerProtocol.WATCH, WatchCodec.encode(watch), TIMEOUT)
                 .join();
         byte[] beat = LedgerProtocol.encodeSession(client.session());
         timer.scheduleAtFixedRate(
-                () -> line.call(LedgerProtocol.SERVICE, LedgerProtocol.HEARTBEAT, beat, PATIENCE),
+                () -> line.call(LedgerProtocol.SERVICE, LedgerProtocol.HEARTBEAT, beat, TIMEOUT),
                 key % HEARTBEAT_MS,
                 HEARTBEAT_MS,
                 TimeUnit.MILLISECONDS);
@@ -136,15 +136,14 @@ final class GrownGroup implements AutoCloseable {
     }
 
     private static Result ask(WireConnection node, Command command) {
-        byte[] answer = node.call(
-                        LedgerProtocol.SERVICE, LedgerProtocol.PROPOSE, CommandCodec.encode(command), PATIENCE)
+        byte[] answer = node.call(LedgerProtocol.SERVICE, LedgerProtocol.PROPOSE, CommandCodec.encode(command), TIMEOUT)
                 .join();
         return ResultCodec.decode(Reply.fromBytes(answer).body());
     }
 
     /** Asks the leader, which is searched if there is another one. */
     private Result ask(Command command) {
-        long giveUp = System.nanoTime() + PATIENCE.toNanos();
+        long giveUp = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             int asked = leader;
             try {

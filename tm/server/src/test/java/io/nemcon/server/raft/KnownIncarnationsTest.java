@@ -20,55 +20,55 @@ final class KnownIncarnationsTest {
     @TempDir
     Path folder;
 
-    private KnownIncarnations lives;
+    private KnownIncarnations incarnations;
 
     @BeforeEach
     void open() throws LogException {
-        lives = KnownIncarnations.read(folder.resolve("peers"), List.of(VOTER));
+        incarnations = KnownIncarnations.read(folder.resolve("peers"), List.of(VOTER));
     }
 
     @Test
     void aVoterWithAnotherLifeIsFoundOutAlsoAfterARestart() throws Exception {
-        assertThat(lives.learn(VOTER, 7)).isTrue();
+        assertThat(incarnations.learn(VOTER, 7)).isTrue();
         open();
 
-        assertThat(lives.expected(VOTER)).isEqualTo(7);
-        assertThat(lives.learn(VOTER, 8)).isFalse();
-        assertThat(lives.learn(VOTER, 7)).isTrue();
+        assertThat(incarnations.expected(VOTER)).isEqualTo(7);
+        assertThat(incarnations.learn(VOTER, 8)).isFalse();
+        assertThat(incarnations.learn(VOTER, 7)).isTrue();
     }
 
     @Test
     void anObserverMayComeBackWithAnotherLife() {
-        assertThat(lives.learn(OTHER, 7)).isTrue();
-        assertThat(lives.learn(OTHER, 8)).isTrue();
+        assertThat(incarnations.learn(OTHER, 7)).isTrue();
+        assertThat(incarnations.learn(OTHER, 8)).isTrue();
     }
 
     @Test
     void aVoterThatLeftIsForgotten() {
-        lives.learn(VOTER, 7);
-        lives.onVoters(List.of(OTHER));
-        lives.onVoters(List.of(VOTER, OTHER));
+        incarnations.learn(VOTER, 7);
+        incarnations.onVoters(List.of(OTHER));
+        incarnations.onVoters(List.of(VOTER, OTHER));
 
-        assertThat(lives.learn(VOTER, 8)).isTrue();
+        assertThat(incarnations.learn(VOTER, 8)).isTrue();
     }
 
     @Test
     void theLifeThatANewVoterLedBeforeItWasOneCounts() throws Exception {
-        lives.learn(OTHER, 7);
-        lives.onVoters(List.of(VOTER, OTHER));
+        incarnations.learn(OTHER, 7);
+        incarnations.onVoters(List.of(VOTER, OTHER));
         open();
 
-        assertThat(lives.expected(OTHER)).isEqualTo(7);
+        assertThat(incarnations.expected(OTHER)).isEqualTo(7);
     }
 
     /** Until the log tells the voters, a node that starts knows those of its configuration. */
     @Test
     void aVoterThatIsNotInTheConfigurationIsFoundOutToo() throws Exception {
-        lives.learn(OTHER, 7);
-        lives.onVoters(List.of(VOTER, OTHER));
+        incarnations.learn(OTHER, 7);
+        incarnations.onVoters(List.of(VOTER, OTHER));
         open();
 
-        assertThat(lives.learn(OTHER, 8)).isFalse();
+        assertThat(incarnations.learn(OTHER, 8)).isFalse();
     }
 
     @Test

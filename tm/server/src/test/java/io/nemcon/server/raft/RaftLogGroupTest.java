@@ -1,6 +1,6 @@
 package io.nemcon.server.raft;
 
-import static io.nemcon.server.raft.TestGroup.PATIENCE;
+import static io.nemcon.server.raft.TestGroup.TIMEOUT;
 import static io.nemcon.server.raft.TestGroup.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -38,7 +38,7 @@ final class RaftLogGroupTest {
             group.commitSurely("two");
 
             for (TestNode node : group.nodes()) {
-                await().atMost(PATIENCE).until(() -> get(node.read()));
+                await().atMost(TIMEOUT).until(() -> get(node.read()));
                 assertThat(node.recorder().entries())
                         .as("a read that is ready sees what was acknowledged before it")
                         .contains("one", "two");
@@ -52,7 +52,7 @@ final class RaftLogGroupTest {
         try (TestGroup group = group(3)) {
             TestNode leader = group.awaitLeader();
             TestNode follower = group.others(leader).get(0);
-            await().atMost(PATIENCE).until(() -> follower.state().role() == Role.FOLLOWER);
+            await().atMost(TIMEOUT).until(() -> follower.state().role() == Role.FOLLOWER);
 
             Answer answer = get(follower.propose("not here"));
 
@@ -70,7 +70,7 @@ final class RaftLogGroupTest {
     void answersOfAllPeersArriveOnOneEventLoop() throws Exception {
         try (TestGroup group = group(3)) {
             List<TestNode> followers = group.others(group.awaitLeader());
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(TIMEOUT).untilAsserted(() -> {
                 group.commitSurely("one more");
                 assertThat(followers)
                         .allSatisfy(follower -> assertThat(group.network().receiversOf(follower.self()))

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 final class RaftLogKillTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     @TempDir
     Path folder;
@@ -79,7 +79,7 @@ final class RaftLogKillTest {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            await().atMost(PATIENCE).until(() -> !said.isEmpty());
+            await().atMost(TIMEOUT).until(() -> !said.isEmpty());
             return said.startsWith("HOLDS ")
                     ? new HashSet<>(List.of(said.substring("HOLDS ".length()).split(",")))
                     : Set.of();
@@ -96,13 +96,13 @@ final class RaftLogKillTest {
     private void killAll() throws InterruptedException {
         children.forEach(child -> child.process.destroyForcibly());
         for (Child child : children) {
-            assertThat(child.process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+            assertThat(child.process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
         }
     }
 
     private void awaitAcknowledged(int count) {
-        await().atMost(PATIENCE).until(() -> acknowledged.size() >= count);
+        await().atMost(TIMEOUT).until(() -> acknowledged.size() >= count);
     }
 
     @AfterEach
@@ -122,7 +122,7 @@ final class RaftLogKillTest {
             awaitAcknowledged(before.size() + 1);
 
             Child anyone = children.get(round);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .pollInterval(100, TimeUnit.MILLISECONDS)
                     .untilAsserted(() -> assertThat(anyone.holds()).containsAll(before));
         }
@@ -136,14 +136,14 @@ final class RaftLogKillTest {
             awaitAcknowledged(acknowledged.size() + 100);
             Child killed = children.get(victim);
             killed.process.destroyForcibly();
-            assertThat(killed.process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+            assertThat(killed.process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
             awaitAcknowledged(acknowledged.size() + 100);
             children.set(victim, new Child(voters.get(victim)));
         }
         Set<String> before = Set.copyOf(acknowledged);
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(100, TimeUnit.MILLISECONDS)
                 .untilAsserted(() -> assertThat(children.get(2).holds()).containsAll(before));
     }

@@ -1,6 +1,6 @@
 package io.nemcon.server.raft;
 
-import static io.nemcon.server.raft.TestGroup.PATIENCE;
+import static io.nemcon.server.raft.TestGroup.TIMEOUT;
 import static io.nemcon.server.raft.TestGroup.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -45,7 +45,7 @@ final class RaftLogMembersTest {
             BiFunction<RaftMembers, WireEndpoint, CompletableFuture<Void>> change,
             WireEndpoint member,
             Predicate<List<RaftMembers.Member>> done) {
-        await().atMost(PATIENCE).pollInterval(50, TimeUnit.MILLISECONDS).until(() -> {
+        await().atMost(TIMEOUT).pollInterval(50, TimeUnit.MILLISECONDS).until(() -> {
             RaftMembers members = group.awaitLeader().log().members();
             return get(change.apply(members, member).handle((changed, failure) -> failure == null))
                     || !members.list().isEmpty() && done.test(members.list());
@@ -84,9 +84,9 @@ final class RaftLogMembersTest {
                     .orElseThrow();
             third.stop();
 
-            await().atMost(PATIENCE).until(() -> leader.state().role() == Role.CANDIDATE);
+            await().atMost(TIMEOUT).until(() -> leader.state().role() == Role.CANDIDATE);
             await().during(TestGroup.TIMINGS.electionTimeout().multipliedBy(5))
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> !leader.leads() && !wiped.leads());
             assertThat(wiped.recorder().entries()).isEmpty();
 
@@ -107,18 +107,18 @@ final class RaftLogMembersTest {
             TestNode leader = group.awaitLeader();
             TestNode removed = group.others(leader).get(0);
             TestNode follower = group.others(leader).get(1);
-            await().atMost(PATIENCE).until(() -> group.network().isLinked(follower.self(), removed.self()));
+            await().atMost(TIMEOUT).until(() -> group.network().isLinked(follower.self(), removed.self()));
 
             remove(group, RaftMembers::removeVoter, removed.self());
 
             for (TestNode node : List.of(leader, follower)) {
-                await().atMost(PATIENCE).until(() -> !group.network().isLinked(node.self(), removed.self()));
+                await().atMost(TIMEOUT).until(() -> !group.network().isLinked(node.self(), removed.self()));
             }
             follower.stop();
             follower.start();
             group.commitSurely("after");
             group.awaitEntries(follower, List.of("after"));
-            await().atMost(PATIENCE).until(() -> !group.network().isLinked(follower.self(), removed.self()));
+            await().atMost(TIMEOUT).until(() -> !group.network().isLinked(follower.self(), removed.self()));
         }
     }
 
@@ -183,7 +183,7 @@ final class RaftLogMembersTest {
             add(group, RaftMembers::addVoter, joining.self());
             group.commitSurely("with two");
 
-            await().atMost(PATIENCE).until(() -> joining.state().role() == Role.FOLLOWER || joining.leads());
+            await().atMost(TIMEOUT).until(() -> joining.state().role() == Role.FOLLOWER || joining.leads());
             group.awaitEntries(joining, List.of("with two"));
             group.checkAllTheSame();
         }

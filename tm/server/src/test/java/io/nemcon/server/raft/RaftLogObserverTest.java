@@ -1,6 +1,6 @@
 package io.nemcon.server.raft;
 
-import static io.nemcon.server.raft.TestGroup.PATIENCE;
+import static io.nemcon.server.raft.TestGroup.TIMEOUT;
 import static io.nemcon.server.raft.TestGroup.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -29,7 +29,7 @@ final class RaftLogObserverTest {
             group.commitSurely("seen");
 
             group.awaitEntries(observer, List.of("seen"));
-            await().atMost(PATIENCE).until(() -> get(observer.read()));
+            await().atMost(TIMEOUT).until(() -> get(observer.read()));
 
             assertThat(observer.state().role()).isEqualTo(Role.OBSERVER);
             assertThat(observer.state().leader())
@@ -46,13 +46,13 @@ final class RaftLogObserverTest {
                     .toList();
             entries.forEach(group::commitSurely);
             TestNode observer = group.join(UnaryOperator.identity());
-            await().atMost(PATIENCE).until(() -> {
+            await().atMost(TIMEOUT).until(() -> {
                 RaftMembers members = group.awaitLeader().log().members();
                 return get(members.addObserver(observer.self()).handle((done, failure) -> failure == null));
             });
 
             group.awaitEntries(observer, entries);
-            await().atMost(PATIENCE).until(() -> get(observer.read()));
+            await().atMost(TIMEOUT).until(() -> get(observer.read()));
             assertThat(observer.recorder().restored()).isEqualTo(1);
             group.checkAllTheSame();
         }
@@ -69,9 +69,9 @@ final class RaftLogObserverTest {
             TestNode left = group.others(leader).get(0);
             leader.stop();
 
-            await().atMost(PATIENCE).until(() -> left.state().role() == Role.CANDIDATE);
+            await().atMost(TIMEOUT).until(() -> left.state().role() == Role.CANDIDATE);
             await().during(TestGroup.TIMINGS.electionTimeout().multipliedBy(5))
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> !left.leads());
 
             assertThat(observer.recorder().states().stream().map(LogState::role))

@@ -186,7 +186,7 @@ final class RaftLogOneNodeTest {
                     .as("it is in the log, and this node did not apply it")
                     .isEqualTo(ProposeFailure.UNKNOWN);
             assertThat(get(after).committed()).isFalse();
-            await().atMost(TestGroup.PATIENCE).until(() -> node.state().role() == Role.STOPPED);
+            await().atMost(TestGroup.TIMEOUT).until(() -> node.state().role() == Role.STOPPED);
             assertThat(node.recorder().failure()).isInstanceOf(CorruptStateError.class);
             assertThat(node.recorder().entries()).containsExactly("before");
             assertThat(node.recorder().complaints()).isEmpty();
@@ -222,7 +222,7 @@ final class RaftLogOneNodeTest {
         try (TestGroup group = oneNode()) {
             group.commitSurely("one");
         }
-        await().atMost(TestGroup.PATIENCE)
+        await().atMost(TestGroup.TIMEOUT)
                 .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
                         .filteredOn(thread -> !before.contains(thread)
                                 && !thread.isDaemon()

@@ -1,6 +1,6 @@
 package io.nemcon.server.raft;
 
-import static io.nemcon.server.raft.TestGroup.PATIENCE;
+import static io.nemcon.server.raft.TestGroup.TIMEOUT;
 import static io.nemcon.server.raft.TestGroup.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -66,7 +66,7 @@ final class RaftLogStorageTest {
     }
 
     private void awaitSnapshot(TestNode node) {
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             try (Stream<Path> snapshots = snapshotsOf(node)) {
                 return snapshots.findAny().isPresent();
             }
@@ -86,7 +86,7 @@ final class RaftLogStorageTest {
             CompletableFuture<Answer> answer = node.propose("into the void");
 
             assertThat(get(answer).failure()).isEqualTo(ProposeFailure.UNKNOWN);
-            await().atMost(PATIENCE).until(() -> node.state().role() == Role.STOPPED);
+            await().atMost(TIMEOUT).until(() -> node.state().role() == Role.STOPPED);
             assertThat(node.recorder().failure()).isInstanceOf(LogException.class);
             assertThat(get(node.propose("late")).committed()).isFalse();
             assertThat(get(node.read())).isFalse();
@@ -109,7 +109,7 @@ final class RaftLogStorageTest {
             disks.get(group.nodes().indexOf(broken)).broken = true;
 
             Answer answer = get(broken.propose("perhaps"));
-            await().atMost(PATIENCE).until(() -> broken.recorder().failure() != null);
+            await().atMost(TIMEOUT).until(() -> broken.recorder().failure() != null);
             TestNode next = group.awaitLeaderAmong(group.others(broken));
 
             assertThat(get(next.propose("after")).committed()).isTrue();

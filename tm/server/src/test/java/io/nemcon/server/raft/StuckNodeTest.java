@@ -1,6 +1,6 @@
 package io.nemcon.server.raft;
 
-import static io.nemcon.server.raft.TestGroup.PATIENCE;
+import static io.nemcon.server.raft.TestGroup.TIMEOUT;
 import static io.nemcon.server.raft.TestGroup.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -66,7 +66,7 @@ final class StuckNodeTest {
     void releaseStuckThreads() {
         testEnded.countDown();
         if (hung) {
-            await().atMost(PATIENCE).until(() -> closingBefore.containsAll(closingThreads()));
+            await().atMost(TIMEOUT).until(() -> closingBefore.containsAll(closingThreads()));
         }
     }
 
@@ -87,7 +87,7 @@ final class StuckNodeTest {
             flipOneBit(damaged, last);
             follower.stop();
 
-            await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
+            await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(10)).until(() -> {
                 damaged.propose("an entry that displaces an older one from the leader's memory");
                 return damaged.recorder().failure() != null;
             });
@@ -95,7 +95,7 @@ final class StuckNodeTest {
             assertThat(damaged.recorder().failure()).hasMessageContaining("cannot be read");
             follower.start();
             TestNode next = group.awaitLeaderAmong(group.others(damaged));
-            await().atMost(PATIENCE).until(() -> get(next.propose("after")).committed());
+            await().atMost(TIMEOUT).until(() -> get(next.propose("after")).committed());
             get(CompletableFuture.runAsync(damaged::stop));
         }
     }
@@ -147,7 +147,7 @@ final class StuckNodeTest {
             assertThat(get(leader.log().failure())).hasMessageContaining("cannot make progress");
 
             TestNode next = group.awaitLeaderAmong(group.others(leader));
-            await().atMost(PATIENCE).until(() -> get(next.propose("after")).committed());
+            await().atMost(TIMEOUT).until(() -> get(next.propose("after")).committed());
             get(CompletableFuture.runAsync(leader::stop));
             group.others(leader)
                     .forEach(other -> assertThat(other.log().failure()).isNotDone());
@@ -165,7 +165,7 @@ final class StuckNodeTest {
 
             assertThat(get(leader.log().failure())).hasMessageContaining("a step of the apply thread");
             TestNode next = group.awaitLeaderAmong(group.others(leader));
-            await().atMost(PATIENCE).until(() -> get(next.propose("after")).committed());
+            await().atMost(TIMEOUT).until(() -> get(next.propose("after")).committed());
             get(CompletableFuture.runAsync(leader::stop));
         }
     }
@@ -178,7 +178,7 @@ final class StuckNodeTest {
             group.nodes().forEach(node -> group.network().cutOff(node.self()));
 
             await().during(CHECK_INTERVAL.multipliedBy(2 * Watchdog.CHECKS_MAX))
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> {
                         group.nodes().forEach(TestNode::read);
                         return group.nodes().stream()

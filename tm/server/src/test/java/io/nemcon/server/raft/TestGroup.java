@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 /** A group of nodes in this process, and what a test waits for. */
 final class TestGroup implements AutoCloseable {
 
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** Slow, for a machine that does much else. */
     static final RaftTimings TIMINGS =
             new RaftTimings(Duration.ofMillis(1000), Duration.ofMillis(500), Duration.ofMillis(2000));
@@ -109,7 +109,7 @@ final class TestGroup implements AutoCloseable {
     }
 
     TestNode awaitLeaderAmong(List<TestNode> candidates) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(10, TimeUnit.MILLISECONDS)
                 .until(() -> candidates.stream().anyMatch(TestNode::leads));
@@ -122,25 +122,25 @@ final class TestGroup implements AutoCloseable {
 
     /** Commits an entry, at whichever of the nodes leads, however often that changes; it may be committed twice. */
     void commitSurely(String entry) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(10, TimeUnit.MILLISECONDS)
                 .until(() -> get(awaitLeader().propose(entry)).committed());
     }
 
     void awaitEntries(TestNode node, List<String> entries) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(node.recorder().entries()).containsAll(entries));
     }
 
     static <T> T get(CompletableFuture<T> future) {
-        return future.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+        return future.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     /** All running nodes hold the same entries, and none was called otherwise than the port says. */
     void checkAllTheSame() {
         List<TestNode> running = nodes.stream().filter(TestNode::isRunning).toList();
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(
                         running.stream().map(node -> node.recorder().entries()).distinct())
                 .hasSize(1));
         running.forEach(node -> assertThat(node.recorder().complaints()).isEmpty());

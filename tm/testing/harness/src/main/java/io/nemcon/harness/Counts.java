@@ -14,7 +14,7 @@ public record Counts(long committed, long rolledBack, long unknown) {
     private static final String WORD = "counts";
     private static final int FIELDS = 4;
 
-    public Counts plus(ToldOutcome told) {
+    public Counts plus(ObservedOutcome told) {
         return switch (told) {
             case COMMITTED -> new Counts(committed + 1, rolledBack, unknown);
             case ROLLED_BACK -> new Counts(committed, rolledBack + 1, unknown);

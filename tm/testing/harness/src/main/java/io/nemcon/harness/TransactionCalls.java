@@ -16,9 +16,9 @@ public final class TransactionCalls {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionCalls.class);
 
     /** The outcome that the caller was told, with the message if it was no success. */
-    public record Answer(ToldOutcome told, String words) {
+    public record Answer(ObservedOutcome told, String message) {
 
-        private static Answer of(ToldOutcome told, Exception e) {
+        private static Answer of(ObservedOutcome told, Exception e) {
             return new Answer(told, e.getClass().getSimpleName() + ": " + e.getMessage());
         }
     }
@@ -46,22 +46,22 @@ public final class TransactionCalls {
     public static Answer commit(UserTransaction transaction) {
         try {
             transaction.commit();
-            return new Answer(ToldOutcome.COMMITTED, "");
+            return new Answer(ObservedOutcome.COMMITTED, "");
         } catch (RollbackException e) {
-            return Answer.of(ToldOutcome.ROLLED_BACK, e);
+            return Answer.of(ObservedOutcome.ROLLED_BACK, e);
         } catch (Exception e) { // heuristic, system or any other: none of them says which way it went
             LOG.info("a commit ended without an answer: {}", e.getMessage());
-            return Answer.of(ToldOutcome.UNKNOWN, e);
+            return Answer.of(ObservedOutcome.UNKNOWN, e);
         }
     }
 
     public static Answer rollback(UserTransaction transaction) {
         try {
             transaction.rollback();
-            return new Answer(ToldOutcome.ROLLED_BACK, "given up by the app itself");
+            return new Answer(ObservedOutcome.ROLLED_BACK, "given up by the app itself");
         } catch (SystemException | RuntimeException e) {
             LOG.info("a rollback ended without an answer: {}", e.getMessage());
-            return Answer.of(ToldOutcome.UNKNOWN, e);
+            return Answer.of(ObservedOutcome.UNKNOWN, e);
         }
     }
 }

@@ -10,10 +10,10 @@ class CountsTest {
     @Test
     void whatAnAppSaysIsWhatTheDemoReads() {
         Counts counts = Counts.NONE
-                .plus(ToldOutcome.COMMITTED)
-                .plus(ToldOutcome.COMMITTED)
-                .plus(ToldOutcome.ROLLED_BACK)
-                .plus(ToldOutcome.UNKNOWN);
+                .plus(ObservedOutcome.COMMITTED)
+                .plus(ObservedOutcome.COMMITTED)
+                .plus(ObservedOutcome.ROLLED_BACK)
+                .plus(ObservedOutcome.UNKNOWN);
 
         assertThat(Counts.parse(counts.line())).isEqualTo(new Counts(2, 1, 1));
         assertThat(Counts.parse(CountedProcess.READY)).isNull();

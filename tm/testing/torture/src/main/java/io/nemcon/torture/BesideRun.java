@@ -55,7 +55,7 @@ record BesideRun(Beside beside, Set<DecidedBy> deciders) {
             return false;
         }
         long seconds = (System.nanoTime() - beganNs) / 1_000_000_000;
-        out.println(json ? report.json(seconds) : report.inWords(seconds));
+        out.println(json ? report.json(seconds) : report.describe(seconds));
         out.flush();
         return report.ok();
     }

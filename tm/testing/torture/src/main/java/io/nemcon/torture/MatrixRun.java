@@ -68,7 +68,7 @@ final class MatrixRun {
             return false;
         }
         long seconds = (System.nanoTime() - beganNs) / 1_000_000_000;
-        out.println(json ? report.json(seconds) : report.inWords(seconds));
+        out.println(json ? report.json(seconds) : report.describe(seconds));
         out.flush();
         return report.ok();
     }

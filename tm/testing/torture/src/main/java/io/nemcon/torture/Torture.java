@@ -2,9 +2,9 @@ package io.nemcon.torture;
 
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.harness.Counts;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.harness.Screen;
 import io.nemcon.harness.Teardown;
-import io.nemcon.harness.ToldOutcome;
 import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.torture.check.Anomaly;
 import io.nemcon.torture.check.Checker;
@@ -173,9 +173,9 @@ final class Torture {
         return new TortureResult(
                 plan.seed(),
                 (int) setting.length().toSeconds(),
-                history.count(ToldOutcome.COMMITTED),
-                history.count(ToldOutcome.ROLLED_BACK),
-                history.count(ToldOutcome.UNKNOWN),
+                history.count(ObservedOutcome.COMMITTED),
+                history.count(ObservedOutcome.ROLLED_BACK),
+                history.count(ObservedOutcome.UNKNOWN),
                 holds.size(),
                 faults.done(),
                 LocalTime.ofInstant(Instant.ofEpochMilli(faults.beganMs()), ZoneId.systemDefault()),
@@ -212,7 +212,7 @@ final class Torture {
     private static OptionalLong failoverMaxMs(History history, List<Long> leaderKills) {
         return leaderKills.stream()
                 .flatMap(killedMs -> history.transactions().stream()
-                        .filter(one -> one.told() == ToldOutcome.COMMITTED && one.endBeganMs() > killedMs)
+                        .filter(one -> one.told() == ObservedOutcome.COMMITTED && one.endBeganMs() > killedMs)
                         .map(one -> one.toldMs() - killedMs)
                         .min(Long::compare)
                         .stream())

@@ -30,20 +30,20 @@ class AgentHealthTest extends EndToEnd {
         Site site = teardown.add(Site.start(folder, 20, 1));
         List<BankLogin> logins = site.logins("agent");
         AgentProcess agent = teardown.add(started(site, logins));
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(health().body())
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(health().body())
                 .contains("\"healthy\":true,\"resources\"", "\"active\":true")
                 .doesNotContain("\"active\":false", "\"preparedMax\":null"));
         assertThat(health().statusCode()).isEqualTo(200);
 
         DataSource database = site.databases().both().get(0).plain();
         int prepared = prepareATenth(database);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(health().statusCode()).isEqualTo(503));
         assertThat(health().body())
                 .contains("\"prepared\":" + prepared, "the warning is at 10 %", "\"agent\":\"agent\"");
 
         rollbackAll(database, prepared);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(health().statusCode()).isEqualTo(200));
         assertThat(Files.readAllLines(agent.log()))
                 .filteredOn(line -> line.contains("the warning is at 10 %"))
@@ -60,7 +60,7 @@ class AgentHealthTest extends EndToEnd {
                     logins,
                     List.of("health.port=" + port, "health.preparedWarning=10"),
                     folder);
-            await().atMost(PATIENCE).until(() -> !agent.process().isAlive() || answers());
+            await().atMost(TIMEOUT).until(() -> !agent.process().isAlive() || answers());
             if (agent.process().isAlive()) {
                 return agent;
             }

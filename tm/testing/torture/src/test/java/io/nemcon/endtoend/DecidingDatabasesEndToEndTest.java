@@ -39,12 +39,12 @@ class DecidingDatabasesEndToEndTest extends EndToEnd {
         int left = 0;
         for (int i = 0; i < KILLS; i++) {
             TransferProcess app = startTransfers("app-" + i, group, databases, ACCOUNTS, DecidedBy.AUTO);
-            await().atMost(PATIENCE).until(() -> app.counts().committed() > MORE);
+            await().atMost(TIMEOUT).until(() -> app.counts().committed() > MORE);
             app.process().kill();
             long killedNs = System.nanoTime();
             int prepared = databases.prepared();
             left += prepared;
-            await().pollInterval(Duration.ofMillis(50)).atMost(PATIENCE).until(() -> databases.prepared() == 0);
+            await().pollInterval(Duration.ofMillis(50)).atMost(TIMEOUT).until(() -> databases.prepared() == 0);
             System.out.printf(
                     "%d branches were left prepared, and none %.1f s after SIGKILL%n",
                     prepared, (System.nanoTime() - killedNs) / 1e9);
@@ -53,17 +53,17 @@ class DecidingDatabasesEndToEndTest extends EndToEnd {
         assertThat(left).as("kills that hit nothing prove nothing").isPositive();
 
         TransferProcess app = startTransfers("app-without-a-group", group, databases, ACCOUNTS, DecidedBy.AUTO);
-        await().atMost(PATIENCE).until(() -> app.counts().committed() > MORE);
+        await().atMost(TIMEOUT).until(() -> app.counts().committed() > MORE);
         List<Long> nodes = group.processes().stream().map(ChildProcess::pid).toList();
         Signals.STOP.send(nodes);
         try {
             long before = app.counts().committed();
-            await().atMost(PATIENCE).until(() -> app.counts().committed() > before + MORE);
+            await().atMost(TIMEOUT).until(() -> app.counts().committed() > before + MORE);
         } finally {
             Signals.CONT.send(nodes);
         }
         app.process().kill();
-        await().atMost(PATIENCE).until(() -> databases.prepared() == 0);
+        await().atMost(TIMEOUT).until(() -> databases.prepared() == 0);
         assertThat(databases.money()).isEqualTo(2L * ACCOUNTS * BALANCE_EACH);
     }
 }

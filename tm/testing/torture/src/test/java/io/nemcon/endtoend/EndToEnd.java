@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The common part of end-to-end tests: a folder, what most of them start there, and an orderly end for all of it. */
 public abstract class EndToEnd {
 
-    protected static final Duration PATIENCE = Duration.ofMinutes(3);
+    protected static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -55,7 +55,7 @@ public abstract class EndToEnd {
 
     /** Opens a client of this group. */
     protected final Nemcon connect(String nodes, String name) {
-        return teardown.add(Nemcon.open(NemconConfig.group(nodes).name(name).requestTimeout(PATIENCE)));
+        return teardown.add(Nemcon.open(NemconConfig.group(nodes).name(name).requestTimeout(TIMEOUT)));
     }
 
     /** Starts an application that transfers money between these accounts from now on. */
@@ -72,14 +72,14 @@ public abstract class EndToEnd {
                 folder,
                 decidedBy);
         TransferProcess app = teardown.add(TransferProcess.start(config, folder));
-        app.awaitReady(PATIENCE);
+        app.awaitReady(TIMEOUT);
         app.go();
         return app;
     }
 
     /** Begins to wait for a condition. Failures count as "not yet": a server may be starting. */
     protected static ConditionFactory eventually() {
-        return await().atMost(PATIENCE).ignoreExceptions();
+        return await().atMost(TIMEOUT).ignoreExceptions();
     }
 
     /** Returns what a process of this machine answers over HTTP. */

@@ -85,15 +85,13 @@ class HeuristicQueueTest extends EndToEnd {
     }
 
     private static void awaitDeath(TalkingProcess app) throws Exception {
-        assertThat(app.process().awaitEnd(PATIENCE))
-                .as(app.process().obituary())
-                .isTrue();
+        assertThat(app.process().awaitEnd(TIMEOUT)).as(app.process().obituary()).isTrue();
     }
 
     @Test
     void whatTheBrokerRolledBackByItselfIsKeptByBothUntilAPersonHasSettledIt() throws Exception {
         TalkingProcess sender = app("sender", "CLIENT_DECIDED=CRASH");
-        sender.hear(Parent.READY, PATIENCE);
+        sender.hear(Parent.READY, TIMEOUT);
         sender.tell(QueueingApp.SEND);
         awaitDeath(sender);
         Matcher prepared = IN_BASE64.matcher(String.join("\n", broker.listPreparedTransactions()));
@@ -105,7 +103,7 @@ class HeuristicQueueTest extends EndToEnd {
         assertThat(broker.listHeuristicRolledBackTransactions()).hasSize(1);
 
         TalkingProcess reports = app("reports-it", "AGENT_BEFORE_FORGET=CRASH");
-        await().atMost(PATIENCE).until(() -> shell.incidents().size() == 1);
+        await().atMost(TIMEOUT).until(() -> shell.incidents().size() == 1);
         assertThat(shell.said()).contains("HEURISTIC_ROLLBACK", "XA error code 6", QueueingApp.QUEUE);
         assertThat(broker.listHeuristicRolledBackTransactions()).hasSize(1);
         shell.expect(0, "incident", "close", shell.incidents().get(0), "--reason", "the order was sent again");
@@ -113,7 +111,7 @@ class HeuristicQueueTest extends EndToEnd {
         assertThat(broker.listHeuristicRolledBackTransactions()).hasSize(1);
 
         app("forgets-it");
-        await().atMost(PATIENCE).until(() -> broker.listHeuristicRolledBackTransactions().length == 0);
+        await().atMost(TIMEOUT).until(() -> broker.listHeuristicRolledBackTransactions().length == 0);
         assertThat(shell.incidents())
                 .as("told again, as if it were to be done again")
                 .isEmpty();

@@ -49,14 +49,14 @@ class LateRecoveryTest extends EndToEnd {
         teardown.add(AgentProcess.start("others-agent", others, othersLogins, folder))
                 .awaitActive(othersLogins);
         Nemcon.open(NemconConfig.group(others).name("passer-by")).close(); // a session's end asks for a full scan
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(NemconShell.json(others).expect(0, "resource", "list"))
                         .contains("\"resource\":\"bank-a\"", "\"resource\":\"bank-b\"")
                         .doesNotContain("\"lastFullScanAt\":null"));
         assertThat(databases.prepared()).as("left alone").isEqualTo(BRANCHES);
 
         teardown.add(AgentProcess.start("our-agent", ours, databases.logins("our-agent"), folder));
-        await().atMost(PATIENCE).until(() -> databases.prepared() == 0);
+        await().atMost(TIMEOUT).until(() -> databases.prepared() == 0);
         assertThat(Balances.areAsDecided(databases, BRANCHES)).isTrue();
         assertThat(NemconShell.json(ours).expect(0, "incident", "list")).contains("\"incidents\":[]");
     }
@@ -72,11 +72,11 @@ class LateRecoveryTest extends EndToEnd {
         app.decide();
         app.kill();
         teardown.add(AgentProcess.start("agent", group, databases.logins("agent"), folder));
-        await().atMost(PATIENCE).until(() -> databases.prepared() == 0);
+        await().atMost(TIMEOUT).until(() -> databases.prepared() == 0);
         assertThat(Balances.areAsDecided(databases, BRANCHES)).isTrue();
 
         backup.restore();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptions() // while the server is starting
                 .until(() -> databases.prepared() == 0 && Balances.areAsDecided(databases, BRANCHES));
         assertThat(NemconShell.json(group).expect(0, "incident", "list"))

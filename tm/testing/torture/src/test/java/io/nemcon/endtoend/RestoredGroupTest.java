@@ -77,7 +77,7 @@ class RestoredGroupTest extends EndToEnd {
 
         String endpoints = startRestored(folder.resolve("lost"), 3);
         teardown.add(AgentProcess.start("agent", endpoints, databases.logins("agent"), folder));
-        await().atMost(PATIENCE).until(() -> databases.prepared() == BRANCHES / 2);
+        await().atMost(TIMEOUT).until(() -> databases.prepared() == BRANCHES / 2);
         List<String> forgotten = awaitForgotten(endpoints, BRANCHES / 4);
         assertThat(databases.prepared()).as("none is rolled back on a guess").isEqualTo(BRANCHES / 2);
 
@@ -85,7 +85,7 @@ class RestoredGroupTest extends EndToEnd {
             new NemconShell()
                     .expect(0, "tx", "resolve", tx, "rollback", "--reason", "nobody was told", "--nodes", endpoints);
         }
-        await().atMost(PATIENCE).until(() -> databases.prepared() == 0);
+        await().atMost(TIMEOUT).until(() -> databases.prepared() == 0);
         assertThat(Balances.areAsDecided(databases, BRANCHES)).isTrue();
         assertThat(incarnationOfANewTransaction(endpoints)).isEqualTo(2);
     }
@@ -104,14 +104,14 @@ class RestoredGroupTest extends EndToEnd {
         teardown.add(AgentProcess.start("agent", endpoints, databases.logins("agent"), folder));
         List<String> forgotten = awaitForgotten(endpoints, BRANCHES / 4 + 1);
         assertThat(forgotten).contains(late);
-        await().atMost(PATIENCE).until(() -> databases.prepared() == BRANCHES / 2 + 1);
+        await().atMost(TIMEOUT).until(() -> databases.prepared() == BRANCHES / 2 + 1);
 
         for (String tx : forgotten) {
             String decision = tx.equals(late) ? "commit" : "rollback";
             new NemconShell("--nodes", endpoints)
                     .expect(0, "tx", "resolve", tx, decision, "--reason", "so says the application's log");
         }
-        await().atMost(PATIENCE).until(() -> databases.prepared() == 0);
+        await().atMost(TIMEOUT).until(() -> databases.prepared() == 0);
         assertThat(Balances.areAsDecided(databases, BRANCHES)).isTrue();
         assertThat(PlainSql.number(databases.both().get(0).plain(), "SELECT count(*) FROM late"))
                 .isEqualTo(1);
@@ -144,7 +144,7 @@ class RestoredGroupTest extends EndToEnd {
     /** Waits until so many transactions wait for a person, and returns them. */
     private static List<String> awaitForgotten(String endpoints, int count) {
         List<String> forgotten = new ArrayList<>();
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             forgotten.clear();
             Matcher row = FORGOTTEN.matcher(
                     new NemconShell().expect(0, "tx", "list", "--nodes", endpoints, "--output", "json"));

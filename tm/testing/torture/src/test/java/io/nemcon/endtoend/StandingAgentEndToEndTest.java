@@ -23,11 +23,11 @@ class StandingAgentEndToEndTest extends EndToEnd {
 
     private static final int ACCOUNTS = 200;
     private static final long BALANCE_EACH = 1_000;
-    private static final int LIVES_MAX = 10;
+    private static final int INCARNATIONS_MAX = 10;
 
     private ServerDatabases databases;
     private TmGroup group;
-    private int lives;
+    private int incarnations;
 
     // No application is left, the active agent dies too, and the waiting one takes over.
     @Test
@@ -75,27 +75,27 @@ class StandingAgentEndToEndTest extends EndToEnd {
     }
 
     /** Waits until an agent's log has these words of both databases. */
-    private void awaitSaidOfBoth(String agent, String words) {
-        await().pollInterval(Duration.ofMillis(50)).atMost(PATIENCE).untilAsserted(() -> assertThat(
+    private void awaitSaidOfBoth(String agent, String message) {
+        await().pollInterval(Duration.ofMillis(50)).atMost(TIMEOUT).untilAsserted(() -> assertThat(
                         Files.readString(folder.resolve(agent + ".log")))
-                .contains(words + "bank-a", words + "bank-b"));
+                .contains(message + "bank-a", message + "bank-b"));
     }
 
     /** A kill may hit a moment at which nothing is prepared. */
     private void killAppsUntilOneLeavesSomething() throws Exception {
-        for (int i = 0; i < LIVES_MAX; i++) {
-            TransferProcess app = startTransfers("app-" + ++lives, group, databases, ACCOUNTS, DecidedBy.GROUP);
-            await().atMost(PATIENCE).until(() -> app.counts().committed() > 20);
+        for (int i = 0; i < INCARNATIONS_MAX; i++) {
+            TransferProcess app = startTransfers("app-" + ++incarnations, group, databases, ACCOUNTS, DecidedBy.GROUP);
+            await().atMost(TIMEOUT).until(() -> app.counts().committed() > 20);
             app.process().kill();
             if (databases.prepared() > 0) {
                 return;
             }
         }
-        throw new AssertionError("none of " + LIVES_MAX + " killed apps left a prepared branch");
+        throw new AssertionError("none of " + INCARNATIONS_MAX + " killed apps left a prepared branch");
     }
 
     private void awaitQuiet() {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(databases.prepared())
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(databases.prepared())
                 .as("branches left prepared")
                 .isZero());
     }

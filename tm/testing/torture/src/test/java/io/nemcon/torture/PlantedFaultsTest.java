@@ -28,7 +28,7 @@ import picocli.CommandLine;
  *
  * or with names of {@link WovenBug}s, separated by commas, in place of {@code all}.
  *
- * <p>Bugs that an agent mends seconds later, and a session that ends too early, are not seen here: the simulation finds
+ * <p>Bugs that an agent fixes seconds later, and a session that ends too early, are not seen here: the simulation finds
  * them.
  */
 @Tag("long")
@@ -83,7 +83,7 @@ class PlantedFaultsTest {
         }
 
         assertThat(found)
-                .as("%s (%s) within %d runs of %d s", plant, plant.words(), seeds, seconds)
+                .as("%s (%s) within %d runs of %d s", plant, plant.message(), seeds, seconds)
                 .isTrue();
     }
 

@@ -25,7 +25,7 @@ final class ConnectBackoff {
         return jitter(pause);
     }
 
-    /** The longest pause, for use after a refusal, which rarely mends itself quickly. */
+    /** The longest pause, for use after a refusal, which rarely fixes itself quickly. */
     long longestNanos() {
         nextNanos = maxNanos;
         return jitter(maxNanos);

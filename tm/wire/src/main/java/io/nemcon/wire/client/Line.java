@@ -38,7 +38,7 @@ final class Line implements WireConnection, ClientCalls.Owner {
 
     private static final Logger LOG = LoggerFactory.getLogger(Line.class);
 
-    private static final String CLOSED_WORDS = "closed by this client";
+    private static final String CLOSED_MESSAGE = "closed by this client";
 
     private enum Phase {
         CONNECTING,
@@ -93,7 +93,7 @@ final class Line implements WireConnection, ClientCalls.Owner {
 
     void established(ClientCalls session) {
         if (isClosed()) {
-            session.end(CLOSED_WORDS, true);
+            session.end(CLOSED_MESSAGE, true);
             return;
         }
         upSinceNanos = System.nanoTime();
@@ -117,7 +117,7 @@ final class Line implements WireConnection, ClientCalls.Owner {
 
     /**
      * Ends an attempt because the node refused this client, or this client the node. It is tried again after the
-     * longest pause: somebody may mend it.
+     * longest pause: somebody may fix it.
      */
     void refused(String why) {
         if (state.phase() == Phase.CONNECTING) {
@@ -171,7 +171,7 @@ final class Line implements WireConnection, ClientCalls.Owner {
 
     private String whyDown(State now) {
         if (closing) {
-            return CLOSED_WORDS;
+            return CLOSED_MESSAGE;
         }
         return now.lastFailure().isEmpty() ? "still connecting" : now.lastFailure();
     }
@@ -257,12 +257,12 @@ final class Line implements WireConnection, ClientCalls.Owner {
         state = new State(Phase.CLOSED, null, false, before.lastFailure());
         ClientCalls session = before.session();
         if (session != null) {
-            session.end(CLOSED_WORDS, true);
+            session.end(CLOSED_MESSAGE, true);
         } else if (channel != null) {
             channel.close();
         }
         whenClosed.accept(this);
-        listeners.state(false, CLOSED_WORDS);
+        listeners.state(false, CLOSED_MESSAGE);
     }
 
     /** Runs the action on the line's event loop. Does nothing if the client is closed, and its loops with it. */

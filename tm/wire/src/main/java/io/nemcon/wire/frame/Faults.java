@@ -5,7 +5,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import java.io.IOException;
 import javax.net.ssl.SSLException;
 
-/** Describes the errors of a channel in words. */
+/** Describes the errors of a channel. */
 public final class Faults {
 
     static final String TLS_ON_ONE_SIDE =

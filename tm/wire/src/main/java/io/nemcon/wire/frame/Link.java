@@ -192,7 +192,7 @@ public final class Link {
     }
 
     /** Makes text from or for a peer fit to be shown and to be sent. */
-    public static String shown(String words) {
-        return WireName.printable(words, WORDS_MAX);
+    public static String shown(String text) {
+        return WireName.printable(text, WORDS_MAX);
     }
 }

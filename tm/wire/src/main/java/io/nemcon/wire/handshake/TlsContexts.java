@@ -71,11 +71,11 @@ public final class TlsContexts {
         try {
             return builder.sslProvider(SslProvider.JDK).protocols(PROTOCOLS).build();
         } catch (SSLException | IllegalArgumentException e) {
-            throw new WireException(WireStatus.REFUSED, "TLS cannot be set up with " + security + ": " + words(e), e);
+            throw new WireException(WireStatus.REFUSED, "TLS cannot be set up with " + security + ": " + message(e), e);
         }
     }
 
-    private static String words(Exception e) {
+    private static String message(Exception e) {
         Throwable cause = e.getCause();
         return cause == null ? String.valueOf(e.getMessage()) : e.getMessage() + " (" + cause.getMessage() + ")";
     }

@@ -117,10 +117,10 @@ public final class TlsRehearsal {
             return;
         }
         for (X509Certificate one : CertificateFiles.read(what, file)) {
-            String words = Validity.words(one, now);
-            if (!words.isEmpty()) {
+            String message = Validity.words(one, now);
+            if (!message.isEmpty()) {
                 sentences.add(
-                        what + " " + file + " (" + one.getSubjectX500Principal().getName() + ") " + words);
+                        what + " " + file + " (" + one.getSubjectX500Principal().getName() + ") " + message);
             }
         }
     }

@@ -36,13 +36,13 @@ final class Validity {
         }
         next = now.plus(AGAIN);
         for (X509Certificate one : chain) {
-            String words = words(one, now);
-            if (!words.isEmpty()) {
+            String message = words(one, now);
+            if (!message.isEmpty()) {
                 LOG.warn(
                         "certificate {} ({}) {}; a new one in its place is read without a restart",
                         file,
                         one.getSubjectX500Principal().getName(),
-                        words);
+                        message);
             }
         }
     }

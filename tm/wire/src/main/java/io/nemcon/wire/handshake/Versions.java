@@ -20,7 +20,7 @@ public record Versions(int min, int max) {
         return min <= version && version <= max;
     }
 
-    /** The range in words: {@code version 9} or {@code versions 2 to 3}. */
+    /** The range as text: {@code version 9} or {@code versions 2 to 3}. */
     public String words() {
         return min == max ? "version " + min : "versions " + min + " to " + max;
     }

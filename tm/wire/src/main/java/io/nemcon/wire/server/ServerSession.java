@@ -69,8 +69,8 @@ final class ServerSession extends SimpleChannelInboundHandler<Message> {
      * node's own connection to it is logged already. The first message of a peer shows which it is, so nothing is
      * logged before.
      */
-    private void log(String words, String why) {
-        LOG.atLevel(peer.isPreferred() ? Level.DEBUG : Level.INFO).log(words, peer, why);
+    private void log(String text, String why) {
+        LOG.atLevel(peer.isPreferred() ? Level.DEBUG : Level.INFO).log(text, peer, why);
     }
 
     private void onCall(Call call) {

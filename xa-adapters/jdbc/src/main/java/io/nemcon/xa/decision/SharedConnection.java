@@ -23,7 +23,7 @@ public final class SharedConnection {
     /** Shortest time for one answer: statements that wait have timeouts of a second, which have to strike first. */
     private static final long ANSWER_MIN_MS = 3_000;
 
-    private final Door door;
+    private final Door connectionFactory;
     private final Duration timeout;
     private final boolean reserved;
     private final ReentrantLock turn = new ReentrantLock(true);
@@ -34,8 +34,8 @@ public final class SharedConnection {
     private volatile boolean closed;
 
     /** @param reserved whether the connection is kept while it is idle, because another one may not be available */
-    public SharedConnection(Door door, Duration timeout, boolean reserved) {
-        this.door = door;
+    public SharedConnection(Door connectionFactory, Duration timeout, boolean reserved) {
+        this.connectionFactory = connectionFactory;
         this.timeout = timeout;
         this.reserved = reserved;
     }
@@ -82,7 +82,7 @@ public final class SharedConnection {
             return open;
         }
         disconnect();
-        open = door.open(timeout.toMillis());
+        open = connectionFactory.open(timeout.toMillis());
         connection = open;
         try {
             DriverConnections.behind(open).setNetworkTimeout(Runnable::run, (int)

@@ -26,7 +26,7 @@ public record Diagnosis(String resource, Facts facts, CommitMode mode, List<Find
         return all;
     }
 
-    /** Whether it can take part in transactions with other databases as it is, with nothing to mend. */
+    /** Whether it can take part in transactions with other databases as it is, with nothing to fix. */
     public boolean fit() {
         return facts.answered() && with(Verdict.PROBLEM).isEmpty();
     }

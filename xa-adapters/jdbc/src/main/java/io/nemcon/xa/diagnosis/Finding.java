@@ -7,7 +7,7 @@ import io.nemcon.agent.JdbcPasswords;
  *
  * @param check the check's name, two or three words
  * @param words what was found, with the figures
- * @param mend the exact statement or setting that mends it; empty if nothing has to be mended
+ * @param fix the exact statement or setting that fixes it; empty if nothing has to be fixed
  * @param unableToPrepare whether a database that stays like this cannot take part by two phases at all
  */
 public record Finding(String check, Verdict verdict, String words, String mend, boolean unableToPrepare) {
@@ -26,27 +26,27 @@ public record Finding(String check, Verdict verdict, String words, String mend, 
         OK,
         /** The database can take part; an operator should know this. */
         NOTE,
-        /** The database cannot take part safely before this is mended. */
+        /** The database cannot take part safely before this is fixed. */
         PROBLEM,
         /** Not checked, because of an earlier finding or for lack of time. */
         SKIPPED
     }
 
-    public static Finding ok(String check, String words) {
-        return new Finding(check, Verdict.OK, words, "");
+    public static Finding ok(String check, String message) {
+        return new Finding(check, Verdict.OK, message, "");
     }
 
-    public static Finding note(String check, String words, String mend) {
-        return new Finding(check, Verdict.NOTE, words, mend);
+    public static Finding note(String check, String message, String fix) {
+        return new Finding(check, Verdict.NOTE, message, fix);
     }
 
-    public static Finding problem(String check, String words, String mend) {
-        return new Finding(check, Verdict.PROBLEM, words, mend);
+    public static Finding problem(String check, String message, String fix) {
+        return new Finding(check, Verdict.PROBLEM, message, fix);
     }
 
     /** A problem with the database itself, not with the login, the rights or the URL. */
-    public static Finding unableToPrepare(String check, String words, String mend) {
-        return new Finding(check, Verdict.PROBLEM, words, mend, true);
+    public static Finding unableToPrepare(String check, String message, String fix) {
+        return new Finding(check, Verdict.PROBLEM, message, fix, true);
     }
 
     public static Finding skipped(String check, String why) {

@@ -60,8 +60,8 @@ public final class Doctor {
         if (adapter == null) {
             return UnknownDatabase.diagnose(settings, timeLeft);
         }
-        Examinee examinee = adapter.examinee(settings);
-        Facts facts = examinee.facts();
+        Examinee probe = adapter.examinee(settings);
+        Facts facts = probe.facts();
         if (!facts.answered() || hasProblem(facts)) {
             List<Finding> further = new ArrayList<>();
             further.add(Finding.skipped(
@@ -74,7 +74,7 @@ public final class Doctor {
             return new Diagnosis(
                     settings.name().toString(),
                     facts,
-                    unableToPrepare ? CommitMode.UNDO_REDO : examinee.mode(),
+                    unableToPrepare ? CommitMode.UNDO_REDO : probe.mode(),
                     further,
                     timeLeft.taken());
         }
@@ -82,14 +82,14 @@ public final class Doctor {
         if (facts.findings().stream().noneMatch(one -> one.check().equals(DecisionCheck.DECIDED_BY))) {
             further.add(DecisionCheck.NEVER);
         }
-        further.addAll(trials(settings, adapter, examinee, timeLeft));
-        return new Diagnosis(settings.name().toString(), facts, examinee.mode(), further, timeLeft.taken());
+        further.addAll(trials(settings, adapter, probe, timeLeft));
+        return new Diagnosis(settings.name().toString(), facts, probe.mode(), further, timeLeft.taken());
     }
 
     /**
      * Tries out a database that is about to be registered, over its own pool.
      *
-     * @throws SQLException if something has to be mended first; the message says what and how
+     * @throws SQLException if something has to be fixed first; the message says what and how
      */
     public static void admit(
             AdapterSettings settings, DatabaseAdapter adapter, AdaptedDatabase database, HikariDataSource pool)
@@ -116,7 +116,7 @@ public final class Doctor {
     }
 
     private static List<Finding> trials(
-            AdapterSettings settings, DatabaseAdapter adapter, Examinee examinee, TimeLeft timeLeft) {
+            AdapterSettings settings, DatabaseAdapter adapter, Examinee probe, TimeLeft timeLeft) {
         HikariConfig config = new HikariConfig();
         config.setPoolName("nemcon-doctor-" + settings.name());
         config.setMaximumPoolSize(1);
@@ -125,7 +125,7 @@ public final class Doctor {
             AdaptedDatabase database = adapter.open(settings);
             database.configure(config);
             try (HikariDataSource pool = new HikariDataSource(config)) {
-                return new Trial(settings, examinee, database, pool, timeLeft).run();
+                return new Trial(settings, probe, database, pool, timeLeft).run();
             }
         } catch (SQLException | PoolInitializationException e) {
             return List.of(Finding.problem("connection pool", String.valueOf(e.getMessage()), ""));

@@ -43,7 +43,7 @@ final class Trial {
     /** Age from which a branch of an examination counts as left behind: no examination takes that long. */
     private static final long LEFT_BEHIND_MS = 60_000;
 
-    private final Examinee examinee;
+    private final Examinee probe;
     private final AdaptedDatabase database;
     private final HikariDataSource pool;
     private final TimeLeft timeLeft;
@@ -52,11 +52,11 @@ final class Trial {
 
     Trial(
             AdapterSettings settings,
-            Examinee examinee,
+            Examinee probe,
             AdaptedDatabase database,
             HikariDataSource pool,
             TimeLeft timeLeft) {
-        this.examinee = examinee;
+        this.probe = probe;
         this.database = database;
         this.pool = pool;
         this.timeLeft = timeLeft;
@@ -111,7 +111,7 @@ final class Trial {
             BranchId branch = one.branch();
             if (branch != null && Trials.isTrial(branch) && ageMs(one, branch) > LEFT_BEHIND_MS) {
                 another.rollback(one);
-                examinee.cleanUp(branch);
+                probe.cleanUp(branch);
                 removed++;
             }
         }
@@ -133,15 +133,15 @@ final class Trial {
         try {
             String session;
             try (Connection handle = branch.newHandle()) {
-                examinee.write(handle);
-                session = examinee.session(handle);
+                probe.write(handle);
+                session = probe.session(handle);
             }
             if (!branch.twoPhase()) {
                 resolved = commitsAlone(branch);
                 return;
             }
             PrepareAnswer answer = branch.prepare();
-            if (answer.vote() == Vote.READ_ONLY && !examinee.listsBranchesOfTrials()) {
+            if (answer.vote() == Vote.READ_ONLY && !probe.listsBranchesOfTrials()) {
                 found.add(Finding.skipped(PREPARE, "there is no table yet that the check may write to"));
                 resolved = true;
                 return;
@@ -152,7 +152,7 @@ final class Trial {
                 return;
             }
             found.add(Finding.ok(PREPARE, "a branch that wrote was prepared"));
-            resolved = examinee.listsBranchesOfTrials()
+            resolved = probe.listsBranchesOfTrials()
                     ? endAndResolve(another, id, pooled, session, answer.witness()) && ownerLearns(branch)
                     : resolveByOwner(branch);
         } finally {
@@ -160,7 +160,7 @@ final class Trial {
                 branch.rollback();
             }
             branch.release();
-            examinee.cleanUp(id);
+            probe.cleanUp(id);
         }
     }
 
@@ -180,7 +180,7 @@ final class Trial {
             throws ResourceUnreachableException {
         try {
             pooled.unwrap(Connection.class).close(); // the driver's own, behind the pool's back
-            examinee.endSession(session);
+            probe.endSession(session);
             found.add(Finding.ok(
                     OWN_SESSION_KILLED, "session " + session + " has ended, and its branch is decided elsewhere"));
         } catch (SQLException stays) {
@@ -195,10 +195,10 @@ final class Trial {
                     RESOLVE, "the prepared branch is not listed once its session has ended: it would be lost", ""));
             return true;
         }
-        String words = another.commit(prepared);
+        String message = another.commit(prepared);
         if (find(another, id) != null) {
             found.add(Finding.problem(
-                    RESOLVE, "the prepared branch is still there after a commit from another session: " + words, ""));
+                    RESOLVE, "the prepared branch is still there after a commit from another session: " + message, ""));
             return false;
         }
         found.add(Finding.ok(RESOLVE, "the prepared branch was listed, and committed from another session"));
@@ -211,11 +211,11 @@ final class Trial {
         if (!another.hasWitness()) {
             return;
         }
-        Testimony testimony = another.ask(id, witness);
+        Testimony status = another.ask(id, witness);
         found.add(
-                testimony == Testimony.COMMITTED
+                status == Testimony.COMMITTED
                         ? Finding.ok(WITNESS, "the witness says committed")
-                        : Finding.problem(WITNESS, "the branch was committed, but the witness says " + testimony, ""));
+                        : Finding.problem(WITNESS, "the branch was committed, but the witness says " + status, ""));
     }
 
     /** Commits through the owner, which finds nothing prepared any more and has to rely on the witness. */
@@ -250,7 +250,7 @@ final class Trial {
         WorkBranch branch = begin(id);
         try {
             try (Connection handle = branch.newHandle()) {
-                examinee.write(handle);
+                probe.write(handle);
                 requireRefusal(handle);
             }
             if (!branch.twoPhase()) {
@@ -259,8 +259,7 @@ final class Trial {
             }
             PrepareAnswer answer = branch.prepare();
             boolean prepared = find(another, id) != null;
-            boolean mayPrepare =
-                    examinee.preparesAfterRefusedStatements() && (prepared || !examinee.listsBranchesOfTrials());
+            boolean mayPrepare = probe.preparesAfterRefusedStatements() && (prepared || !probe.listsBranchesOfTrials());
             if (answer.vote() == Vote.YES && !mayPrepare) {
                 found.add(Finding.problem(
                         FAILED_BRANCH,
@@ -280,13 +279,13 @@ final class Trial {
         } finally {
             branch.rollback();
             branch.release();
-            examinee.cleanUp(id);
+            probe.cleanUp(id);
         }
     }
 
     private void requireRefusal(Connection handle) {
         try {
-            examinee.fail(handle);
+            probe.fail(handle);
         } catch (SQLException expected) {
             return;
         }
@@ -299,7 +298,7 @@ final class Trial {
         Vote vote = null;
         try {
             try (Connection handle = branch.newHandle()) {
-                examinee.session(handle);
+                probe.session(handle);
             }
             if (branch.looksReadOnly()) {
                 vote = branch.endReadOnly().vote();

@@ -31,7 +31,7 @@ public enum UndoState {
     }
 
     /** Returns what this state tells an agent. */
-    public Testimony testimony() {
+    public Testimony status() {
         return switch (this) {
             case COMMITTED -> Testimony.COMMITTED;
             case UNDONE -> Testimony.ROLLED_BACK;

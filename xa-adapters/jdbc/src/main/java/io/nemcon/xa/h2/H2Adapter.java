@@ -37,10 +37,10 @@ public final class H2Adapter implements DatabaseAdapter, RedoDialect.Provider, L
 
     @Override
     public Examinee examinee(AdapterSettings settings) {
-        H2Probe examinee = new H2Probe(settings);
+        H2Probe probe = new H2Probe(settings);
         return settings.mode() == Mode.UNDO
-                ? new UndoExaminee(settings, examinee, new H2UndoSchema(), new H2UndoLog())
-                : examinee;
+                ? new UndoExaminee(settings, probe, new H2UndoSchema(), new H2UndoLog())
+                : probe;
     }
 
     @Override

@@ -65,26 +65,26 @@ final class H2Catalog {
         }
 
         /** As users write it. */
-        String words() {
+        String message() {
             return schema.equalsIgnoreCase("PUBLIC") ? name : schema + "." + name;
         }
 
         List<Difference> refusals() {
             if (!kind.equals("BASE TABLE")) {
                 return List.of(new Difference(
-                        words(),
+                        message(),
                         "is a " + kind.toLowerCase(Locale.ROOT) + ", whose changes H2 can't take back",
                         "leave it out"));
             }
             if (key.isEmpty()) {
                 return List.of(new Difference(
-                        words(),
+                        message(),
                         "has no primary key, by which a changed row is found again",
                         "ALTER TABLE " + quoted() + " ADD PRIMARY KEY (...)"));
             }
             return columns.keySet().stream()
                     .filter(column -> column.length() > NAME_MAX)
-                    .map(column -> new Difference(words(), "column " + column + " has too long a name", "rename it"))
+                    .map(column -> new Difference(message(), "column " + column + " has too long a name", "rename it"))
                     .toList();
         }
     }

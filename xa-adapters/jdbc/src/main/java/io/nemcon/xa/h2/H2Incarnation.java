@@ -18,7 +18,7 @@ final class H2Incarnation {
     private static final String OLDEST =
             "SELECT MIN(SESSION_START), CURRENT_TIMESTAMP(9) FROM INFORMATION_SCHEMA.SESSIONS";
 
-    private String life = "";
+    private String incarnation = "";
 
     /** The last look, by the database's clock. */
     private @Nullable OffsetDateTime seen;
@@ -31,10 +31,10 @@ final class H2Incarnation {
             OffsetDateTime oldest = row.getObject(1, OffsetDateTime.class);
             OffsetDateTime now = row.getObject(2, OffsetDateTime.class);
             if (seen == null || oldest.isAfter(seen)) {
-                life = oldest.toString();
+                incarnation = oldest.toString();
             }
             seen = now;
-            return life;
+            return incarnation;
         }
     }
 }

@@ -28,7 +28,7 @@ final class H2UndoDatabase implements AdaptedDatabase {
     private final H2XaDataSource source;
     private final H2UndoLog log = new H2UndoLog();
     private final Settler settler;
-    private final H2Incarnation life = new H2Incarnation();
+    private final H2Incarnation incarnation = new H2Incarnation();
 
     H2UndoDatabase(AdapterSettings settings, H2XaDataSource source) {
         this.settings = settings;
@@ -67,7 +67,7 @@ final class H2UndoDatabase implements AdaptedDatabase {
 
     @Override
     public String lifeOf(Connection connection) throws SQLException {
-        String known = life.of(connection);
+        String known = incarnation.of(connection);
         log.opened(connection);
         connection.rollback();
         return known;

@@ -183,7 +183,7 @@ final class H2UndoLog implements UndoLog {
         return reached.isToTellAgain();
     }
 
-    /** Called for each life of the database, before anything is done there. */
+    /** Called for each incarnation of the database, before anything is done there. */
     void opened(Connection connection) throws SQLException {
         first = H2Whereabouts.first(connection);
     }

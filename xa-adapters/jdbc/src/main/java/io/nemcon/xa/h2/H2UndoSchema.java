@@ -111,7 +111,7 @@ final class H2UndoSchema implements UndoSchema {
     public List<Captured> captured(Connection connection) throws SQLException {
         H2Catalog catalog = new H2Catalog(connection);
         return catalog.guarded().stream()
-                .map(one -> new Captured(one.words(), Capture.UNDO, "NEMCON." + H2UndoScript.IMAGES + one.number()))
+                .map(one -> new Captured(one.message(), Capture.UNDO, "NEMCON." + H2UndoScript.IMAGES + one.number()))
                 .toList();
     }
 

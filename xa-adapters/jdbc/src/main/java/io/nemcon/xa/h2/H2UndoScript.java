@@ -102,7 +102,7 @@ final class H2UndoScript {
         String columns = columns("OLD_") + columns("NEW_");
         return List.of(
                 new Step(
-                        "each change of " + table.words() + ", with the row as it was and as it is",
+                        "each change of " + table.message() + ", with the row as it was and as it is",
                         "CREATE TABLE " + images() + " (TX BIGINT NOT NULL, SEQ BIGINT PRIMARY KEY, OP CHAR(1) NOT NULL"
                                 + columns + ")"),
                 new Step(
@@ -173,7 +173,7 @@ final class H2UndoScript {
     }
 
     private Step alter(String how) {
-        return new Step(table.words() + " was changed", "ALTER TABLE " + images() + " " + how);
+        return new Step(table.message() + " was changed", "ALTER TABLE " + images() + " " + how);
     }
 
     private Step fill(String image, String column, String otherwise) {

@@ -94,10 +94,10 @@ final class H2Whereabouts implements Position<SQLException> {
 
     @Override
     public String database() throws SQLException {
-        String words = text(
+        String message = text(
                 connection,
                 "SELECT 'H2 database ''' || RIGHT(DATABASE_PATH(), 130) || ''', undo log ' || LOG_ID FROM NEMCON.REDO");
-        return words == null ? "" : words;
+        return message == null ? "" : message;
     }
 
     /**

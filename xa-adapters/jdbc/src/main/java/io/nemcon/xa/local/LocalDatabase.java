@@ -84,10 +84,10 @@ public final class LocalDatabase implements AdaptedDatabase {
      */
     public static LocalDatabase open(AdapterSettings settings, @Nullable DataSource source) throws SQLException {
         ReservingDataSource reserving = source == null ? null : new ReservingDataSource(source);
-        Door door = reserving == null
+        Door connectionFactory = reserving == null
                 ? withinMs -> Connecting.connect(settings.url(), settings.driverProperties(), withinMs)
                 : reserving;
-        SharedConnection shared = new SharedConnection(door, settings.verifyTimeout(), reserving != null);
+        SharedConnection shared = new SharedConnection(connectionFactory, settings.verifyTimeout(), reserving != null);
         try {
             LocalDatabase database = shared.run(connection -> {
                 DatabaseMetaData facts = connection.getMetaData();
@@ -176,7 +176,7 @@ public final class LocalDatabase implements AdaptedDatabase {
     @Override
     public @Nullable String lifeOf(Connection pooled) throws SQLException {
         decisions.checkAgain();
-        return numbers == null ? null : numbers.lifeOf(pooled);
+        return numbers == null ? null : numbers.incarnationOf(pooled);
     }
 
     @Override

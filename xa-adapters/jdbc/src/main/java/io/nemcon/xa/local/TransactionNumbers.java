@@ -23,7 +23,7 @@ public interface TransactionNumbers {
     Insert insert();
 
     /** See {@link io.nemcon.xa.spi.AdaptedDatabase#lifeOf}. */
-    String lifeOf(Connection pooled) throws SQLException;
+    String incarnationOf(Connection pooled) throws SQLException;
 
     /** See {@link io.nemcon.xa.spi.AdaptedDatabase#whereaboutsOf}. */
     Position<SQLException> whereaboutsOf(Connection connection);

@@ -200,7 +200,7 @@ final class MariaDbCommands implements BranchCommands, TwoPhasePort {
 
     @Override
     public String message(SQLException error) {
-        return MariaDbErrors.words(error);
+        return MariaDbErrors.message(error);
     }
 
     @Override

@@ -56,7 +56,7 @@ final class MariaDbErrors {
     }
 
     /** The server's message in one line. */
-    static String words(SQLException error) {
+    static String message(SQLException error) {
         return JdbcPasswords.masked(String.valueOf(error.getMessage())) + " [error " + error.getErrorCode()
                 + ", SQLState " + error.getSQLState() + "]";
     }

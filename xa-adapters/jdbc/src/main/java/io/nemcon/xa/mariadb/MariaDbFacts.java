@@ -94,8 +94,8 @@ final class MariaDbFacts {
         return "MariaDB Connector/J " + driver.getMajorVersion() + "." + driver.getMinorVersion();
     }
 
-    private void problem(String check, String words, String mend) {
-        findings.add(Finding.problem(check, words, mend));
+    private void problem(String check, String message, String fix) {
+        findings.add(Finding.problem(check, message, fix));
     }
 
     private void trouble(SQLException e) {
@@ -105,11 +105,11 @@ final class MariaDbFacts {
                 "connection",
                 JdbcPasswords.masked(settings.url())
                         + (refused ? " cannot be used: " : " does not answer: ")
-                        + JdbcPasswords.masked(MariaDbErrors.words(e), settings.url()),
-                mendOf(e));
+                        + JdbcPasswords.masked(MariaDbErrors.message(e), settings.url()),
+                fixFor(e));
     }
 
-    private static String mendOf(SQLException e) {
+    private static String fixFor(SQLException e) {
         return switch (e.getErrorCode()) {
             case MariaDbErrors.READ_ONLY -> "name the primary in the URL, or run SET GLOBAL read_only = OFF on it";
             case MariaDbErrors.LOGIN_REFUSED -> "check user and password, and for which hosts the user was made";

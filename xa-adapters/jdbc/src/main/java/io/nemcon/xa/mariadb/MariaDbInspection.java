@@ -306,7 +306,7 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
     // ---- plain SQL
 
     /** Opens connections like this one. */
-    static Door door(AdapterSettings settings) {
+    static Door connectionFactory(AdapterSettings settings) {
         return withinMs -> open(settings, withinMs).connection;
     }
 

@@ -71,7 +71,7 @@ final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
 
     @Override
     protected String message(SQLException error) {
-        return MariaDbErrors.words(error);
+        return MariaDbErrors.message(error);
     }
 
     /** A command that ends a prepared branch. */
@@ -212,7 +212,7 @@ final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
             }
         } catch (SQLException e) {
             if (MariaDbErrors.is(e, MariaDbErrors.NOT_OWNER_OF_THREAD)) {
-                return MariaDbErrors.words(e) + "; run GRANT CONNECTION ADMIN ON *.* TO the agent's user";
+                return MariaDbErrors.message(e) + "; run GRANT CONNECTION ADMIN ON *.* TO the agent's user";
             }
             throw e;
         }
@@ -226,7 +226,7 @@ final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
             return ACKNOWLEDGED;
         } catch (SQLException e) {
             if (MariaDbErrors.isRefusal(e)) {
-                return MariaDbErrors.words(e);
+                return MariaDbErrors.message(e);
             }
             throw e;
         }
@@ -236,12 +236,12 @@ final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
     @Override
     public Testimony ask(BranchId branch, Witness witness) throws ResourceUnreachableException {
         return ask(inspection -> {
-            Testimony testimony =
+            Testimony status =
                     inspection.isPrepared(branch) ? Testimony.IN_PROGRESS : inspection.ask(table, branch, witness);
-            boolean held = testimony == Testimony.COMMITTED
+            boolean held = status == Testimony.COMMITTED
                     && keeping.isInstalled(inspection.connection())
                     && keeping.reports().isHeldBack(inspection.connection(), branch);
-            return held ? Testimony.IN_PROGRESS : testimony;
+            return held ? Testimony.IN_PROGRESS : status;
         });
     }
 

@@ -37,7 +37,7 @@ final class MariaDbUndoLog implements UndoLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(MariaDbUndoLog.class);
 
-    private static final String MEND = "run nemcon undo install";
+    private static final String FIX = "run nemcon undo install";
 
     private static final int BLOCK = 40;
 
@@ -305,7 +305,7 @@ final class MariaDbUndoLog implements UndoLog {
             String unknown = row.getString(2);
             triggersCount = row.getMetaData().getColumnCount() > 2 && row.getBoolean(3);
             if (changed != null) {
-                return "not as they were when the undo log was installed: " + changed + "; " + MEND
+                return "not as they were when the undo log was installed: " + changed + "; " + FIX
                         + ", and nemcon undo verify says what is different";
             }
             if (tables != null) {
@@ -321,14 +321,14 @@ final class MariaDbUndoLog implements UndoLog {
                 return "";
             }
             return toBegin
-                    ? "new, and nobody has said whether the undo log is to guard them: " + unknown + "; " + MEND
+                    ? "new, and nobody has said whether the undo log is to guard them: " + unknown + "; " + FIX
                     : "";
         } catch (SQLException e) {
             if (MariaDbErrors.is(e, MariaDbErrors.NO_SUCH_ROUTINE)) {
-                return "there is no undo log in this database; " + MEND;
+                return "there is no undo log in this database; " + FIX;
             }
             if (MariaDbErrors.is(e, MariaDbErrors.ROUTINE_REFUSED)) {
-                return "this user may not use the undo log (" + words(e) + "); " + MEND + " --grant-to " + user;
+                return "this user may not use the undo log (" + words(e) + "); " + FIX + " --grant-to " + user;
             }
             throw e;
         }
@@ -357,7 +357,7 @@ final class MariaDbUndoLog implements UndoLog {
                     "resource {}: transactions can't write to the new tables {} or their parents; {}",
                     resource,
                     found.tables(),
-                    MEND);
+                    FIX);
         }
         newTables = found;
     }
@@ -378,6 +378,6 @@ final class MariaDbUndoLog implements UndoLog {
 
     @Override
     public String words(SQLException error) {
-        return MariaDbErrors.words(error);
+        return MariaDbErrors.message(error);
     }
 }

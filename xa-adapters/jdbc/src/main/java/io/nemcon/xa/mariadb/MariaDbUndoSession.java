@@ -115,7 +115,7 @@ final class MariaDbUndoSession implements UndoSession {
     @Override
     public @Nullable String trouble() {
         SQLException by = work.rolledBackBy();
-        return by == null ? null : "the server has rolled the branch back already: " + MariaDbErrors.words(by);
+        return by == null ? null : "the server has rolled the branch back already: " + MariaDbErrors.message(by);
     }
 
     @Override

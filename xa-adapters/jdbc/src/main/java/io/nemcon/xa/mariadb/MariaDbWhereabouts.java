@@ -75,8 +75,8 @@ final class MariaDbWhereabouts implements Position<SQLException> {
 
     @Override
     public String database() throws SQLException {
-        String words = tell(connection, "CONCAT('MariaDB database ''', DATABASE(), ''', undo log ', log_id)");
-        return words == null ? "" : words;
+        String message = tell(connection, "CONCAT('MariaDB database ''', DATABASE(), ''', undo log ', log_id)");
+        return message == null ? "" : message;
     }
 
     /**

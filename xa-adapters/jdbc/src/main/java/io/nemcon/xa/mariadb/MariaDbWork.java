@@ -233,6 +233,6 @@ final class MariaDbWork implements WorkListener {
     /** The first error, to explain why the branch could not be ended; empty if there was none. */
     String firstFailure() {
         SQLException cause = firstFailure;
-        return cause == null ? "" : "; the first statement that failed: " + MariaDbErrors.words(cause);
+        return cause == null ? "" : "; the first statement that failed: " + MariaDbErrors.message(cause);
     }
 }

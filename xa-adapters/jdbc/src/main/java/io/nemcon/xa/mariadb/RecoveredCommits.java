@@ -72,7 +72,7 @@ final class RecoveredCommits {
                 if (!MariaDbErrors.isRefusal(e)) {
                     throw e;
                 }
-                return "its row may be in " + other.name() + ": " + MariaDbErrors.words(e);
+                return "its row may be in " + other.name() + ": " + MariaDbErrors.message(e);
             }
         }
         return "";

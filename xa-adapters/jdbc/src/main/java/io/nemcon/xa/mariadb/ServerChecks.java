@@ -78,12 +78,12 @@ final class ServerChecks {
         return product;
     }
 
-    private void problem(String check, String words, String mend) {
-        findings.add(Finding.problem(check, words, mend));
+    private void problem(String check, String message, String fix) {
+        findings.add(Finding.problem(check, message, fix));
     }
 
-    private void unableToPrepare(String check, String words, String mend) {
-        findings.add(Finding.unableToPrepare(check, words, mend));
+    private void unableToPrepare(String check, String message, String fix) {
+        findings.add(Finding.unableToPrepare(check, message, fix));
     }
 
     private void version() throws SQLException {

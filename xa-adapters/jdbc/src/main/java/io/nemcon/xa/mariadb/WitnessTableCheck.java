@@ -40,7 +40,7 @@ final class WitnessTableCheck {
                 throw e;
             }
             return Finding.problem(
-                    CHECK, table.name() + " cannot be made or written: " + MariaDbErrors.words(e), mend());
+                    CHECK, table.name() + " cannot be made or written: " + MariaDbErrors.message(e), fix());
         }
     }
 
@@ -51,7 +51,7 @@ final class WitnessTableCheck {
             return Finding.problem(
                     CHECK,
                     "schema " + table.schema() + " is not there, or " + grantee(server) + " has no rights in it",
-                    "CREATE DATABASE, or correct " + WitnessTable.SCHEMA_PROPERTY + "; then " + mend());
+                    "CREATE DATABASE, or correct " + WitnessTable.SCHEMA_PROPERTY + "; then " + fix());
         }
         server.execute(table.tryToWrite());
         try {
@@ -62,7 +62,7 @@ final class WitnessTableCheck {
             }
             Finding unmade = Finding.note(
                     CHECK,
-                    table.name() + " is not there, and this user may not make it (" + MariaDbErrors.words(e)
+                    table.name() + " is not there, and this user may not make it (" + MariaDbErrors.message(e)
                             + "): enough for a standing agent, and no transaction can be prepared",
                     table.create());
             hindrance = unmade.sentence();
@@ -76,7 +76,7 @@ final class WitnessTableCheck {
         return hindrance;
     }
 
-    private String mend() throws SQLException {
+    private String fix() throws SQLException {
         return table.create() + "; GRANT SELECT, INSERT, UPDATE, DELETE ON " + table.name() + " TO " + grantee(server)
                 + " (where it has other columns, DROP TABLE " + table.name()
                 + " first, once no transaction is unfinished)";

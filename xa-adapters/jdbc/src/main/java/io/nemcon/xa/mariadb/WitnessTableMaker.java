@@ -37,7 +37,7 @@ final class WitnessTableMaker {
             LOG.info(
                     "resource {}: made {}, in which its branches leave their witnesses", settings.name(), table.name());
         } catch (SQLException e) {
-            throw missing("could not be made: " + MariaDbErrors.words(e), e);
+            throw missing("could not be made: " + MariaDbErrors.message(e), e);
         }
     }
 

@@ -63,7 +63,7 @@ final class PlainPostgresNumbers implements TransactionNumbers {
     }
 
     @Override
-    public String lifeOf(Connection pooled) throws SQLException {
+    public String incarnationOf(Connection pooled) throws SQLException {
         String question =
                 "select pg_postmaster_start_time()::text, " + PostgresTimelines.TIMELINE + ", " + NewestCommit.ALLOWED;
         String[] answer = PostgresTimelines.ask(pooled, question, 3);

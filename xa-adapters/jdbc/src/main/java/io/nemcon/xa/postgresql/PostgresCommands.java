@@ -337,7 +337,7 @@ final class PostgresCommands implements BranchCommands, TwoPhasePort, LastResour
 
     @Override
     public String message(SQLException error) {
-        return PostgresErrors.words(error);
+        return PostgresErrors.message(error);
     }
 
     @Override

@@ -66,7 +66,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
         this.decisions = new Decisions(
                 settings,
                 new PostgresDecisionTable(),
-                new SharedConnection(PostgresInspection.door(settings), settings.verifyTimeout(), false),
+                new SharedConnection(PostgresInspection.connectionFactory(settings), settings.verifyTimeout(), false),
                 !preparable);
         this.reports = new LeftReports(settings.url());
     }
@@ -266,13 +266,13 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
     @Override
     public String lifeOf(Connection connection) throws SQLException {
         decisions.checkAgain(); // a new connection, so the server may have been restarted
-        String life = timelines.lifeOf(connection);
+        String incarnation = timelines.incarnationOf(connection);
         if (settings.maySkipPrepare()) {
             connection.setAutoCommit(true);
             decisions.lookForStandbys(connection);
             connection.setAutoCommit(false); // as the pool's connections are
         }
-        return life;
+        return incarnation;
     }
 
     @Override

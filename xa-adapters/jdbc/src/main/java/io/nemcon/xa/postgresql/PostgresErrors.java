@@ -71,7 +71,7 @@ final class PostgresErrors {
             return false;
         }
         if (is(error, INSUFFICIENT_PRIVILEGE)) {
-            decision.forbidden(words(error));
+            decision.forbidden(message(error));
         } else {
             decision.tableRefused();
         }
@@ -79,7 +79,7 @@ final class PostgresErrors {
     }
 
     /** The server's message in one line. */
-    static String words(SQLException error) {
+    static String message(SQLException error) {
         ServerErrorMessage said = error instanceof PSQLException known ? known.getServerErrorMessage() : null;
         String text = said == null ? JdbcPasswords.masked(String.valueOf(error.getMessage())) : said.getMessage();
         String detail = said == null || said.getDetail() == null ? "" : " (" + said.getDetail() + ")";

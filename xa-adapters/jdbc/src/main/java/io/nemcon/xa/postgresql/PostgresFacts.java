@@ -68,8 +68,8 @@ final class PostgresFacts {
                     "connection",
                     JdbcPasswords.masked(settings.url())
                             + (silent ? " does not answer: " : " cannot be used: ")
-                            + JdbcPasswords.masked(PostgresErrors.words(e), settings.url()),
-                    mendOf(e));
+                            + JdbcPasswords.masked(PostgresErrors.message(e), settings.url()),
+                    fixFor(e));
             return new Facts("", DriverInfo.DRIVER_NAME, false, List.of(trouble));
         }
     }
@@ -103,7 +103,7 @@ final class PostgresFacts {
         return new Facts("PostgreSQL " + server.text("show server_version"), driver, true, facts.findings);
     }
 
-    private static String mendOf(SQLException e) {
+    private static String fixFor(SQLException e) {
         String state = String.valueOf(e.getSQLState());
         return switch (state) {
             case "28P01", "28000" -> "check user and password, and the server's pg_hba.conf";
@@ -132,14 +132,14 @@ final class PostgresFacts {
     }
 
     private void version() throws SQLException {
-        String words = "PostgreSQL " + server.text("show server_version");
+        String message = "PostgreSQL " + server.text("show server_version");
         if (number("select current_setting('server_version_num')") < VERSION_MIN) {
             findings.add(Finding.unableToPrepare(
                     "server version",
-                    words + " is too old; 13 is the first that can tell what became of a transaction",
+                    message + " is too old; 13 is the first that can tell what became of a transaction",
                     "upgrade the server"));
         } else {
-            findings.add(Finding.ok("server version", words));
+            findings.add(Finding.ok("server version", message));
         }
     }
 
@@ -187,18 +187,18 @@ final class PostgresFacts {
         long used = number("select count(*) from pg_prepared_xacts");
         long old = number("select count(*) from pg_prepared_xacts where prepared < clock_timestamp() - interval '"
                 + OLD_SECONDS + " s'");
-        String words = used + " of " + limit + " in use on the server"
+        String message = used + " of " + limit + " in use on the server"
                 + (old == 0 ? "" : ", " + old + " of them for more than " + OLD_SECONDS / 60 + " minutes");
         if (used * 100 >= limit * IN_USE_PERCENT_MAX) {
-            findings.add(Finding.note("max_prepared_transactions", words, PostgresErrors.RAISE_PREPARED));
+            findings.add(Finding.note("max_prepared_transactions", message, PostgresErrors.RAISE_PREPARED));
         } else if (old > 0) {
             findings.add(Finding.note(
                     "max_prepared_transactions",
-                    words + "; they hold their locks and keep VACUUM from its work",
+                    message + "; they hold their locks and keep VACUUM from its work",
                     "SELECT gid, prepared, owner, database FROM pg_prepared_xacts ORDER BY prepared, and let whoever"
                             + " prepared them end them"));
         } else {
-            findings.add(Finding.ok("max_prepared_transactions", words));
+            findings.add(Finding.ok("max_prepared_transactions", message));
         }
         long connections = number("select current_setting('max_connections')");
         if (limit < connections) {

@@ -30,8 +30,8 @@ record PostgresIdentity(int major, String cluster, String oid, String name) {
     /** The identity as text, as the group keeps it and people read it; empty if the server does not tell. */
     static String wordsOf(Answers server) throws SQLException {
         try {
-            String words = server.to(QUESTION);
-            return words == null ? "" : words;
+            String message = server.to(QUESTION);
+            return message == null ? "" : message;
         } catch (SQLException e) {
             if (PostgresErrors.isRefusal(e)) {
                 return "";
@@ -57,8 +57,8 @@ record PostgresIdentity(int major, String cluster, String oid, String name) {
         }
     }
 
-    static @Nullable PostgresIdentity parse(String words) {
-        Matcher matcher = WORDS.matcher(words);
+    static @Nullable PostgresIdentity parse(String message) {
+        Matcher matcher = WORDS.matcher(message);
         return matcher.matches()
                 ? new PostgresIdentity(
                         Integer.parseInt(matcher.group(1)), matcher.group(2), matcher.group(3), matcher.group(4))

@@ -147,7 +147,7 @@ final class PostgresInspection implements AutoCloseable {
     }
 
     /** Opens connections like this one. */
-    static Door door(AdapterSettings settings) {
+    static Door connectionFactory(AdapterSettings settings) {
         return withinMs -> open(settings, withinMs).connection;
     }
 

@@ -42,7 +42,7 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> {
 
     @Override
     protected String message(SQLException error) {
-        return PostgresErrors.words(error);
+        return PostgresErrors.message(error);
     }
 
     @Override
@@ -97,9 +97,9 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> {
     @Override
     public Testimony ask(BranchId branch, Witness witness) throws ResourceUnreachableException {
         return ask(inspection -> {
-            Testimony testimony = inspection.status(witness.evidence());
-            boolean held = testimony == Testimony.COMMITTED && inspection.isHeldBack(reports, branch);
-            return held ? Testimony.IN_PROGRESS : testimony;
+            Testimony branchStatus = inspection.status(witness.evidence());
+            boolean held = branchStatus == Testimony.COMMITTED && inspection.isHeldBack(reports, branch);
+            return held ? Testimony.IN_PROGRESS : branchStatus;
         });
     }
 

@@ -24,7 +24,7 @@ final class PostgresTimelines {
      */
     static final String TIMELINE = "case when not pg_is_in_recovery() then left(pg_walfile_name('0/1'), 8) end";
 
-    private static final String LIFE = "pg_postmaster_start_time()::text";
+    private static final String INCARNATION = "pg_postmaster_start_time()::text";
 
     /** Whether changes of this role are kept for a redo log, and with them whose they are. */
     private static final String KEPT =
@@ -63,13 +63,13 @@ final class PostgresTimelines {
     }
 
     /** Identifies the run of the server by its start time: a server that was set back was also restarted. */
-    String lifeOf(Connection pooled) throws SQLException {
+    String incarnationOf(Connection pooled) throws SQLException {
         if (told) {
             try {
                 String[] answer = ask(
                         pooled,
-                        "select " + LIFE + ", " + TIMELINE + ", " + KEPT + ", " + PostgresDeciderTags.ALLOWED + ", "
-                                + Pooler.PID + ", " + Pooler.RUN + ", " + NewestCommit.ALLOWED,
+                        "select " + INCARNATION + ", " + TIMELINE + ", " + KEPT + ", " + PostgresDeciderTags.ALLOWED
+                                + ", " + Pooler.PID + ", " + Pooler.RUN + ", " + NewestCommit.ALLOWED,
                         7);
                 positionsAllowed = "t".equals(answer[6]);
                 noteRun(pooled, answer[4], answer[5]);
@@ -84,7 +84,7 @@ final class PostgresTimelines {
                 told = false;
             }
         }
-        String[] answer = ask(pooled, "select " + LIFE + ", " + Pooler.PID + ", " + Pooler.RUN, 3);
+        String[] answer = ask(pooled, "select " + INCARNATION + ", " + Pooler.PID + ", " + Pooler.RUN, 3);
         noteRun(pooled, answer[1], answer[2]);
         return String.valueOf(answer[0]);
     }
@@ -106,7 +106,8 @@ final class PostgresTimelines {
     }
 
     /**
-     * The value of {@link Pooler#RUN} when {@link #lifeOf} was last called for this connection; null if it never was.
+     * The value of {@link Pooler#RUN} when {@link #incarnationOf} was last called for this connection; null if it never
+     * was.
      */
     @Nullable
     String runOf(Connection pooled) throws SQLException {
@@ -121,7 +122,7 @@ final class PostgresTimelines {
         Connection physical = pooled.unwrap(Connection.class);
         Long known = byConnection.get(physical);
         if (known != null && known == UNKNOWN && !behindPooler) {
-            lifeOf(pooled);
+            incarnationOf(pooled);
             known = byConnection.get(physical);
         }
         return known == null ? UNKNOWN : known;

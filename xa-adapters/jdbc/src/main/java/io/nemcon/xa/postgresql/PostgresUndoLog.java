@@ -326,6 +326,6 @@ final class PostgresUndoLog implements UndoLog {
 
     @Override
     public String words(SQLException error) {
-        return PostgresErrors.words(error);
+        return PostgresErrors.message(error);
     }
 }

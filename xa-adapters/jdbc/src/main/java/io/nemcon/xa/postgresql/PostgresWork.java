@@ -214,7 +214,7 @@ final class PostgresWork implements WorkListener {
         if (session.state() == TransactionState.FAILED) {
             SQLException cause = firstFailure;
             return "a statement failed earlier, so the server only takes a rollback"
-                    + (cause == null ? "" : ": " + PostgresErrors.words(cause));
+                    + (cause == null ? "" : ": " + PostgresErrors.message(cause));
         }
         return null;
     }

@@ -104,7 +104,7 @@ public final class Redo implements AutoCloseable {
         }
     }
 
-    /** Describes the database in words; may be empty. */
+    /** Describes the database; may be empty. */
     public String database() throws SQLException {
         if (dialect.database().isEmpty()) {
             return "";

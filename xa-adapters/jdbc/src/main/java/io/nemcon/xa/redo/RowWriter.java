@@ -126,7 +126,7 @@ final class RowWriter implements AutoCloseable {
 
     private Difference inexact(TargetTable table, ChangedRow row, List<@Nullable String> image) throws SQLException {
         List<@Nullable String> now = read(table, image);
-        String words = row.isDelete()
+        String message = row.isDelete()
                 ? "the row is still there after it was deleted"
                 : now == null
                         ? "the row is missing after it was written"
@@ -134,7 +134,7 @@ final class RowWriter implements AutoCloseable {
         return new Difference(
                 row.table().toString(),
                 key(table, row.table(), image),
-                words,
+                message,
                 now == null ? List.of() : differing(row, image, now));
     }
 
@@ -172,7 +172,7 @@ final class RowWriter implements AutoCloseable {
             try (ResultSet found = statement.executeQuery()) {
                 if (found.next() && broken.size() < max) {
                     broken.add(new Difference(
-                            check.table(), check.key(), check.rule().words(), List.of()));
+                            check.table(), check.key(), check.rule().message(), List.of()));
                 }
             }
         }
@@ -308,9 +308,9 @@ final class RowWriter implements AutoCloseable {
                     same ? "the row is there already, just as the transaction made it" : "another row has its key",
                     List.of());
         }
-        String words =
+        String message =
                 now.equals(row.after()) ? "the row is already as the transaction left it" : "the row has moved on";
-        return new Difference(row.table().toString(), key, words, differing(row, row.before(), now));
+        return new Difference(row.table().toString(), key, message, differing(row, row.before(), now));
     }
 
     private static List<Difference.Column> differing(

@@ -66,7 +66,7 @@ public interface AdaptedDatabase {
     RecoverableResource recoverable();
 
     /**
-     * Returns why no transaction may begin there now, and what mends it: in undo mode, because the undo log is not as
+     * Returns why no transaction may begin there now, and what fixes it: in undo mode, because the undo log is not as
      * it was installed. Empty if nothing is known against it. Called every few seconds over an unused connection of the
      * pool, which is left as it was.
      */

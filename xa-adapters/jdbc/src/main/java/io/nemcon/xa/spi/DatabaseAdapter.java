@@ -22,7 +22,7 @@ public interface DatabaseAdapter {
      * Checks that the database can take part in transactions, and returns it. Leaves no connection open.
      *
      * @throws SQLException if it does not answer or can't take part; the message names the resource and the exact
-     *     statements that mend it
+     *     statements that fix it
      */
     AdaptedDatabase open(AdapterSettings settings) throws SQLException;
 

@@ -359,7 +359,7 @@ final class AsyncPhaseTwo {
                 }
             }
         } catch (SQLException e) {
-            trouble = settler.words(e);
+            trouble = settler.message(e);
             open.addAll(batch);
         } catch (RuntimeException | Error broken) { // the outer edge: these must not be forgotten
             LOG.error("resource {}: committing {} branches failed unexpectedly", resource, batch.size(), broken);

@@ -18,7 +18,7 @@ public final class ChangedRowException extends SQLException {
 
     /**
      * @param key the row's key in readable form: {@code id=5}
-     * @param difference in words: {@code balance is 70, the branch had left 90 and found 100}; or that the row is gone
+     * @param difference as text: {@code balance is 70, the branch had left 90 and found 100}; or that the row is gone
      */
     public ChangedRowException(String table, String key, String difference) {
         this(table, key, " was changed past its guard: ", difference);

@@ -243,7 +243,7 @@ public final class Settler implements AutoCloseable {
         late.settle();
     }
 
-    String words(SQLException error) {
+    String message(SQLException error) {
         return log.words(error);
     }
 

@@ -87,7 +87,7 @@ public interface UndoLog {
      * Settles a {@link ChangedRowException} on a person's word: undoes all that can be undone, and skips each row that
      * is not as the branch left it.
      *
-     * @return the skipped rows, each in words: table, key and what the branch had found there
+     * @return the skipped rows, each as text: table, key and what the branch had found there
      */
     default List<String> undoAllBut(Connection connection, BranchId branch) throws SQLException {
         throw new SQLFeatureNotSupportedException(
@@ -155,7 +155,7 @@ public interface UndoLog {
     }
 
     /**
-     * Says in words why undos are not reliable: the triggers, or the tables that they watch, are not as they were
+     * Says why undos are not reliable: the triggers, or the tables that they watch, are not as they were
      * installed. Empty if all is well.
      */
     String damage(Connection connection) throws SQLException;

@@ -110,7 +110,7 @@ public final class UndoRecovery implements RecoverableResource {
     /**
      * Undoes a branch, on a person's word, although others have changed some of its rows: those are left as they are.
      *
-     * @return the rows that were left alone, each in words
+     * @return the rows that were left alone, each as text
      * @throws IllegalStateException if nobody has tried to undo it: then it is not known to be rolled back
      */
     public List<String> settle(BranchId branch) throws ResourceUnreachableException {
@@ -153,15 +153,15 @@ public final class UndoRecovery implements RecoverableResource {
 
     @Override
     public Testimony ask(BranchId branch, Witness witness) throws ResourceUnreachableException {
-        return ask(open -> testimony(open, branch));
+        return ask(open -> status(open, branch));
     }
 
     /**
      * A committed branch counts as in progress until an agent that keeps a redo log has copied its changes. Only an
      * undo has to be on the synchronous standby: the work of a committed branch has been there since its vote.
      */
-    private Testimony testimony(Connection open, BranchId branch) throws SQLException {
-        Testimony row = UndoCommands.stateOf(log.stateOf(open, branch)).testimony();
+    private Testimony status(Connection open, BranchId branch) throws SQLException {
+        Testimony row = UndoCommands.stateOf(log.stateOf(open, branch)).status();
         if (row == Testimony.ROLLED_BACK) {
             log.awaitStandby(open);
         }

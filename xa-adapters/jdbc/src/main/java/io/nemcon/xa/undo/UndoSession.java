@@ -24,7 +24,7 @@ public interface UndoSession {
         return false;
     }
 
-    /** Says in words why the work can't be committed; null if it can. */
+    /** Says why the work can't be committed; null if it can. */
     @Nullable
     String trouble();
 

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(Lifecycle.PER_CLASS) // each database has troubles of its own
 public abstract class ErrorCodeConformance extends Conformance {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Lie lie = new Lie();
     private HikariDataSource pool;
@@ -52,10 +52,10 @@ public abstract class ErrorCodeConformance extends Conformance {
     }
 
     /** One way to say nothing true. */
-    record Trouble(String words, boolean done, Exception thrown, boolean itsOwn) {
+    record Trouble(String message, boolean done, Exception thrown, boolean itsOwn) {
         @Override
         public String toString() {
-            return (done ? "done, and told as " : "not done, and told as ") + words;
+            return (done ? "done, and told as " : "not done, and told as ") + message;
         }
     }
 
@@ -67,18 +67,18 @@ public abstract class ErrorCodeConformance extends Conformance {
                                 of("class 23", done, new SQLException("a wrong one", "23505", 1062)),
                                 of("unknown name", done, new SQLException("a wrong one", "42704", 1397)),
                                 of("a bug of the driver", done, new IllegalStateException("a bug of the driver"))),
-                        database.itsOwnErrors().stream().map(error -> new Trouble(words(error), done, error, true))));
+                        database.itsOwnErrors().stream().map(error -> new Trouble(message(error), done, error, true))));
     }
 
-    private static String words(Exception error) {
+    private static String message(Exception error) {
         if (error instanceof XAException coded) {
             return "XA code " + coded.errorCode;
         }
         return "the server's own " + ((SQLException) error).getSQLState();
     }
 
-    private static Trouble of(String words, boolean done, Exception thrown) {
-        return new Trouble(words, done, thrown, false);
+    private static Trouble of(String message, boolean done, Exception thrown) {
+        return new Trouble(message, done, thrown, false);
     }
 
     /** As {@link #troubles}, without errors in the server's own words: to COMMIT they mean that it did not happen. */
@@ -102,8 +102,8 @@ public abstract class ErrorCodeConformance extends Conformance {
                 database.user(),
                 database.password(),
                 Map.of(),
-                PATIENCE,
-                PATIENCE,
+                TIMEOUT,
+                TIMEOUT,
                 witness);
         AdaptedDatabase adapted = database.adapter(settings).open(settings);
         HikariConfig config = new HikariConfig();

@@ -104,9 +104,9 @@ public abstract class RecoveryConformance extends Conformance {
         Branch branch = ending(withdrawTen(orders));
         assertThat(branch.prepare().vote()).isEqualTo(Vote.YES);
 
-        String words = agent.commit(agent.prepared().get(0));
+        String message = agent.commit(agent.prepared().get(0));
 
-        if (words.isEmpty()) {
+        if (message.isEmpty()) {
             assertThat(agent.prepared()).isEmpty();
         } else {
             assertThat(agent.prepared()).hasSize(1);

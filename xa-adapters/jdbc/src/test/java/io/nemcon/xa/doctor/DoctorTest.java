@@ -50,8 +50,8 @@ class DoctorTest {
     }
 
     private static AdapterSettings settings(String url) {
-        Duration patience = Duration.ofSeconds(5);
-        return new AdapterSettings(new ResourceName("orders"), url, null, null, Map.of(), patience, patience, false);
+        Duration timeout = Duration.ofSeconds(5);
+        return new AdapterSettings(new ResourceName("orders"), url, null, null, Map.of(), timeout, timeout, false);
     }
 
     private static List<String> checks(Diagnosis diagnosis, Verdict verdict) {
@@ -122,11 +122,11 @@ class DoctorTest {
                 "create role seller login");
         TestPostgres.execute(url, "create table sale (id int)", "grant insert on sale to seller");
         AdapterSettings clerk = settings(TestPostgres.as("clerk", url));
-        String mend = "GRANT \"seller\" TO \"clerk\"";
+        String fix = "GRANT \"seller\" TO \"clerk\"";
         try {
             Diagnosis before = Doctor.examine(clerk);
             assertThat(before.fit()).as(before.problems()).isTrue();
-            assertThat(before.with(Verdict.NOTE)).extracting(Finding::mend).contains(mend);
+            assertThat(before.with(Verdict.NOTE)).extracting(Finding::mend).contains(fix);
 
             TestPostgres.execute(
                     TestPostgres.as("seller", url),
@@ -134,12 +134,12 @@ class DoctorTest {
             Diagnosis after = Doctor.examine(clerk);
             assertThat(after.fit()).isFalse();
             assertThat(after.mode()).isEqualTo(CommitMode.TWO_PHASE_SQL);
-            assertThat(after.problems()).contains("prepared branches of role seller", mend);
+            assertThat(after.problems()).contains("prepared branches of role seller", fix);
             assertThat(Adapters.forUrl(clerk.url()).open(clerk))
                     .as("an application that finishes its own is not kept out by it")
                     .isNotNull();
 
-            TestPostgres.administer(url, mend);
+            TestPostgres.administer(url, fix);
             Diagnosis mended = Doctor.examine(clerk);
             assertThat(mended.fit()).as(mended.problems()).isTrue();
             assertThat(checks(mended, Verdict.OK)).contains("rights");

@@ -49,9 +49,8 @@ class TrialTest {
     void open() throws SQLException {
         TestPostgres.empty(DATABASE);
         String url = TestPostgres.ownerUrl(DATABASE, TestPostgres.port());
-        Duration patience = Duration.ofSeconds(5);
-        settings =
-                new AdapterSettings(new ResourceName("orders"), url, null, null, Map.of(), patience, patience, false);
+        Duration timeout = Duration.ofSeconds(5);
+        settings = new AdapterSettings(new ResourceName("orders"), url, null, null, Map.of(), timeout, timeout, false);
         adapter = Objects.requireNonNull(Adapters.forUrl(url));
         database = adapter.open(settings);
         HikariConfig config = new HikariConfig();

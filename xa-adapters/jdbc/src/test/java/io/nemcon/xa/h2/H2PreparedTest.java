@@ -24,10 +24,10 @@ import org.junit.jupiter.api.function.Executable;
 class H2PreparedTest {
 
     private static final BranchId BRANCH = new BranchId(new Gtrid(new GroupId(1), 1, new SessionId(2), 3), 4, 0);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final H2XaDataSource source = new H2XaDataSource(new AdapterSettings(
-            new ResourceName("orders"), "jdbc:h2:mem:prepared", "sa", "", Map.of(), PATIENCE, PATIENCE, false));
+            new ResourceName("orders"), "jdbc:h2:mem:prepared", "sa", "", Map.of(), TIMEOUT, TIMEOUT, false));
     private final H2Prepared prepared = new H2Prepared(source);
     private Connection owner;
     private Connection other;

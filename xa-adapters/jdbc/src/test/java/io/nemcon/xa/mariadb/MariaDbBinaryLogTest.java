@@ -224,7 +224,7 @@ class MariaDbBinaryLogTest extends TestBank {
         AdapterSettings settings = settings(url);
         var commit = new MariaDbInspector.OnePhaseCommit(CommitKind.ONE_PHASE, witness, System.nanoTime());
         var inspector = new MariaDbInspector(settings, WITNESSES, new Departures(), id, new Owner(1, 1), () -> commit);
-        OnePhaseEnd end = new InDoubtResolver(Host.real(), settings.verifyTimeout(), inspector, MariaDbErrors::words)
+        OnePhaseEnd end = new InDoubtResolver(Host.real(), settings.verifyTimeout(), inspector, MariaDbErrors::message)
                 .resolve(Doubt.ONE_PHASE_COMMIT, Witness.NONE)
                 .asOnePhaseEnd();
 

@@ -71,8 +71,8 @@ abstract class MariaDbTest extends TestBank {
 
     /** The server's id of a branch's connection. */
     static String connectionOf(Branch branch) {
-        String words = branch.describe();
-        return words.substring(words.lastIndexOf(' ') + 1, words.length() - 1);
+        String message = branch.describe();
+        return message.substring(message.lastIndexOf(' ') + 1, message.length() - 1);
     }
 
     /** What a DBA does, whom the server obeys only when the owner is gone. */

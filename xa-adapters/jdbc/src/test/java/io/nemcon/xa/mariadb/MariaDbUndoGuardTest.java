@@ -132,7 +132,7 @@ class MariaDbUndoGuardTest extends MariaDbUndoBank {
         assertThat(ask("select age from person where id = 1")).isEqualTo("12");
     }
 
-    /** The writer has locked all news since the vote, and waits for the agent that cleans. */
+    /** The writer has locked all notifications since the vote, and waits for the agent that cleans. */
     @Test
     void cleaningDoesNotWaitForAWriterThatWaitsForABranch() throws Exception {
         Transaction transaction = voted(orders, "update person set age = 11 where id = 1");

@@ -75,9 +75,9 @@ class MariaDbWithClientTest extends MariaDbTest {
         return Nemcon.open(NemconConfig.embedded(folder).decidedBy(DecidedBy.GROUP));
     }
 
-    private static boolean heardOf(ListAppender<ILoggingEvent> heard, String words) {
+    private static boolean heardOf(ListAppender<ILoggingEvent> heard, String message) {
         return List.copyOf(heard.list).stream()
-                .anyMatch(event -> event.getFormattedMessage().contains(words));
+                .anyMatch(event -> event.getFormattedMessage().contains(message));
     }
 
     private static void transfer(UserTransaction transaction, NemconDataSource orders, NemconDataSource stock) {

@@ -39,7 +39,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 @Tag("long")
 class LaggingStandbyTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int IDS_OF_OTHERS = 300;
 
     @TempDir
@@ -73,11 +73,11 @@ class LaggingStandbyTest {
                 servers.stopPrimary();
 
                 if (lags) {
-                    await().atMost(PATIENCE).untilAsserted(() -> assertThatThrownBy(() -> execute(orders, "select 1"))
+                    await().atMost(TIMEOUT).untilAsserted(() -> assertThatThrownBy(() -> execute(orders, "select 1"))
                             .hasMessageContaining("was set back"));
                     assertThat(setBack(nemcon)).singleElement().asString().contains("write-ahead log");
                 } else {
-                    await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> execute(orders, "select 1"));
+                    await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> execute(orders, "select 1"));
                     assertThat(setBack(nemcon)).isEmpty();
                 }
             }
@@ -101,7 +101,7 @@ class LaggingStandbyTest {
                 disconnectStandby(servers);
                 sell(nemcon, 1, orders, audit);
                 Query reached = new DeciderQuery.LogPosition(orders.name());
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .until(() -> !nemcon.agentPort().query(reached).get().equals(new Answer.LogPosition(0, 0)));
             }
             TestPostgres.execute(standby, "select pg_promote()");
@@ -131,7 +131,7 @@ class LaggingStandbyTest {
                                 IncidentKind.RESOURCE_SET_BACK, orders.name(), "", "another instance saw it"))
                         .get();
 
-                await().atMost(PATIENCE).untilAsserted(() -> assertThatThrownBy(() -> execute(orders, "select 1"))
+                await().atMost(TIMEOUT).untilAsserted(() -> assertThatThrownBy(() -> execute(orders, "select 1"))
                         .hasMessageContaining("was set back"));
             }
         }
@@ -180,7 +180,7 @@ class LaggingStandbyTest {
                 TestPostgres.asAdmin(servers.standbyUrl()),
                 "alter system set primary_conninfo = ''",
                 "select pg_reload_conf()");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> servers.askPrimary("select count(*) from pg_stat_replication"), "0"::equals);
     }
 
@@ -206,7 +206,7 @@ class LaggingStandbyTest {
     }
 
     private static void awaitSales(PostgresPair servers, String count) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> servers.askStandby("select count(*) from sale"), count::equals);
     }

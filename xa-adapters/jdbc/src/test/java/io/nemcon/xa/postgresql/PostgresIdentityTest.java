@@ -65,7 +65,7 @@ class PostgresIdentityTest extends PostgresTest {
     @Test
     void aDatabaseThatWasMadeAnewInItsOwnServerTakesItsPlaceAndOneBesideItDoesNot() throws Exception {
         TestPostgres.empty("first");
-        String first = words("first");
+        String first = message("first");
         assertThat(first).matches("PostgreSQL \\d+, cluster \\d+, database \\d+ 'first'");
         TestPostgres.empty("second");
         assertThat(succeeds("second", first)).as("while the first is there").isFalse();
@@ -87,7 +87,7 @@ class PostgresIdentityTest extends PostgresTest {
         assertThat(succeeds(DATABASE, "MariaDB")).isFalse();
     }
 
-    private static String words(String database) throws SQLException {
+    private static String message(String database) throws SQLException {
         try (Connection connection = connect(database)) {
             return PostgresIdentity.wordsOf(question -> ask(connection, question));
         }

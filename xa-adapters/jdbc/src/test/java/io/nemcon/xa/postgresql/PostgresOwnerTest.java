@@ -84,8 +84,8 @@ class PostgresOwnerTest extends PostgresTest {
     }
 
     private static AdapterSettings settings(String url) {
-        Duration patience = Duration.ofSeconds(10);
-        return new AdapterSettings(new ResourceName("orders"), url, null, null, Map.of(), patience, patience, false);
+        Duration timeout = Duration.ofSeconds(10);
+        return new AdapterSettings(new ResourceName("orders"), url, null, null, Map.of(), timeout, timeout, false);
     }
 
     /** The agent of an application that shares a database with others, whose decisions are theirs. */

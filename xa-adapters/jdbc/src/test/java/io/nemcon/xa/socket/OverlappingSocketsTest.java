@@ -19,7 +19,7 @@ import org.postgresql.Driver;
 
 class OverlappingSocketsTest {
 
-    private static final int PATIENCE_MS = 60_000;
+    private static final int TIMEOUT_MS = 60_000;
 
     /** Sends one byte and returns the answer. */
     private static int ask(Socket server) {
@@ -40,8 +40,8 @@ class OverlappingSocketsTest {
                 Socket ordersServer = door.accept();
                 Socket stock = new OverlappingSockets().createSocket(door.getInetAddress(), door.getLocalPort());
                 Socket stockServer = door.accept()) {
-            orders.setSoTimeout(PATIENCE_MS);
-            stock.setSoTimeout(PATIENCE_MS);
+            orders.setSoTimeout(TIMEOUT_MS);
+            stock.setSoTimeout(TIMEOUT_MS);
             CompletableFuture<Void> servers = CompletableFuture.runAsync(() -> {
                 try {
                     stockServer.getInputStream().read(); // so orders is answered only when stock was asked
@@ -64,9 +64,9 @@ class OverlappingSocketsTest {
         try (ServerSocket door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket orders = new OverlappingSockets().createSocket(door.getInetAddress(), door.getLocalPort());
                 Socket ordersServer = door.accept()) {
-            orders.setSoTimeout(PATIENCE_MS);
+            orders.setSoTimeout(TIMEOUT_MS);
             CompletableFuture<Void> server = CompletableFuture.runAsync(() -> {
-                Awaitility.await().until(() -> orders.getSoTimeout() < PATIENCE_MS);
+                Awaitility.await().until(() -> orders.getSoTimeout() < TIMEOUT_MS);
                 try {
                     ordersServer.getOutputStream().write(7);
                 } catch (IOException gone) {
@@ -83,7 +83,7 @@ class OverlappingSocketsTest {
 
             assertThat(Overlap.all(List.of(() -> ask(orders), slowStock))).containsExactly(7, 8);
             server.join();
-            assertThat(orders.getSoTimeout()).isEqualTo(PATIENCE_MS);
+            assertThat(orders.getSoTimeout()).isEqualTo(TIMEOUT_MS);
         }
     }
 

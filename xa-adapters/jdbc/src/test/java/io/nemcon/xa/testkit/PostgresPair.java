@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class PostgresPair implements AutoCloseable {
 
     private static final String STANDBY = "standby";
-    private static final int COMMIT_PATIENCE_MS = 500;
+    private static final int COMMIT_TIMEOUT_MS = 500;
     private static final Duration LONG = Duration.ofMinutes(1);
 
     private final Path folder;
@@ -115,7 +115,7 @@ public final class PostgresPair implements AutoCloseable {
     private void commitWithoutPatience() throws SQLException {
         try (Connection connection = DriverManager.getConnection(adminUrl(primary));
                 Statement statement = connection.createStatement()) {
-            connection.setNetworkTimeout(Runnable::run, COMMIT_PATIENCE_MS);
+            connection.setNetworkTimeout(Runnable::run, COMMIT_TIMEOUT_MS);
             statement.execute("select pg_logical_emit_message(true, 'nemcon', 'does this commit wait?')");
         } catch (SQLException unanswered) {
             // so it may be waiting: its server is asked

@@ -15,25 +15,25 @@ final class AppendingProcess {
     private AppendingProcess() {}
 
     public static void main(String[] args) {
-        OpenedLog life;
+        OpenedLog opened;
         try {
-            life = OpenedLog.on(new LocalLogConfig(Path.of(args[0]), 256 << 10, 4 << 10, 1000, 600 << 10));
+            opened = OpenedLog.on(new LocalLogConfig(Path.of(args[0]), 256 << 10, 4 << 10, 1000, 600 << 10));
         } catch (LogException e) {
             System.out.println(e.getMessage());
             return;
         }
         System.out.println("open");
-        AtomicLong next = new AtomicLong(life.list.entries.size());
+        AtomicLong next = new AtomicLong(opened.list.entries.size());
         for (int i = 0; i < THREADS; i++) {
-            new Thread(() -> append(life, next)).start();
+            new Thread(() -> append(opened, next)).start();
         }
     }
 
-    private static void append(OpenedLog life, AtomicLong next) {
+    private static void append(OpenedLog opened, AtomicLong next) {
         while (true) {
             long number = next.incrementAndGet();
-            Answer answer = life.propose(life.term() + "." + number + ".".repeat((int) (number % 200)));
-            System.out.println(answer.index + " " + life.term() + "." + number);
+            Answer answer = opened.propose(opened.term() + "." + number + ".".repeat((int) (number % 200)));
+            System.out.println(answer.index + " " + opened.term() + "." + number);
         }
     }
 }

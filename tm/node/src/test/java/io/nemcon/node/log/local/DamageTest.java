@@ -33,8 +33,8 @@ class DamageTest {
             byte[] torn = whole.clone();
             Arrays.fill(torn, cut, after, (byte) 0);
             disk.overwrite(FIRST_SEGMENT, torn);
-            try (OpenedLog life = open()) {
-                assertThat(life.list.entries).as("cut at %s", cut).containsExactly("a", "b");
+            try (OpenedLog opened = open()) {
+                assertThat(opened.list.entries).as("cut at %s", cut).containsExactly("a", "b");
             }
         }
     }
@@ -48,12 +48,12 @@ class DamageTest {
         byte[] torn = disk.content(FIRST_SEGMENT);
         Arrays.fill(torn, before, before + 40, (byte) 0);
         disk.overwrite(FIRST_SEGMENT, torn);
-        try (OpenedLog life = open()) {
-            assertThat(life.list.entries).containsExactly("a", "b");
-            life.commit("c");
+        try (OpenedLog opened = open()) {
+            assertThat(opened.list.entries).containsExactly("a", "b");
+            opened.commit("c");
         }
-        try (OpenedLog life = open()) {
-            assertThat(life.list.entries).containsExactly("a", "b", "c");
+        try (OpenedLog opened = open()) {
+            assertThat(opened.list.entries).containsExactly("a", "b", "c");
         }
     }
 
@@ -68,21 +68,21 @@ class DamageTest {
         live("b");
         byte[] now = disk.content(FIRST_SEGMENT);
         assertThat(new String(now, StandardCharsets.ISO_8859_1)).doesNotContain("xx");
-        try (OpenedLog life = open()) {
-            assertThat(life.list.entries).containsExactly("a", "b");
+        try (OpenedLog opened = open()) {
+            assertThat(opened.list.entries).containsExactly("a", "b");
         }
     }
 
     /** Whoever can put bytes into an entry must not be able to make a torn tail look like damage. */
     @Test
     void aCopyOfARecordInsideATornEntryIsNoRecord() throws Exception {
-        OpenedLog life = open();
-        life.commit("a", "b");
+        OpenedLog opened = open();
+        opened.commit("a", "b");
         byte[] records = disk.content(FIRST_SEGMENT);
         byte[] copy = Arrays.copyOfRange(records, SegmentHeader.BYTES, endOfRecords());
         OpenedLog.Answer answer = new OpenedLog.Answer();
         int before = endOfRecords();
-        life.log.propose(copy, life.term(), answer);
+        opened.log.propose(copy, opened.term(), answer);
         answer.await();
         byte[] torn = disk.content(FIRST_SEGMENT);
         torn[before + 4] ^= 1;
@@ -90,7 +90,7 @@ class DamageTest {
         try (OpenedLog next = open()) {
             assertThat(next.list.entries).containsExactly("a", "b");
         }
-        life.close();
+        opened.close();
     }
 
     @Test
@@ -111,8 +111,8 @@ class DamageTest {
             requireRefused(FIRST_SEGMENT + " offset " + from);
         }
         disk.overwrite(FIRST_SEGMENT, whole);
-        try (OpenedLog life = open()) {
-            assertThat(life.list.entries).containsExactly("a", "damaged", "good");
+        try (OpenedLog opened = open()) {
+            assertThat(opened.list.entries).containsExactly("a", "damaged", "good");
         }
     }
 
@@ -168,8 +168,8 @@ class DamageTest {
     @Test
     void theSegmentOfAnotherLogIsNotReadAsThisOnes() throws Exception {
         SimulatedDisk other = new SimulatedDisk();
-        try (OpenedLog life = OpenedLog.on(CONFIG, other.process())) {
-            life.commit("foreign");
+        try (OpenedLog opened = OpenedLog.on(CONFIG, other.process())) {
+            opened.commit("foreign");
         }
         live("a");
         disk.overwrite(FIRST_SEGMENT, other.content(FIRST_SEGMENT));
@@ -183,8 +183,8 @@ class DamageTest {
         byte[] content = disk.content(FIRST_SEGMENT);
         System.arraycopy(content, SegmentHeader.BYTES, content, end, end - SegmentHeader.BYTES);
         disk.overwrite(FIRST_SEGMENT, content);
-        try (OpenedLog life = open()) {
-            assertThat(life.list.entries).containsExactly("a");
+        try (OpenedLog opened = open()) {
+            assertThat(opened.list.entries).containsExactly("a");
         }
     }
 
@@ -223,8 +223,8 @@ class DamageTest {
             tail.position(endOfRecords()).put(garbage);
             disk.overwrite(FIRST_SEGMENT, content);
         }
-        try (OpenedLog life = open()) {
-            assertThat(life.list.entries).hasSize(20);
+        try (OpenedLog opened = open()) {
+            assertThat(opened.list.entries).hasSize(20);
         }
     }
 
@@ -233,17 +233,17 @@ class DamageTest {
     }
 
     private void live(String... texts) throws LogException {
-        try (OpenedLog life = open()) {
-            life.commit(texts);
+        try (OpenedLog opened = open()) {
+            opened.commit(texts);
         }
     }
 
     /** Commits and dies without closing. */
     private void dieAfter(String text) throws LogException {
-        OpenedLog life = open();
-        life.commit(text);
+        OpenedLog opened = open();
+        opened.commit(text);
         disk.process();
-        life.close();
+        opened.close();
     }
 
     /** Scans the first segment as it is. */
@@ -257,12 +257,12 @@ class DamageTest {
         return at;
     }
 
-    private void requireRefused(String words) {
+    private void requireRefused(String message) {
         Map<String, String> before = disk.picture();
         assertThatThrownBy(this::open)
                 .isInstanceOf(LogException.class)
                 .hasMessageContaining("damaged")
-                .hasMessageContaining(words)
+                .hasMessageContaining(message)
                 .hasMessageContaining("restore the folder from a backup");
         assertThat(disk.picture()).as("nothing was written").isEqualTo(before);
     }

@@ -23,46 +23,46 @@ class DiskFaultTest {
 
     @Test
     void aForceThatFailsAcknowledgesNothingAndEndsTheLogWithoutASecondForce() throws Exception {
-        OpenedLog life = open();
-        life.commit("a");
+        OpenedLog opened = open();
+        opened.commit("a");
         disk.failForcesOf(SEGMENTS);
         long forces = disk.forcesOf(SEGMENTS);
-        List<Answer> answers = life.proposeTogether(List.of("b", "c"));
+        List<Answer> answers = opened.proposeTogether(List.of("b", "c"));
         assertThat(answers).extracting(answer -> answer.failure).containsOnly(ProposeFailure.UNKNOWN);
         assertThat(answers.get(0).why).contains("Input/output error");
-        OpenedLog.awaitLatch(life.list.failed);
+        OpenedLog.awaitLatch(opened.list.failed);
 
-        Answer later = life.propose("d");
+        Answer later = opened.propose("d");
         assertThat(later.failure).isEqualTo(ProposeFailure.NOT_LEADER);
         assertThat(later.why).contains("Input/output error");
-        life.close();
+        opened.close();
         assertThat(disk.forcesOf(SEGMENTS)).isEqualTo(forces + 1);
-        assertThat(life.list.entries).containsExactly("a");
-        assertThat(life.list.failures).hasSize(1);
-        assertThat(life.list.states.get(1).role()).isEqualTo(Role.STOPPED);
+        assertThat(opened.list.entries).containsExactly("a");
+        assertThat(opened.list.failures).hasSize(1);
+        assertThat(opened.list.states.get(1).role()).isEqualTo(Role.STOPPED);
     }
 
     @Test
     void everyProposalIsAnsweredThoughOnlyTheFirstOfTheirRecordsWasWritten() throws Exception {
-        OpenedLog life = open();
-        life.commit("a");
+        OpenedLog opened = open();
+        opened.commit("a");
         disk.failForcesOf(SEGMENTS);
         List<String> texts =
                 IntStream.range(0, 20).mapToObj(i -> i + "x".repeat(500)).toList();
-        assertThat(life.proposeTogether(texts))
+        assertThat(opened.proposeTogether(texts))
                 .extracting(answer -> answer.failure)
                 .containsOnly(ProposeFailure.UNKNOWN);
-        life.close();
+        opened.close();
     }
 
     /** The bytes of a failed force look clean to the system, and are not on the disk. */
     @Test
     void whatIsReadBackAfterAFailedForceIsMadeDurableBeforeItCounts() throws Exception {
-        OpenedLog life = open();
-        life.commit("a");
+        OpenedLog opened = open();
+        opened.commit("a");
         disk.failForcesOf(SEGMENTS);
-        assertThat(life.propose("b").failure).isEqualTo(ProposeFailure.UNKNOWN);
-        life.close();
+        assertThat(opened.propose("b").failure).isEqualTo(ProposeFailure.UNKNOWN);
+        opened.close();
         disk.failForcesOf(name -> false);
         OpenedLog second = open();
         assertThat(second.list.entries).containsExactly("a", "b");
@@ -75,11 +75,11 @@ class DiskFaultTest {
 
     @Test
     void aWriteThatFailsEndsTheLogTheSameWay() throws Exception {
-        OpenedLog life = open();
+        OpenedLog opened = open();
         disk.failWritesOf(SEGMENTS);
-        assertThat(life.propose("a").failure).isEqualTo(ProposeFailure.UNKNOWN);
-        OpenedLog.awaitLatch(life.list.failed);
-        life.close();
+        assertThat(opened.propose("a").failure).isEqualTo(ProposeFailure.UNKNOWN);
+        OpenedLog.awaitLatch(opened.list.failed);
+        opened.close();
         disk.failWritesOf(name -> false);
         try (OpenedLog again = open()) {
             again.commit("b");
@@ -91,20 +91,20 @@ class DiskFaultTest {
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aForceThatFailsWhileTheLogIsClosedIsAFailureToo() throws Exception {
-        OpenedLog life = open();
+        OpenedLog opened = open();
         Thread own = Thread.currentThread();
-        life.commitOnThisThread("a");
+        opened.commitOnThisThread("a");
         disk.failForcesOf(SEGMENTS);
         disk.beforeForce(name -> {
             if (Thread.currentThread() == own) {
-                life.close();
+                opened.close();
             }
         });
 
-        assertThat(life.propose("b").failure).isEqualTo(ProposeFailure.UNKNOWN);
+        assertThat(opened.propose("b").failure).isEqualTo(ProposeFailure.UNKNOWN);
         disk.beforeForce(name -> {});
-        life.close();
-        assertThat(life.list.failures).hasSize(1);
+        opened.close();
+        assertThat(opened.list.failures).hasSize(1);
     }
 
     @Test
@@ -119,25 +119,25 @@ class DiskFaultTest {
     /** Refused, not unknown; the log goes on by itself when there is room again. */
     @Test
     void withoutRoomForTheNextSegmentProposalsAreRefusedUntilThereIsRoom() throws Exception {
-        try (OpenedLog life = open()) {
+        try (OpenedLog opened = open()) {
             disk.usable(1000);
             int committed = 0;
-            Answer refused = life.propose("0".repeat(500));
+            Answer refused = opened.propose("0".repeat(500));
             while (refused.isCommitted()) {
                 committed++;
-                refused = life.propose(committed + "0".repeat(500));
+                refused = opened.propose(committed + "0".repeat(500));
             }
             assertThat(committed).isGreaterThan(1);
             assertThat(refused.failure).isEqualTo(ProposeFailure.BUSY);
             assertThat(refused.why).contains("no room").contains("4096 bytes");
-            assertThat(life.propose("still").failure).isIn(null, ProposeFailure.BUSY);
-            life.settle();
-            assertThat(life.log.state().role()).isEqualTo(Role.LEADER);
+            assertThat(opened.propose("still").failure).isIn(null, ProposeFailure.BUSY);
+            opened.settle();
+            assertThat(opened.log.state().role()).isEqualTo(Role.LEADER);
 
             disk.usable(1 << 20);
-            life.commit("after");
-            assertThat(life.list.entries).contains("after").doesNotHaveDuplicates();
-            assertThat(life.list.failures).isEmpty();
+            opened.commit("after");
+            assertThat(opened.list.entries).contains("after").doesNotHaveDuplicates();
+            assertThat(opened.list.failures).isEmpty();
         }
         try (OpenedLog again = open()) {
             assertThat(again.list.entries).contains("after").doesNotHaveDuplicates();
@@ -147,8 +147,8 @@ class DiskFaultTest {
     /** The room ends in the midst of making the segment. */
     @Test
     void aSegmentThatCouldNotBeFilledLeavesNothingBehind() throws Exception {
-        try (OpenedLog life = open()) {
-            life.commit("0".repeat(590), "1".repeat(590), "2".repeat(590));
+        try (OpenedLog opened = open()) {
+            opened.commit("0".repeat(590), "1".repeat(590), "2".repeat(590));
             disk.failForcesOf(name -> {
                 if (name.startsWith("spare")) {
                     disk.usable(0);
@@ -157,17 +157,17 @@ class DiskFaultTest {
                 return false;
             });
             for (int i = 0; i < 6; i++) {
-                Answer answer = life.propose(i + "x".repeat(580));
+                Answer answer = opened.propose(i + "x".repeat(580));
                 assertThat(answer.failure).isIn(null, ProposeFailure.BUSY);
             }
             disk.failForcesOf(name -> false);
             disk.usable(1 << 20);
-            life.commit("after");
+            opened.commit("after");
         }
         assertThat(disk.names()).noneMatch(name -> name.endsWith(".tmp"));
     }
 
     private OpenedLog open() throws LogException {
-        return OpenedLog.on(Lives.SMALL, disk.process());
+        return OpenedLog.on(RestartedLog.SMALL, disk.process());
     }
 }

@@ -18,14 +18,14 @@ class EntryLogCrashTest {
 
     @Test
     void aPowerCutAtEveryStepOfALifeLosesNothing() {
-        EntryLives counted = new EntryLives(new Random(1));
+        RestartedEntryLog counted = new RestartedEntryLog(new Random(1));
         counted.live(25);
         int before = counted.disk.steps();
         counted.live(25);
         int steps = counted.disk.steps() - before;
         for (int step = 1; step <= steps; step++) {
             for (int seed = 0; seed < 3; seed++) {
-                EntryLives lives = new EntryLives(new Random(seed));
+                RestartedEntryLog lives = new RestartedEntryLog(new Random(seed));
                 lives.live(25);
                 lives.liveUntilStep(step, 25);
                 lives.cutPower();
@@ -39,7 +39,7 @@ class EntryLogCrashTest {
     @Test
     void aPowerCutAtEveryStepOfTheFirstOpeningLeavesAFolderThatOpens() {
         for (int step = 1; step <= 30; step++) {
-            EntryLives lives = new EntryLives(new Random(step));
+            RestartedEntryLog lives = new RestartedEntryLog(new Random(step));
             lives.liveUntilStep(step, 1);
             lives.cutPower();
             lives.live(2);
@@ -70,12 +70,12 @@ class EntryLogCrashTest {
         throw new AssertionError("no seed saw that entries were lost");
     }
 
-    private static void runSeed(int seed, Consumer<EntryLives> plant) {
+    private static void runSeed(int seed, Consumer<RestartedEntryLog> plant) {
         Random random = new Random(seed);
-        EntryLives lives = new EntryLives(random);
+        RestartedEntryLog lives = new RestartedEntryLog(random);
         plant.accept(lives);
         try {
-            for (int life = 0; life < 8; life++) {
+            for (int incarnation = 0; incarnation < 8; incarnation++) {
                 if (random.nextBoolean()) {
                     lives.live(random.nextInt(40));
                 } else {

@@ -23,7 +23,7 @@ class EntryLogTest {
     private final SimulatedDisk disk = new SimulatedDisk();
 
     private EntryLog open() throws LogException {
-        return EntryLog.open(disk.process(), EntryLives.SEGMENT_BYTES, UNSEEN);
+        return EntryLog.open(disk.process(), RestartedEntryLog.SEGMENT_BYTES, UNSEEN);
     }
 
     private static List<byte[]> entries(int from, int to) {
@@ -121,7 +121,7 @@ class EntryLogTest {
         content[1000] ^= 1;
         disk.overwrite(name, content);
 
-        try (EntryLog log = EntryLog.open(read, EntryLives.SEGMENT_BYTES)) {
+        try (EntryLog log = EntryLog.open(read, RestartedEntryLog.SEGMENT_BYTES)) {
             log.append(201, entries(201, 201));
             assertThat(log.read(201)).isEqualTo(entries(201, 201).get(0));
             assertThatThrownBy(() -> {
@@ -139,9 +139,9 @@ class EntryLogTest {
         write();
         LogFiles files = disk.process();
         StoredEntries read = StoredEntries.of(files, UNSEEN);
-        EntryLog.open(files, EntryLives.SEGMENT_BYTES, UNSEEN).close();
+        EntryLog.open(files, RestartedEntryLog.SEGMENT_BYTES, UNSEEN).close();
 
-        assertThatThrownBy(() -> EntryLog.open(read, EntryLives.SEGMENT_BYTES))
+        assertThatThrownBy(() -> EntryLog.open(read, RestartedEntryLog.SEGMENT_BYTES))
                 .isInstanceOf(LogException.class)
                 .hasMessageContaining("opened by another process");
     }

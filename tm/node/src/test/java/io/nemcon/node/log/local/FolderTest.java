@@ -28,25 +28,25 @@ class FolderTest {
 
     @Test
     void aSecondLogOfThisProcessIsRefusedAndTheFirstGoesOn() throws Exception {
-        try (OpenedLog life = open()) {
+        try (OpenedLog opened = open()) {
             assertThatThrownBy(this::open)
                     .isInstanceOf(LogException.class)
                     .hasMessageContainingAll(folder.toString(), "already open in this process", "close that log");
-            life.commit("a");
+            opened.commit("a");
         }
         open().close();
     }
 
     @Test
     void anotherProcessIsRefusedEvenAfterASecondTryOfThisOne() throws Exception {
-        try (OpenedLog life = open()) {
+        try (OpenedLog opened = open()) {
             assertThatThrownBy(this::open).isInstanceOf(LogException.class);
             try (OtherProcess other = OtherProcess.appending(folder)) {
                 assertThat(other.nextLine())
                         .contains("in use by another process")
                         .contains("stop that process");
             }
-            life.commit("a");
+            opened.commit("a");
         }
     }
 
@@ -105,24 +105,24 @@ class FolderTest {
 
     @Test
     void whatACrashLeftHalfMadeIsRemovedAndOtherFilesAreKept() throws Exception {
-        try (OpenedLog life = open()) {
-            life.commit("a");
+        try (OpenedLog opened = open()) {
+            opened.commit("a");
         }
         List<String> leftovers = List.of("FORMAT.tmp", "spare.tmp", FileNames.snapshot(7) + ".tmp");
         for (String name : leftovers) {
             Files.writeString(folder.resolve(name), "half");
         }
         Files.writeString(folder.resolve("README"), "of the operator");
-        try (OpenedLog life = open()) {
-            assertThat(life.list.entries).containsExactly("a");
+        try (OpenedLog opened = open()) {
+            assertThat(opened.list.entries).containsExactly("a");
             assertThat(names()).doesNotContainAnyElementsOf(leftovers).contains("README");
         }
     }
 
     @Test
     void theFilesOfALogAreFew() throws Exception {
-        try (OpenedLog life = open()) {
-            life.commit("a");
+        try (OpenedLog opened = open()) {
+            opened.commit("a");
         }
         assertThat(names()).containsExactlyInAnyOrder("FORMAT", "lock", FileNames.segment(1));
         assertThat(Files.size(folder.resolve(FileNames.segment(1))))

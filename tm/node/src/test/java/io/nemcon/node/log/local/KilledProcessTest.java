@@ -20,7 +20,7 @@ class KilledProcessTest {
     void whatAProcessAcknowledgedBeforeItWasKilledIsThereAtItsIndex() throws Exception {
         Path folder = parent.resolve("log");
         Map<Integer, String> acknowledged = new HashMap<>();
-        for (int life = 1; life <= 3; life++) {
+        for (int incarnation = 1; incarnation <= 3; incarnation++) {
             appendAndKill(folder, acknowledged);
             try (OpenedLog after = OpenedLog.on(LocalLogConfig.of(folder))) {
                 assertThat(after.list.entries).doesNotHaveDuplicates();

@@ -53,22 +53,22 @@ class LocalLogTest {
     @Test
     void leadsAtOnceInATermThatIsOneHigherAtEachOpening() throws Exception {
         for (long term = 1; term <= 3; term++) {
-            OpenedLog life = OpenedLog.on(config());
-            assertThat(life.log.state()).isEqualTo(new LogState(Role.LEADER, term, ""));
-            life.close();
-            assertThat(life.list.states)
+            OpenedLog opened = OpenedLog.on(config());
+            assertThat(opened.log.state()).isEqualTo(new LogState(Role.LEADER, term, ""));
+            opened.close();
+            assertThat(opened.list.states)
                     .containsExactly(new LogState(Role.LEADER, term, ""), new LogState(Role.STOPPED, term, ""));
         }
     }
 
     @Test
     void aProposalForAnotherTermIsRefused() throws Exception {
-        try (OpenedLog life = OpenedLog.on(config())) {
+        try (OpenedLog opened = OpenedLog.on(config())) {
             Answer answer = new Answer();
-            life.log.propose(ListOfEntries.entry("x"), life.term() + 1, answer);
+            opened.log.propose(ListOfEntries.entry("x"), opened.term() + 1, answer);
             assertThat(answer.await().failure).isEqualTo(ProposeFailure.NOT_LEADER);
-            life.settle();
-            assertThat(life.list.entries).isEmpty();
+            opened.settle();
+            assertThat(opened.list.entries).isEmpty();
         }
     }
 
@@ -94,9 +94,9 @@ class LocalLogTest {
 
     @Test
     void anEntryBeyondTheLimitIsRefusedByName() throws Exception {
-        try (OpenedLog life = OpenedLog.on(config())) {
-            life.commit("x".repeat(4 << 10));
-            assertThatThrownBy(() -> life.propose("x".repeat((4 << 10) + 1)))
+        try (OpenedLog opened = OpenedLog.on(config())) {
+            opened.commit("x".repeat(4 << 10));
+            assertThatThrownBy(() -> opened.propose("x".repeat((4 << 10) + 1)))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("recordBytesMax = 4096");
         }
@@ -105,10 +105,10 @@ class LocalLogTest {
     @Test
     void beyondItsLimitTheQueueRefusesByName() throws Exception {
         LocalLogConfig config = new LocalLogConfig(parent.resolve("log"), 64 << 10, 100, 3, 1 << 20);
-        try (OpenedLog life = OpenedLog.on(config)) {
+        try (OpenedLog opened = OpenedLog.on(config)) {
             CountDownLatch release = new CountDownLatch(1);
             CountDownLatch held = new CountDownLatch(1);
-            life.log.execute(() -> {
+            opened.log.execute(() -> {
                 held.countDown();
                 OpenedLog.awaitLatch(release);
             });
@@ -116,7 +116,7 @@ class LocalLogTest {
             List<Answer> answers = new ArrayList<>();
             for (int i = 0; i < 5; i++) {
                 Answer answer = new Answer();
-                life.log.propose(ListOfEntries.entry("e" + i), life.term(), answer);
+                opened.log.propose(ListOfEntries.entry("e" + i), opened.term(), answer);
                 answers.add(answer);
             }
             release.countDown();
@@ -131,8 +131,8 @@ class LocalLogTest {
     void moreThanFitsIntoOneRecordGoesIntoTheNext() throws Exception {
         List<String> texts =
                 IntStream.range(0, 200).mapToObj(i -> i + "x".repeat(1000)).toList();
-        try (OpenedLog life = OpenedLog.on(config())) {
-            assertThat(life.proposeTogether(texts)).allMatch(Answer::isCommitted);
+        try (OpenedLog opened = OpenedLog.on(config())) {
+            assertThat(opened.proposeTogether(texts)).allMatch(Answer::isCommitted);
         }
         try (OpenedLog again = OpenedLog.on(config())) {
             assertThat(again.list.entries).isEqualTo(texts);
@@ -143,12 +143,12 @@ class LocalLogTest {
     void proposersOnManyThreadsEachGetAnIndexOfTheirOwn() throws Exception {
         int threads = 8;
         int each = 200;
-        try (OpenedLog life = OpenedLog.on(config())) {
+        try (OpenedLog opened = OpenedLog.on(config())) {
             List<Thread> proposers = IntStream.range(0, threads)
                     .mapToObj(t -> new Thread(() -> {
                         for (int i = 0; i < each; i++) {
-                            Answer answer = life.propose(t + ":" + i);
-                            assertThat(life.list.entries.get((int) answer.index - 1))
+                            Answer answer = opened.propose(t + ":" + i);
+                            assertThat(opened.list.entries.get((int) answer.index - 1))
                                     .isEqualTo(t + ":" + i);
                         }
                     }))
@@ -157,7 +157,7 @@ class LocalLogTest {
             for (Thread proposer : proposers) {
                 proposer.join();
             }
-            assertThat(life.list.entries).hasSize(threads * each).doesNotHaveDuplicates();
+            assertThat(opened.list.entries).hasSize(threads * each).doesNotHaveDuplicates();
         }
         try (OpenedLog again = OpenedLog.on(config())) {
             assertThat(again.list.entries).hasSize(threads * each).doesNotHaveDuplicates();
@@ -166,15 +166,15 @@ class LocalLogTest {
 
     @Test
     void aReadSeesEveryEntryAcknowledgedBeforeIt() throws Exception {
-        try (OpenedLog life = OpenedLog.on(config())) {
+        try (OpenedLog opened = OpenedLog.on(config())) {
             for (int i = 1; i <= 100; i++) {
-                life.commit("e" + i);
+                opened.commit("e" + i);
                 AtomicReference<Integer> seen = new AtomicReference<>();
                 CountDownLatch done = new CountDownLatch(1);
-                life.log.readIndex(new ReadCallback() {
+                opened.log.readIndex(new ReadCallback() {
                     @Override
                     public void ready() {
-                        seen.set(life.list.entries.size());
+                        seen.set(opened.list.entries.size());
                         done.countDown();
                     }
 
@@ -191,10 +191,10 @@ class LocalLogTest {
 
     @Test
     void callbacksAndActionsRunOnTheOneApplyThread() throws Exception {
-        try (OpenedLog life = OpenedLog.on(config())) {
+        try (OpenedLog opened = OpenedLog.on(config())) {
             AtomicReference<String> ofAction = new AtomicReference<>();
             CountDownLatch done = new CountDownLatch(1);
-            life.log.execute(() -> {
+            opened.log.execute(() -> {
                 ofAction.set(Thread.currentThread().getName());
                 done.countDown();
             });
@@ -205,11 +205,11 @@ class LocalLogTest {
 
     @Test
     void aCallbackThatThrowsHurtsNobodyElse() throws Exception {
-        try (OpenedLog life = OpenedLog.on(config())) {
-            life.log.execute(() -> {
+        try (OpenedLog opened = OpenedLog.on(config())) {
+            opened.log.execute(() -> {
                 throw new IllegalStateException("a fault of the caller");
             });
-            life.commit("a", "b");
+            opened.commit("a", "b");
         }
     }
 
@@ -236,35 +236,35 @@ class LocalLogTest {
 
     @Test
     void closingFailsWhatWaitsAsUnknownAndRunsWhatItAccepted() throws Exception {
-        OpenedLog life = OpenedLog.on(config());
+        OpenedLog opened = OpenedLog.on(config());
         AtomicBoolean ran = new AtomicBoolean();
         List<Answer> answers = new ArrayList<>();
         CountDownLatch done = new CountDownLatch(1);
-        life.log.execute(() -> {
-            life.log.close();
+        opened.log.execute(() -> {
+            opened.log.close();
             for (int i = 0; i < 3; i++) {
                 Answer answer = new Answer();
                 answers.add(answer);
-                life.log.propose(ListOfEntries.entry("late" + i), life.term(), answer);
+                opened.log.propose(ListOfEntries.entry("late" + i), opened.term(), answer);
             }
-            assertThat(life.log.execute(() -> ran.set(true))).isTrue();
+            assertThat(opened.log.execute(() -> ran.set(true))).isTrue();
             done.countDown();
         });
         OpenedLog.awaitLatch(done);
         answers.forEach(Answer::await);
-        life.close();
+        opened.close();
         assertThat(ran).isTrue();
         assertThat(answers).allMatch(answer -> answer.isCommitted() || answer.failure == ProposeFailure.UNKNOWN);
     }
 
     @Test
     void anInterruptedProposerDoesNotCloseTheLogsFile() throws Exception {
-        try (OpenedLog life = OpenedLog.on(config())) {
+        try (OpenedLog opened = OpenedLog.on(config())) {
             for (int i = 0; i < 300; i++) {
                 Answer answer = new Answer();
                 Thread.currentThread().interrupt();
-                life.log.propose(ListOfEntries.entry("e" + i), life.term(), answer);
-                life.log.snapshot();
+                opened.log.propose(ListOfEntries.entry("e" + i), opened.term(), answer);
+                opened.log.snapshot();
                 assertThat(Thread.interrupted()).isTrue();
                 assertThat(answer.await().why).isEmpty();
             }
@@ -277,8 +277,8 @@ class LocalLogTest {
     @Test
     @Timeout(60)
     void aThreadThatWaitsForItsEntryAppendsItItselfWhileTheLogsThreadRests() throws Exception {
-        try (OpenedLog life = OpenedLog.on(config())) {
-            assertThat(life.commitOnThisThread("mine")).isPositive();
+        try (OpenedLog opened = OpenedLog.on(config())) {
+            assertThat(opened.commitOnThisThread("mine")).isPositive();
         }
     }
 
@@ -286,14 +286,14 @@ class LocalLogTest {
     @Test
     @Timeout(60)
     void aDiskThatHasRestedIsLeftToTheLogsThread() throws Exception {
-        try (OpenedLog life = OpenedLog.on(config())) {
-            life.commitOnThisThread("mine");
+        try (OpenedLog opened = OpenedLog.on(config())) {
+            opened.commitOnThisThread("mine");
             long sinceNanos = System.nanoTime();
             while (System.nanoTime() - sinceNanos <= ApplyLoop.QUICK_FOR_NANOS) {
                 LockSupport.parkNanos(ApplyLoop.QUICK_FOR_NANOS);
             }
 
-            assertThat(life.propose("later").toldBy).isNotSameAs(Thread.currentThread());
+            assertThat(opened.propose("later").toldBy).isNotSameAs(Thread.currentThread());
         }
     }
 
@@ -303,9 +303,9 @@ class LocalLogTest {
         Assumptions.assumeTrue(Runtime.version().feature() >= 21, "no virtual threads: see -Dtest.jdk");
         ExecutorService threads = (ExecutorService)
                 Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
-        try (OpenedLog life = OpenedLog.on(config())) {
+        try (OpenedLog opened = OpenedLog.on(config())) {
             for (int i = 0; i < 200; i++) {
-                Answer answer = threads.submit(() -> life.propose("virtual")).get();
+                Answer answer = threads.submit(() -> opened.propose("virtual")).get();
                 assertThat(answer.toldBy.getName()).isEqualTo("nemcon-log");
             }
         } finally {
@@ -315,13 +315,13 @@ class LocalLogTest {
 
     @Test
     void anInterruptOfAThreadThatAppendsDoesNotCloseTheLogsFile() throws Exception {
-        try (OpenedLog life = OpenedLog.on(config())) {
+        try (OpenedLog opened = OpenedLog.on(config())) {
             for (int i = 0; i < 300; i++) {
                 Answer answer = new Answer();
                 byte[] entry = ListOfEntries.entry("e" + i);
                 Thread.currentThread().interrupt();
-                life.log.awaited(() -> {
-                    life.log.propose(entry, life.term(), answer);
+                opened.log.awaited(() -> {
+                    opened.log.propose(entry, opened.term(), answer);
                     return answer;
                 });
                 assertThat(Thread.interrupted()).isTrue();
@@ -335,10 +335,10 @@ class LocalLogTest {
 
     @Test
     void interruptingTheApplyThreadItselfDoesNotCloseTheLogsFileEither() throws Exception {
-        try (OpenedLog life = OpenedLog.on(config())) {
+        try (OpenedLog opened = OpenedLog.on(config())) {
             for (int i = 0; i < 100; i++) {
-                life.log.execute(() -> Thread.currentThread().interrupt());
-                life.commit("e" + i);
+                opened.log.execute(() -> Thread.currentThread().interrupt());
+                opened.commit("e" + i);
             }
         }
     }

@@ -66,10 +66,10 @@ final class LogBenchmark {
                 .toList();
         System.out.printf(
                 "%s %2d threads: median turn %s; best turn %s%n",
-                name, threads, words(sorted.get(sorted.size() / 2)), words(sorted.get(sorted.size() - 1)));
+                name, threads, message(sorted.get(sorted.size() / 2)), message(sorted.get(sorted.size() - 1)));
     }
 
-    private static String words(Figures turn) {
+    private static String message(Figures turn) {
         return String.format("%,8d /s p50 %.3f ms p99 %.3f ms", turn.perSecond, turn.p50, turn.p99);
     }
 

@@ -19,7 +19,7 @@ class LogPowerLossTest {
         int steps = stepsOfTwoLives();
         for (int step = 1; step <= steps; step++) {
             for (int seed = 0; seed < 4; seed++) {
-                Lives lives = new Lives(new Random(seed));
+                RestartedLog lives = new RestartedLog(new Random(seed));
                 lives.live(12);
                 lives.liveUntilStep(step, 12);
                 lives.cutPower();
@@ -33,7 +33,7 @@ class LogPowerLossTest {
     @Test
     void aPowerCutAtEveryStepOfTheFirstOpeningLeavesAFolderThatOpens() {
         for (int step = 1; step <= 30; step++) {
-            Lives lives = new Lives(new Random(step));
+            RestartedLog lives = new RestartedLog(new Random(step));
             lives.liveUntilStep(step, 1);
             lives.cutPower();
             lives.live(2);
@@ -64,12 +64,12 @@ class LogPowerLossTest {
         throw new AssertionError("no seed saw that acknowledged entries were lost");
     }
 
-    private static void runSeed(int seed, Consumer<Lives> plant) {
+    private static void runSeed(int seed, Consumer<RestartedLog> plant) {
         Random random = new Random(seed);
-        Lives lives = new Lives(random);
+        RestartedLog lives = new RestartedLog(random);
         plant.accept(lives);
         try {
-            for (int life = 0; life < 8; life++) {
+            for (int incarnation = 0; incarnation < 8; incarnation++) {
                 liveSomehow(lives, random);
             }
             lives.disk.usable(Long.MAX_VALUE);
@@ -82,7 +82,7 @@ class LogPowerLossTest {
         }
     }
 
-    private static void liveSomehow(Lives lives, Random random) {
+    private static void liveSomehow(RestartedLog lives, Random random) {
         lives.disk.usable(random.nextInt(4) == 0 ? random.nextInt(20_000) : Long.MAX_VALUE);
         int sparing = 1 + random.nextInt(20);
         boolean failing = random.nextInt(4) == 0;
@@ -99,7 +99,7 @@ class LogPowerLossTest {
     }
 
     private static int stepsOfTwoLives() {
-        Lives lives = new Lives(new Random(0));
+        RestartedLog lives = new RestartedLog(new Random(0));
         lives.live(12);
         int before = lives.disk.steps();
         lives.live(12);

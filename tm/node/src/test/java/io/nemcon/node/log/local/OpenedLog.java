@@ -126,10 +126,10 @@ final class OpenedLog implements AutoCloseable {
         }
 
         @Override
-        public void failed(ProposeFailure reason, String words) {
+        public void failed(ProposeFailure reason, String message) {
             tell();
             failure = reason;
-            why = words;
+            why = message;
             told.countDown();
         }
 

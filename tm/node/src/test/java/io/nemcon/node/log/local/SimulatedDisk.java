@@ -62,14 +62,17 @@ final class SimulatedDisk {
 
     private record Piece(int position, byte[] bytes) {}
 
-    /** A new life: what an earlier one has open fails from now on, its lock is gone, its writes are still readable. */
+    /**
+     * A new incarnation: what an earlier one has open fails from now on, its lock is gone, its writes are still
+     * readable.
+     */
     synchronized SimulatedFiles process() {
         process = new SimulatedFiles();
         stepsToCrash = Integer.MAX_VALUE;
         return process;
     }
 
-    /** The power fails: the next life sees what was forced and some of the rest. */
+    /** The power fails: the next incarnation sees what was forced and some of the rest. */
     synchronized void cutPower(Random random) {
         loseNames(random);
         names.values().forEach(inode -> losePower(inode, random));
@@ -78,7 +81,7 @@ final class SimulatedDisk {
         process = new SimulatedFiles();
     }
 
-    /** The machine dies in the midst of the n-th change from now: nothing works in this life from then on. */
+    /** The machine dies in the midst of the n-th change from now: nothing works in this incarnation from then on. */
     synchronized void crashAtStep(int step, Random random) {
         stepsToCrash = step;
         crashRandom = random;

@@ -18,10 +18,10 @@ class SnapshotTest {
 
     @Test
     void aSnapshotReplacesTheSegmentsItCoversAndTheSnapshotBefore() throws Exception {
-        OpenedLog life = open();
-        fill(life, 20);
-        life.snapshot();
-        life.close();
+        OpenedLog opened = open();
+        fill(opened, 20);
+        opened.snapshot();
+        opened.close();
         assertThat(FileNames.snapshots(disk.names())).containsExactly(20L);
         assertThat(FileNames.segments(disk.names())).hasSize(1);
 
@@ -39,13 +39,13 @@ class SnapshotTest {
 
     @Test
     void aLogThatGrowsBeyondTheLimitTakesSnapshotsByItself() throws Exception {
-        try (OpenedLog life = open()) {
-            fill(life, 200);
-            int taken = life.list.snapshotsTaken;
+        try (OpenedLog opened = open()) {
+            fill(opened, 200);
+            int taken = opened.list.snapshotsTaken;
             assertThat(taken).isPositive();
-            while (life.list.snapshotsTaken
+            while (opened.list.snapshotsTaken
                     < taken + 2) { // the one before the last is on the disk then, however slow that is
-                fill(life, 1);
+                fill(opened, 1);
             }
         }
         assertThat(FileNames.snapshots(disk.names())).hasSize(1);
@@ -58,16 +58,16 @@ class SnapshotTest {
 
     @Test
     void askingAgainWithNothingNewWritesNothing() throws Exception {
-        try (OpenedLog life = open()) {
-            life.snapshot();
-            fill(life, 1);
-            life.snapshot();
-            fill(life, 1);
+        try (OpenedLog opened = open()) {
+            opened.snapshot();
+            fill(opened, 1);
+            opened.snapshot();
+            fill(opened, 1);
         }
-        try (OpenedLog life = open()) {
-            life.snapshot();
-            life.settle();
-            assertThat(life.list.snapshotsTaken).isLessThanOrEqualTo(1);
+        try (OpenedLog opened = open()) {
+            opened.snapshot();
+            opened.settle();
+            assertThat(opened.list.snapshotsTaken).isLessThanOrEqualTo(1);
         }
     }
 
@@ -81,14 +81,14 @@ class SnapshotTest {
                 OpenedLog.awaitLatch(slowDisk);
             }
         });
-        OpenedLog life = open();
-        fill(life, 5);
-        life.snapshot();
+        OpenedLog opened = open();
+        fill(opened, 5);
+        opened.snapshot();
         OpenedLog.awaitLatch(writing);
-        fill(life, 100);
-        assertThat(life.list.snapshotsTaken).as("one at a time").isEqualTo(1);
+        fill(opened, 100);
+        assertThat(opened.list.snapshotsTaken).as("one at a time").isEqualTo(1);
         slowDisk.countDown();
-        life.close();
+        opened.close();
         try (OpenedLog again = open()) {
             assertThat(again.list.entries).isEqualTo(committed);
         }
@@ -97,9 +97,9 @@ class SnapshotTest {
     @Test
     void aSnapshotThatCannotBeWrittenIsGivenUpAndTheLogGoesOn() throws Exception {
         disk.failForcesOf(name -> name.endsWith(".snapshot.tmp"));
-        try (OpenedLog life = open()) {
-            fill(life, 100);
-            assertThat(life.list.failures).isEmpty();
+        try (OpenedLog opened = open()) {
+            fill(opened, 100);
+            assertThat(opened.list.failures).isEmpty();
         }
         assertThat(disk.names()).noneMatch(name -> name.endsWith(".snapshot") || name.endsWith(".tmp"));
         disk.failForcesOf(name -> false);
@@ -120,16 +120,16 @@ class SnapshotTest {
     }
 
     private void crashInSnapshot(int step, Random random) throws LogException {
-        try (OpenedLog life = open()) {
-            fill(life, 12);
-            life.snapshot();
+        try (OpenedLog opened = open()) {
+            fill(opened, 12);
+            opened.snapshot();
         }
         SimulatedDisk.SimulatedFiles files = disk.process();
-        OpenedLog life = OpenedLog.on(Lives.SMALL, files);
-        fill(life, 12);
+        OpenedLog opened = OpenedLog.on(RestartedLog.SMALL, files);
+        fill(opened, 12);
         disk.crashAtStep(step, random);
-        life.snapshot();
-        life.close();
+        opened.snapshot();
+        opened.close();
         disk.cutPower(random);
         try (OpenedLog again = open()) {
             assertThat(again.list.entries).isEqualTo(committed);
@@ -140,15 +140,15 @@ class SnapshotTest {
 
     @Test
     void anOlderSnapshotStandsInForADamagedOneWhileTheLogReachesBack() throws Exception {
-        OpenedLog life = open();
-        fill(life, 3);
-        life.snapshot();
-        life.close();
+        OpenedLog opened = open();
+        fill(opened, 3);
+        opened.snapshot();
+        opened.close();
         byte[] older = disk.content(FileNames.snapshot(3));
-        life = open();
-        fill(life, 2);
-        life.snapshot();
-        life.close();
+        opened = open();
+        fill(opened, 2);
+        opened.snapshot();
+        opened.close();
         assertThat(FileNames.segments(disk.names())).containsExactly(1L);
 
         byte[] newer = disk.content(FileNames.snapshot(5));
@@ -169,10 +169,10 @@ class SnapshotTest {
 
     @Test
     void aDamagedSnapshotWithNothingInItsPlaceIsRefused() throws Exception {
-        OpenedLog life = open();
-        fill(life, 30);
-        life.snapshot();
-        life.close();
+        OpenedLog opened = open();
+        fill(opened, 30);
+        opened.snapshot();
+        opened.close();
         String name = FileNames.snapshot(FileNames.snapshots(disk.names()).get(0));
         byte[] damaged = disk.content(name);
         damaged[damaged.length - 1] ^= 1;
@@ -185,13 +185,13 @@ class SnapshotTest {
     }
 
     private OpenedLog open() throws LogException {
-        return OpenedLog.on(Lives.SMALL, disk.process());
+        return OpenedLog.on(RestartedLog.SMALL, disk.process());
     }
 
-    private void fill(OpenedLog life, int count) {
+    private void fill(OpenedLog opened, int count) {
         for (int i = 0; i < count; i++) {
             String text = committed.size() + "x".repeat(150);
-            life.commit(text);
+            opened.commit(text);
             committed.add(text);
         }
     }

@@ -30,14 +30,14 @@ class WindowsTest {
         FilesInTheWay files = new FilesInTheWay();
         List<String> written = new ArrayList<>();
         for (int opening = 0; opening < 5; opening++) {
-            try (OpenedLog life = OpenedLog.on(SMALL, files)) {
-                assertThat(life.list.entries).isEqualTo(written);
+            try (OpenedLog opened = OpenedLog.on(SMALL, files)) {
+                assertThat(opened.list.entries).isEqualTo(written);
                 for (int i = 0; i < 60; i++) {
                     String text = opening + "-" + i + "x".repeat(300);
-                    life.commit(text);
+                    opened.commit(text);
                     written.add(text);
                 }
-                life.snapshot();
+                opened.snapshot();
             }
             assertThat(files.open).isEmpty();
         }
@@ -48,12 +48,12 @@ class WindowsTest {
     void aLogIsReadBackWhereFoldersCannotBeForced(@TempDir Path parent) throws LogException {
         Path folder = parent.resolve("log");
         for (int opening = 0; opening < 3; opening++) {
-            try (OpenedLog life = OpenedLog.on(SMALL, new FolderFiles(folder, Platform.WINDOWS))) {
-                assertThat(life.list.entries).hasSize(20 * opening);
+            try (OpenedLog opened = OpenedLog.on(SMALL, new FolderFiles(folder, Platform.WINDOWS))) {
+                assertThat(opened.list.entries).hasSize(20 * opening);
                 for (int i = 0; i < 20; i++) {
-                    life.commit("x".repeat(500));
+                    opened.commit("x".repeat(500));
                 }
-                life.snapshot();
+                opened.snapshot();
             }
         }
     }

@@ -35,16 +35,16 @@ final class GreetedPeers {
 
     private final String group;
     private final PeerLinks links;
-    private final LifeBook lives;
+    private final LifeBook incarnations;
     private final ScheduledExecutorService greeter;
     private final Map<WireEndpoint, Line> lines = new ConcurrentHashMap<>();
     private final List<Consumer<WireEndpoint>> readyListeners = new CopyOnWriteArrayList<>();
 
     /** Uses the greeter, one thread that may block on the book of lives. The caller closes it. */
-    GreetedPeers(String group, PeerLinks links, LifeBook lives, ScheduledExecutorService greeter) {
+    GreetedPeers(String group, PeerLinks links, LifeBook incarnations, ScheduledExecutorService greeter) {
         this.group = group;
         this.links = links;
-        this.lives = lives;
+        this.incarnations = incarnations;
         this.greeter = greeter;
     }
 
@@ -80,7 +80,7 @@ final class GreetedPeers {
 
     boolean isReady(WireEndpoint peer) {
         Line line = lines.get(peer);
-        return line != null && line.life != 0 && links.isUp(peer);
+        return line != null && line.incarnation != 0 && links.isUp(peer);
     }
 
     /** Returns the latest version of the ledger that the peer knows; 0 if it is not ready. */
@@ -95,21 +95,21 @@ final class GreetedPeers {
     }
 
     CompletableFuture<byte[]> call(WireEndpoint peer, RaftMethod method, Message request, Duration deadline) {
-        return call(peer, method.number(), life -> RaftFrames.request(life, request), deadline);
+        return call(peer, method.number(), incarnation -> RaftFrames.request(incarnation, request), deadline);
     }
 
-    /** @param request makes the request for the peer of this life */
+    /** @param request makes the request for the peer of this incarnation */
     CompletableFuture<byte[]> call(WireEndpoint peer, int method, LongFunction<byte[]> request, Duration deadline) {
         Line line = lines.get(peer);
-        long life = line == null ? 0 : line.life;
+        long incarnation = line == null ? 0 : line.incarnation;
         if (line != null) {
             line.askedNanos = System.nanoTime();
         }
-        if (life == 0) {
+        if (incarnation == 0) {
             return CompletableFuture.failedFuture(
                     new WireException(WireStatus.UNAVAILABLE, "no connection to " + peer));
         }
-        return links.call(peer, method, request.apply(life), deadline);
+        return links.call(peer, method, request.apply(incarnation), deadline);
     }
 
     /**
@@ -122,7 +122,7 @@ final class GreetedPeers {
         private volatile long askedNanos = System.nanoTime();
         private boolean complained;
         /** The peer's life; 0 until it has answered a greeting. */
-        private volatile long life;
+        private volatile long incarnation;
         /** From the answer to the last greeting. */
         private volatile int ledgerVersion;
         /**
@@ -145,7 +145,7 @@ final class GreetedPeers {
 
         @SuppressWarnings("NonAtomicOperationOnVolatileField") // written by the connection's event loop alone
         private void onState(boolean up) {
-            life = 0;
+            incarnation = 0;
             times++;
             if (up) {
                 int now = times;
@@ -157,7 +157,7 @@ final class GreetedPeers {
             if (time != times) {
                 return;
             }
-            byte[] greeting = new Greeting(lives.expected(peer), group).toBytes();
+            byte[] greeting = new Greeting(incarnations.expected(peer), group).toBytes();
             links.call(peer, RaftMethod.GREETING, greeting, GREETING_TIMEOUT)
                     .whenComplete((answer, failure) -> later(Duration.ZERO, () -> onAnswer(time, answer, failure)));
         }
@@ -180,16 +180,16 @@ final class GreetedPeers {
         }
 
         private void meet(int time, Greeting.Answer said) {
-            if (!lives.learn(peer, said.life())) {
+            if (!incarnations.learn(peer, said.incarnation())) {
                 complain(true, null);
                 later(AGAIN_IF_REFUSED, () -> greet(time));
                 return;
             }
             complained = false;
             ledgerVersion = said.ledgerVersion();
-            life = said.life();
+            incarnation = said.incarnation();
             if (time != times) {
-                life = 0;
+                incarnation = 0;
                 return;
             }
             readyListeners.forEach(listener -> listener.accept(peer));

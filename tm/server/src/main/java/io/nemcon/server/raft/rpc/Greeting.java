@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The first request on a connection. The caller sends its group and the life that it expects of the other node (see
- * {@link LifeBook}). The answer has the real life, and the latest version of the ledger that the other node knows.
+ * The first request on a connection. The caller sends its group and the incarnation that it expects of the other node
+ * (see {@link LifeBook}). The answer has the real life, and the latest version of the ledger that the other node knows.
  *
  * @param expectedIncarnation 0 if the caller does not know it
  * @param group the caller's group
@@ -24,16 +24,16 @@ record Greeting(long expectedIncarnation, String group) {
     /** Reads one; throws {@link BufferUnderflowException} if it is cut off. */
     static Greeting of(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
-        long life = in.getLong();
-        return new Greeting(life, StandardCharsets.UTF_8.decode(in).toString());
+        long incarnation = in.getLong();
+        return new Greeting(incarnation, StandardCharsets.UTF_8.decode(in).toString());
     }
 
     /** The answer of the node that was greeted. */
-    record Answer(long life, int ledgerVersion) {
+    record Answer(long incarnation, int ledgerVersion) {
 
         byte[] toBytes() {
             return ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
-                    .putLong(life)
+                    .putLong(incarnation)
                     .putInt(ledgerVersion)
                     .array();
         }

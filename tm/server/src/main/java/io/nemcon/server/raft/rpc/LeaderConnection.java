@@ -41,11 +41,11 @@ final class LeaderConnection {
     }
 
     /** Asks a node whether it has lost the leader of a term, too. */
-    record Question(long life, long term) {
+    record Question(long incarnation, long term) {
 
         byte[] toBytes() {
             return ByteBuffer.allocate(2 * Long.BYTES)
-                    .putLong(life)
+                    .putLong(incarnation)
                     .putLong(term)
                     .array();
         }

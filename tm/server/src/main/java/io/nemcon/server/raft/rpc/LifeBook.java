@@ -3,9 +3,9 @@ package io.nemcon.server.raft.rpc;
 import io.nemcon.wire.WireEndpoint;
 
 /**
- * Keeps the life of each voter. A life is a random number that a node draws when its data folder is first made. A voter
- * that comes back under its old address with a wiped disk has another one, and is detected by it: it has forgotten
- * entries that it acknowledged and votes that it cast, and must not count as the voter it was.
+ * Keeps the incarnation of each voter. An incarnation is a random number that a node draws when its data folder is
+ * first made. A voter that comes back under its old address with a wiped disk has another one, and is detected by it:
+ * it has forgotten entries that it acknowledged and votes that it cast, and must not count as the voter it was.
  */
 public interface LifeBook {
 
@@ -13,9 +13,9 @@ public interface LifeBook {
     long expected(WireEndpoint peer);
 
     /**
-     * Records the life that a peer reports, durably before it returns. May block.
+     * Records the incarnation that a peer reports, durably before it returns. May block.
      *
-     * @return false if the peer is a voter that had another life before, or if its life could not be recorded
+     * @return false if the peer is a voter that had another incarnation before, or if that could not be recorded
      */
-    boolean learn(WireEndpoint peer, long life);
+    boolean learn(WireEndpoint peer, long incarnation);
 }

@@ -12,34 +12,34 @@ import java.nio.ByteBuffer;
 /**
  * Encodes and decodes Raft's requests and answers.
  *
- * <p>Request: the life that the sender expects of the receiver (8, see {@link LifeBook}), then the message. Answer: a
- * tag (1), then the method's own response or JRaft's ErrorResponse.
+ * <p>Request: the incarnation that the sender expects of the receiver (8, see {@link LifeBook}), then the message.
+ * Answer: a tag (1), then the method's own response or JRaft's ErrorResponse.
  */
 final class RaftFrames {
 
-    private static final int LIFE_BYTES = Long.BYTES;
+    private static final int INCARNATION_BYTES = Long.BYTES;
     private static final int TAG_BYTES = 1;
     private static final byte RESPONSE = 0;
     private static final byte ERROR = 1;
 
     private RaftFrames() {}
 
-    static byte[] request(long life, Message message) {
-        byte[] frame = withRoomFor(LIFE_BYTES, message);
-        ByteBuffer.wrap(frame).putLong(life);
+    static byte[] request(long incarnation, Message message) {
+        byte[] frame = withRoomFor(INCARNATION_BYTES, message);
+        ByteBuffer.wrap(frame).putLong(incarnation);
         return frame;
     }
 
-    /** Returns the life that the sender expects of the receiver. */
-    static long lifeOf(byte[] request) throws InvalidProtocolBufferException {
-        if (request.length < LIFE_BYTES) {
+    /** Returns the incarnation that the sender expects of the receiver. */
+    static long incarnationOf(byte[] request) throws InvalidProtocolBufferException {
+        if (request.length < INCARNATION_BYTES) {
             throw new InvalidProtocolBufferException("a request of " + request.length + " bytes is cut off");
         }
         return ByteBuffer.wrap(request).getLong();
     }
 
     static Message requestOf(byte[] request, RaftMethod method) throws InvalidProtocolBufferException {
-        return parse(request, LIFE_BYTES, method.request());
+        return parse(request, INCARNATION_BYTES, method.request());
     }
 
     static byte[] answer(Message message) {

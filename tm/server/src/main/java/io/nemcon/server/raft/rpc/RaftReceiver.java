@@ -66,7 +66,7 @@ final class RaftReceiver {
             return;
         }
         byte[] payload = call.payload();
-        if (isForAnother(call, RaftFrames.lifeOf(payload))) {
+        if (isForAnother(call, RaftFrames.incarnationOf(payload))) {
             return;
         }
         take(method, call, RaftFrames.requestOf(payload, method));
@@ -81,8 +81,8 @@ final class RaftReceiver {
         }
     }
 
-    private boolean isForAnother(WireCall call, long life) {
-        boolean another = life != self.life();
+    private boolean isForAnother(WireCall call, long incarnation) {
+        boolean another = incarnation != self.incarnation();
         if (another) {
             call.fail(WireStatus.REFUSED, "addressed to this node with another disk", "");
         }
@@ -90,7 +90,7 @@ final class RaftReceiver {
     }
 
     private void answer(WireCall call, LeaderConnection.Question question) {
-        if (!isForAnother(call, question.life())) {
+        if (!isForAnother(call, question.incarnation())) {
             later(
                     call,
                     () -> call.reply(
@@ -120,7 +120,9 @@ final class RaftReceiver {
             call.fail(WireStatus.REFUSED, "this node is of group " + group + ", not of " + greeting.group(), "");
             return;
         }
-        if (greeting.expectedIncarnation() != 0 && greeting.expectedIncarnation() != self.life() && !complained) {
+        if (greeting.expectedIncarnation() != 0
+                && greeting.expectedIncarnation() != self.incarnation()
+                && !complained) {
             complained = true;
             LOG.error(
                     "{} knew this node with another disk: if it is a voter, remove it from the group and add it again;"

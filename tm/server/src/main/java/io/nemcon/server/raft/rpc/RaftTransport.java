@@ -51,7 +51,7 @@ public final class RaftTransport implements AutoCloseable {
     }
 
     /** Begins to take requests. May be called once. */
-    public synchronized void start(String group, long life, LifeBook lives, LeaderWatch watch) {
+    public synchronized void start(String group, long incarnation, LifeBook incarnations, LeaderWatch watch) {
         if (started != null) {
             throw new IllegalStateException("the Raft transport of group " + group + " was started before");
         }
@@ -68,11 +68,11 @@ public final class RaftTransport implements AutoCloseable {
                 new DaemonThreads("nemcon-raft-request"));
         requests.allowCoreThreadTimeOut(true);
         started = new Started(
-                new GreetedPeers(group, links, lives, greeter),
+                new GreetedPeers(group, links, incarnations, greeter),
                 new AppendPace(greeter, host::nanoTime),
                 greeter,
                 requests);
-        service.receiver = new RaftReceiver(group, new Greeting.Answer(life, ledgerVersion), watch, requests);
+        service.receiver = new RaftReceiver(group, new Greeting.Answer(incarnation, ledgerVersion), watch, requests);
     }
 
     /** Connects to those of these peers to which there is no connection. */
@@ -112,7 +112,7 @@ public final class RaftTransport implements AutoCloseable {
         return peers().call(
                         peer,
                         RaftMethod.LEADER_LOST,
-                        life -> new LeaderConnection.Question(life, term).toBytes(),
+                        incarnation -> new LeaderConnection.Question(incarnation, term).toBytes(),
                         deadline)
                 .handle((bytes, failure) -> {
                     if (bytes == null) {

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class Browser implements AutoCloseable {
 
     private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome");
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final long INSTALL_MINUTES = 3;
 
     private final TalkingProcess remote;
@@ -88,7 +88,7 @@ final class Browser implements AutoCloseable {
     }
 
     private List<String> answer() throws Exception {
-        String line = remote.hear(PATIENCE);
+        String line = remote.hear(TIMEOUT);
         if (line == null) {
             throw new IOException(
                     "the browser says nothing: " + remote.process().obituary());

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** The process of the stock service, seen from its caller. */
 final class RunningStock implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final AtomicInteger LIVES = new AtomicInteger();
 
     private final TalkingProcess process;
@@ -43,7 +43,7 @@ final class RunningStock implements AutoCloseable {
                 JvmLaunch.SMALL.with(CrashPoints.jvmOption(folder)),
                 StockProcess.class.getName(),
                 List.of(protocol, String.valueOf(port), config.toString())));
-        process.hear(StockProcess.READY, PATIENCE);
+        process.hear(StockProcess.READY, TIMEOUT);
         return new RunningStock(process, port);
     }
 
@@ -54,11 +54,11 @@ final class RunningStock implements AutoCloseable {
     /** The process stands still when it has sent its next vote. */
     void stopAfterVote() throws IOException, InterruptedException {
         process.tell(Parent.ARM + " CLIENT_VOTED " + Action.PAUSE);
-        process.hear(Parent.ARMED, PATIENCE);
+        process.hear(Parent.ARMED, TIMEOUT);
     }
 
     void awaitVote() throws IOException, InterruptedException {
-        process.hear(Parent.PASSED, PATIENCE);
+        process.hear(Parent.PASSED, TIMEOUT);
     }
 
     /** Sends SIGKILL. */

@@ -57,7 +57,7 @@ class TwoServicesTest {
         DubboOnLoopback.configure();
     }
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int CONNECTIONS = 40;
     private static final AtomicInteger ORDERS = new AtomicInteger();
     private static final Map<String, RunningStock> SERVICES = new HashMap<>();
@@ -167,7 +167,7 @@ class TwoServicesTest {
     }
 
     private static void assertDone(int order, int expected) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(stock.prepared()).isEmpty();
             assertThat(orders.prepared()).isEmpty();
         });
@@ -209,7 +209,7 @@ class TwoServicesTest {
         // It ends at the timeout: with an error, or with an answer if the caller's rollback frees the row first.
         catchThrowable(() -> CalledBy.REST_CLIENT.take(order, port, application));
         Transaction own = application.getBean(Nemcon.class).transactionManager().getTransaction();
-        await().atMost(PATIENCE).until(() -> own.getStatus() == Status.STATUS_ROLLEDBACK);
+        await().atMost(TIMEOUT).until(() -> own.getStatus() == Status.STATUS_ROLLEDBACK);
 
         assertThatThrownBy(transaction::commit)
                 .isInstanceOf(RollbackException.class)
@@ -261,7 +261,7 @@ class TwoServicesTest {
         });
         service.awaitVote();
         kill(way);
-        commit.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         assertDone(order, 1);
     }
 }

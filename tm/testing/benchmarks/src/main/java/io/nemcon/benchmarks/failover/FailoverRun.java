@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 public record FailoverRun(
         BankServers servers, TmGroup group, int threads, Duration calm, Path folder, Consumer<String> talk) {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final long LOOK_EVERY_MS = 50;
 
     public FailoverRow run(SystemName name, int kills) throws Exception {
@@ -96,10 +96,10 @@ public record FailoverRun(
     }
 
     private static void await(String otherwise, BooleanSupplier condition) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new IOException(otherwise + " within " + PATIENCE.toSeconds() + " s after the leader was killed");
+                throw new IOException(otherwise + " within " + TIMEOUT.toSeconds() + " s after the leader was killed");
             }
             Thread.sleep(LOOK_EVERY_MS);
         }

@@ -49,7 +49,7 @@ public record MetricsCost(int warmup, int pairs, int seconds, int eachSecond) {
         }
     }
 
-    /** Runs it, and returns the result in words. */
+    /** Runs it, and returns the result as text. */
     public List<String> measure(Path folder, Teardown teardown, Screen progress) throws Exception {
         progress.say("Starting three nodes, and warming them up for " + warmup + " s ...");
         TmGroup group = teardown.add(

@@ -89,7 +89,7 @@ public record BenchResult(
     public List<String> inTerminal() {
         List<String> lines = new ArrayList<>();
         byWorkload().values().forEach(ofWork -> {
-            lines.add(ofWork.get(0).workInWords());
+            lines.add(ofWork.get(0).describeWork());
             lines.addAll(new FigureTable<>(columns(), ofWork).inTerminal());
             lines.add("");
         });

@@ -46,6 +46,6 @@ public record CrashRow(
 
     @Override
     public String toString() {
-        return FigureTable.inWords(COLUMNS, this);
+        return FigureTable.describe(COLUMNS, this);
     }
 }

@@ -68,7 +68,7 @@ record FigureTable<R>(List<Column<R>> columns, List<R> rows) {
     }
 
     /** Returns a single row, for people who watch. */
-    static <R> String inWords(List<Column<R>> columns, R row) {
+    static <R> String describe(List<Column<R>> columns, R row) {
         return columns.stream()
                 .map(column -> column.heading() + ": " + column.cell().apply(row))
                 .collect(Collectors.joining("; "));

@@ -83,7 +83,7 @@ public record PerformancePage(Path docs) {
     }
 
     private void addTransactions(BenchResult result, List<Row> rows, List<String> lines) throws IOException {
-        String title = rows.get(0).workInWords();
+        String title = rows.get(0).describeWork();
         String image = "img/bench-" + rows.get(0).workload() + ".svg";
         Files.createDirectories(docs.resolve("img"));
         Files.writeString(docs.resolve(image), chart(title, rows).svg());
@@ -114,7 +114,7 @@ public record PerformancePage(Path docs) {
         lines.values().forEach(line -> {
             Row first = line.get(0);
             boolean names = namesWork && named.add(first.workload());
-            labels.put(first, (names ? first.workInWords() + "; " : "") + first.threadsInWords());
+            labels.put(first, (names ? first.describeWork() + "; " : "") + first.describeThreads());
         });
         columns.add(FigureTable.text(corner, line -> labels.get(line.get(0))));
         rows.stream()
@@ -131,7 +131,7 @@ public record PerformancePage(Path docs) {
     private static BarChart chart(String title, List<Row> rows) {
         List<String> systems = rows.stream().map(Row::system).distinct().toList();
         Map<String, List<Row>> groups = rows.stream()
-                .collect(Collectors.groupingBy(Row::threadsInWords, LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(Row::describeThreads, LinkedHashMap::new, Collectors.toList()));
         return new BarChart(
                 title,
                 "transactions a second, median of the rounds; higher is better",
@@ -154,17 +154,17 @@ public record PerformancePage(Path docs) {
         lines.add("");
         for (Map<String, String> facts : List.of(result.settings(), result.machine())) {
             if (!facts.isEmpty()) {
-                String words = inWords(facts);
-                int before = lines.indexOf(words);
+                String message = describe(facts);
+                int before = lines.indexOf(message);
                 if (before >= 0) {
                     lines.subList(before, before + 2).clear();
                 }
-                lines.addAll(List.of(words, ""));
+                lines.addAll(List.of(message, ""));
             }
         }
     }
 
-    private static String inWords(Map<String, String> facts) {
+    private static String describe(Map<String, String> facts) {
         return facts.entrySet().stream()
                 .map(fact -> fact.getKey() + " " + fact.getValue())
                 .collect(Collectors.joining(", ", "", "."));

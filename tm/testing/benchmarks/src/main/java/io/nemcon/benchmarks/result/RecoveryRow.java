@@ -42,6 +42,6 @@ public record RecoveryRow(
 
     @Override
     public String toString() {
-        return FigureTable.inWords(COLUMNS, this);
+        return FigureTable.describe(COLUMNS, this);
     }
 }

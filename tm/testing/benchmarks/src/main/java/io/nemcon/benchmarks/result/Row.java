@@ -130,11 +130,11 @@ public record Row(
         return workload + "/" + threads + "/" + system;
     }
 
-    String threadsInWords() {
+    String describeThreads() {
         return threads + (threads == 1 ? " thread" : " threads");
     }
 
-    String workInWords() {
+    String describeWork() {
         return switch (workload) {
             case "tm" -> "Two resources that do nothing";
             case "guarded" -> "Two PostgreSQL databases, under a lock and without";
@@ -149,11 +149,11 @@ public record Row(
             case "registry-register" -> "An instance is registered, and taken out again";
             case "registry-read" -> "All instances of a large service are read from an observer";
             case "registry-watch" -> "An instance is registered, to the moment when a watcher knows it";
-            default -> workload.startsWith("pg") ? transfersInWords() : "Workload " + workload;
+            default -> workload.startsWith("pg") ? describeTransfers() : "Workload " + workload;
         };
     }
 
-    private String transfersInWords() {
+    private String describeTransfers() {
         int delay = workload.indexOf("-delay-");
         return "Two PostgreSQL databases"
                 + (workload.contains("-read-only-second") ? ", one only read" : "")
@@ -163,7 +163,7 @@ public record Row(
     /** For people who watch. */
     @Override
     public String toString() {
-        return workload + ", " + system + ", " + threadsInWords() + ": "
+        return workload + ", " + system + ", " + describeThreads() + ": "
                 + figures.entrySet().stream()
                         .filter(figure -> figure.getValue() != null)
                         .map(figure -> figure.getKey().heading() + " "

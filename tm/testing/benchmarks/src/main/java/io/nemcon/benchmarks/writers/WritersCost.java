@@ -38,7 +38,7 @@ public record WritersCost(DatabaseKind kind, int singles, int bulk, int turns) {
 
     /** Runs it, and returns the lines of a table. */
     public List<String> measure(Path folder, Teardown teardown, Screen progress) throws Exception {
-        progress.say("Starting " + kind.words() + " ...");
+        progress.say("Starting " + kind.message() + " ...");
         BankServer server = teardown.add(kind.start("shop", folder, CONNECTIONS));
         createTables(server.bank().plain());
         server.useUndoLog("guarded_parent", GUARDED);

@@ -49,7 +49,7 @@ class TransactionCostTest {
 
     private static final int FEW = 10;
     private static final int MORE = 50;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String APP = "counted";
 
     @TempDir
@@ -150,7 +150,7 @@ class TransactionCostTest {
                 each.add(less(now(none, none), from));
             }
         }
-        await().atMost(PATIENCE).until(() -> databases.nothingLeftOf(APP, Set.of()));
+        await().atMost(TIMEOUT).until(() -> databases.nothingLeftOf(APP, Set.of()));
         Counted counted = new Counted(each, List.of());
         return List.of(counted.least(2), counted.least(3), counted.least(4), counted.least(5));
     }
@@ -195,7 +195,7 @@ class TransactionCostTest {
         NemconConfig config = NemconConfig.group("127.0.0.1:1").name(APP).decidedBy(decidedBy);
         ReplicatedLog log =
                 new CountedLog(new LocalLog(LocalLogConfig.of(folder.resolve("log-" + System.nanoTime()))), entries);
-        GroupChannel ledger = EmbeddedGroup.open(Host.real(), APP, log, "a folder of this test", PATIENCE);
+        GroupChannel ledger = EmbeddedGroup.open(Host.real(), APP, log, "a folder of this test", TIMEOUT);
         try (Nemcon nemcon = HostedClient.open(Host.real(), config, new CountedGroup(ledger, messages));
                 NemconDataSource first = open(nemcon, 0);
                 NemconDataSource second = open(nemcon, 1)) {
@@ -206,7 +206,7 @@ class TransactionCostTest {
             }
         }
         // A connection tells what it has written when it ends.
-        await().atMost(PATIENCE).until(() -> databases.nothingLeftOf(APP, Set.of()));
+        await().atMost(TIMEOUT).until(() -> databases.nothingLeftOf(APP, Set.of()));
         List<Long> after = forces();
         return new Counted(each, List.of(after.get(0) - before.get(0), after.get(1) - before.get(1)));
     }

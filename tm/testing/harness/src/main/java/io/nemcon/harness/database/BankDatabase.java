@@ -50,7 +50,7 @@ public record BankDatabase(String name, DataSource plain) {
     }
 
     /**
-     * Writes to every account, as a program without Nemcon would. Returns the reason in words if that is refused; empty
+     * Writes to every account, as a program without Nemcon would. Returns the reason as text if that is refused; empty
      * if it is not.
      */
     public String whyNotWritable() {

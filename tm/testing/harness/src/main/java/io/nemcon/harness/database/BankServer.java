@@ -21,7 +21,7 @@ public interface BankServer extends AutoCloseable {
     void startAgain() throws IOException;
 
     /** Returns its processes. */
-    ServerLives lives();
+    RestartableServer lives();
 
     /** Returns its port on the loopback address. */
     int port();

@@ -27,22 +27,22 @@ public enum DatabaseKind {
     /** The role of apps and agents on PostgreSQL. */
     public static final String POSTGRESQL_USER = "bank";
 
-    private final String words;
+    private final String message;
 
-    DatabaseKind(String words) {
-        this.words = words;
+    DatabaseKind(String message) {
+        this.message = message;
     }
 
     /** Returns the name for people. */
-    public String words() {
-        return words;
+    public String message() {
+        return message;
     }
 
     /** Describes two servers of these kinds, for people. */
     public static String describe(DatabaseKind first, DatabaseKind second) {
         return (first == second
-                        ? "two " + first.words + " servers"
-                        : "a " + first.words + " and a " + second.words + " server")
+                        ? "two " + first.message + " servers"
+                        : "a " + first.message + " and a " + second.message + " server")
                 + ", writes forced to disk";
     }
 

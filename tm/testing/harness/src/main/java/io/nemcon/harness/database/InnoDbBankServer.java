@@ -39,7 +39,7 @@ final class InnoDbBankServer extends StartedServer {
     private final InnoDbProgram program;
     private final int port;
 
-    private InnoDbBankServer(InnoDbProgram program, String name, HikariConfig pool, int port, ServerLives lives) {
+    private InnoDbBankServer(InnoDbProgram program, String name, HikariConfig pool, int port, RestartableServer lives) {
         super(name, pool, lives, UndoTables.BESIDE_OTHERS);
         this.program = program;
         this.port = port;
@@ -58,7 +58,7 @@ final class InnoDbBankServer extends StartedServer {
                     .redirectErrorStream(true)
                     .redirectOutput(Redirect.appendTo(log.toFile()))
                     .start();
-            ServerLives lives = new ServerLives(name, command, Signals.TERM, log, process.toHandle());
+            RestartableServer lives = new RestartableServer(name, command, Signals.TERM, log, process.toHandle());
             if (answers(program.url(port), process, data)) {
                 return started(program, name, port, lives);
             }
@@ -144,7 +144,7 @@ final class InnoDbBankServer extends StartedServer {
         return false;
     }
 
-    private static InnoDbBankServer started(InnoDbProgram program, String name, int port, ServerLives lives)
+    private static InnoDbBankServer started(InnoDbProgram program, String name, int port, RestartableServer lives)
             throws IOException {
         HikariConfig pool = new HikariConfig();
         pool.setJdbcUrl(program.url(port));

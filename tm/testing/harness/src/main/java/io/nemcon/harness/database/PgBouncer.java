@@ -31,9 +31,9 @@ public final class PgBouncer implements AutoCloseable {
     private final PostgresBankServer server;
     private final PoolMode mode;
     private final int port;
-    private final ServerLives lives;
+    private final RestartableServer lives;
 
-    private PgBouncer(PostgresBankServer server, PoolMode mode, int port, ServerLives lives) {
+    private PgBouncer(PostgresBankServer server, PoolMode mode, int port, RestartableServer lives) {
         this.server = server;
         this.mode = mode;
         this.port = port;
@@ -79,7 +79,7 @@ public final class PgBouncer implements AutoCloseable {
                         "server_login_retry = 1",
                         "log_connections = 0",
                         "log_disconnections = 0"));
-        ServerLives lives = ServerLives.start(
+        RestartableServer lives = RestartableServer.start(
                 "PgBouncer of " + server.bank().name(),
                 PostgresBankServer.notAsRoot(List.of(program.toString(), config.toString())),
                 Signals.TERM,
@@ -99,7 +99,7 @@ public final class PgBouncer implements AutoCloseable {
         return port;
     }
 
-    public ServerLives lives() {
+    public RestartableServer lives() {
         return lives;
     }
 

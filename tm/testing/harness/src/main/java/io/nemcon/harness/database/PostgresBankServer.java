@@ -50,7 +50,8 @@ final class PostgresBankServer extends StartedServer {
 
     private final AtomicInteger folders = new AtomicInteger();
 
-    private PostgresBankServer(String name, Path data, int port, @Nullable EmbeddedPostgres server, ServerLives lives) {
+    private PostgresBankServer(
+            String name, Path data, int port, @Nullable EmbeddedPostgres server, RestartableServer lives) {
         super(name, pool(port), lives, UndoTables.IN_SCHEMA);
         this.data = data;
         this.port = port;
@@ -134,7 +135,7 @@ final class PostgresBankServer extends StartedServer {
                 Files.readAllLines(data.resolve("postmaster.pid")).get(0).trim());
         ProcessHandle postmaster = ProcessHandle.of(pid)
                 .orElseThrow(() -> new IOException("PostgreSQL for " + name + " ended at once, pid " + pid));
-        ServerLives lives = new ServerLives(name, command(postmaster), Signals.INT, log, postmaster);
+        RestartableServer lives = new RestartableServer(name, command(postmaster), Signals.INT, log, postmaster);
         PostgresBankServer started = new PostgresBankServer(name, data, server.getPort(), server, lives);
         try {
             PlainSql.execute(
@@ -159,7 +160,8 @@ final class PostgresBankServer extends StartedServer {
         command.set(command.indexOf("-D") + 1, copy.toString());
         command.set(command.indexOf("-p") + 1, Integer.toString(otherPort));
         String label = String.valueOf(copy.getFileName());
-        ServerLives lives = ServerLives.start(label, command, Signals.INT, copy.resolveSibling(label + ".log"));
+        RestartableServer lives =
+                RestartableServer.start(label, command, Signals.INT, copy.resolveSibling(label + ".log"));
         PostgresBankServer started = new PostgresBankServer(bank().name(), copy, otherPort, null, lives);
         started.useModeOf(this);
         try {

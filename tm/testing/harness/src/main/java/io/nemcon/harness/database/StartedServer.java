@@ -15,7 +15,7 @@ abstract class StartedServer implements BankServer {
     private static final int OWN_CONNECTIONS = 3;
 
     private final BankDatabase bank;
-    private final ServerLives lives;
+    private final RestartableServer lives;
     private final String undoTable;
     private volatile @Nullable UndoTables undo;
 
@@ -24,7 +24,7 @@ abstract class StartedServer implements BankServer {
      *     costs a process
      * @param undoTable name of the undo log's table of branches
      */
-    StartedServer(String name, HikariConfig pool, ServerLives lives, String undoTable) {
+    StartedServer(String name, HikariConfig pool, RestartableServer lives, String undoTable) {
         pool.setPoolName("demo-" + name);
         pool.setMinimumIdle(0); // or the pool retries ever more slowly while the server is down
         pool.setMaximumPoolSize(OWN_CONNECTIONS);
@@ -62,7 +62,7 @@ abstract class StartedServer implements BankServer {
     }
 
     @Override
-    public final ServerLives lives() {
+    public final RestartableServer lives() {
         return lives;
     }
 

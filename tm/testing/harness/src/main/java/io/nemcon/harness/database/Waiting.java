@@ -18,7 +18,7 @@ final class Waiting {
 
     private Waiting() {}
 
-    /** @param what the condition in words, for the message of a timeout */
+    /** @param what the condition as text, for the message of a timeout */
     static void until(String what, Condition condition) throws IOException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {

@@ -154,7 +154,7 @@ public final class ChildProcess implements AutoCloseable {
         return await(line -> line.startsWith(beginning), beginning).substring(beginning.length());
     }
 
-    private String await(Predicate<String> wanted, String inWords) throws IOException {
+    private String await(Predicate<String> wanted, String description) throws IOException {
         BufferedReader lines = output();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             if (wanted.test(line)) {
@@ -162,7 +162,7 @@ public final class ChildProcess implements AutoCloseable {
             }
         }
         close();
-        throw new IOException("it did not get so far as '" + inWords + "': " + obituary());
+        throw new IOException("it did not get so far as '" + description + "': " + obituary());
     }
 
     /** Writes a line to its standard input; does nothing if it has ended. */

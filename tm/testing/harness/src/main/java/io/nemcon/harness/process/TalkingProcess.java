@@ -36,13 +36,13 @@ public class TalkingProcess implements AutoCloseable {
      *
      * @throws IOException if the line begins with something else, or there is none within this time
      */
-    public final String hear(String words, Duration atMost) throws IOException, InterruptedException {
+    public final String hear(String message, Duration atMost) throws IOException, InterruptedException {
         String line = hear(atMost);
-        if (line == null || !line.startsWith(words)) {
-            throw new IOException("expected \"" + words + "\" of " + process.name() + " and heard "
+        if (line == null || !line.startsWith(message)) {
+            throw new IOException("expected \"" + message + "\" of " + process.name() + " and heard "
                     + (line == null ? "nothing" : "\"" + line + "\"") + "; " + process.obituary());
         }
-        return line.substring(words.length());
+        return line.substring(message.length());
     }
 
     public final ChildProcess process() {

@@ -3,7 +3,7 @@ package io.nemcon.harness.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ class RecordFileTest {
             long amount,
             boolean truth,
             Duration length,
-            ToldOutcome outcome) {}
+            ObservedOutcome outcome) {}
 
     @TempDir
     private Path folder;
@@ -42,7 +42,7 @@ class RecordFileTest {
                 -1L << 40,
                 true,
                 Duration.ofMillis(1_500),
-                ToldOutcome.ROLLED_BACK);
+                ObservedOutcome.ROLLED_BACK);
         RecordFile.write(folder.resolve("file"), written);
 
         assertThat(RecordFile.read(folder.resolve("file"), Outer.class)).isEqualTo(written);

@@ -20,7 +20,7 @@ import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.LockNews;
 import io.nemcon.simulation.machine.Machine;
 import io.nemcon.simulation.machine.Scheduler;
-import io.nemcon.simulation.network.Words;
+import io.nemcon.simulation.network.TraceFormat;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
@@ -79,7 +79,7 @@ final class AnswerRules {
     /** Checks P5 and P10. */
     private void proposed(Machine server, Command command, Result result) {
         if (!ValidAnswers.fits(command, result)) {
-            violated.accept(Rule.P5, server + " answers " + Words.of(command) + " with " + result);
+            violated.accept(Rule.P5, server + " answers " + TraceFormat.of(command) + " with " + result);
         }
         if (command instanceof Command.FromOperator operator
                 && operator.body() instanceof OperatorCommand.Resolve resolve
@@ -123,8 +123,8 @@ final class AnswerRules {
             LedgerProtocol.JoinedDecided decided = LedgerProtocol.decodeJoinedDecided(payload);
             checkOutcome(server, decided.gtrid(), decided.outcome());
         } else if (method == LedgerProtocol.LOCK_NEWS) {
-            LockNews news = LedgerProtocol.decodeLockNews(payload);
-            granted(news.session(), news.claim(), news.token());
+            LockNews event = LedgerProtocol.decodeLockNews(payload);
+            granted(event.session(), event.claim(), event.token());
         }
     }
 
@@ -154,10 +154,12 @@ final class AnswerRules {
         }
         if (said == Outcome.FORGOTTEN) {
             if (decisions.forgottenNs(gtrid.session()) > scheduler.nowNs()) {
-                violated.accept(Rule.P5, server + " says FORGOTTEN of " + Words.of(gtrid) + ", the log says " + truth);
+                violated.accept(
+                        Rule.P5, server + " says FORGOTTEN of " + TraceFormat.of(gtrid) + ", the log says " + truth);
             }
         } else if (said != truth && !(said == Outcome.ABORTED && decisions.isCommittedLate(gtrid))) {
-            violated.accept(Rule.P5, server + " says " + said + " of " + Words.of(gtrid) + ", the log says " + truth);
+            violated.accept(
+                    Rule.P5, server + " says " + said + " of " + TraceFormat.of(gtrid) + ", the log says " + truth);
         }
     }
 
@@ -170,7 +172,7 @@ final class AnswerRules {
         if (decided.atNs() < receivedNs) {
             violated.accept(
                     Rule.P5,
-                    server + " says PENDING of " + Words.of(gtrid) + ", decided " + decided.decision() + " "
+                    server + " says PENDING of " + TraceFormat.of(gtrid) + ", decided " + decided.decision() + " "
                             + (receivedNs - decided.atNs()) / MILLI + " ms before it was asked");
         }
     }
@@ -182,7 +184,7 @@ final class AnswerRules {
                 && decisions.forgottenNs(said.gtrid().session()) < receivedNs) {
             violated.accept(
                     Rule.P5,
-                    server + " says " + said.outcome() + " of " + Words.of(said.gtrid())
+                    server + " says " + said.outcome() + " of " + TraceFormat.of(said.gtrid())
                             + ", which was forgotten before it was asked");
         }
     }

@@ -27,7 +27,7 @@ final class DeciderRules {
             if (!transaction.disturbed && branch.fate != Fate.PREPARED && !branch.id.equals(decider)) {
                 violated.accept(
                         Rule.P2,
-                        Gids.words(branch.id) + " is " + branch.fate + " in " + branch.database + " when " + database
+                        Gids.message(branch.id) + " is " + branch.fate + " in " + branch.database + " when " + database
                                 + " decides COMMIT");
             }
         }

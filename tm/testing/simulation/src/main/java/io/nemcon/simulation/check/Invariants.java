@@ -27,8 +27,8 @@ import io.nemcon.simulation.database.SimDatabase;
 import io.nemcon.simulation.log.LogEntry;
 import io.nemcon.simulation.machine.Machine;
 import io.nemcon.simulation.machine.Scheduler;
+import io.nemcon.simulation.network.TraceFormat;
 import io.nemcon.simulation.network.Wiretap;
-import io.nemcon.simulation.network.Words;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
     private final AnswerRules answers;
     private final ReadRules reads = new ReadRules(decisions, this::violated);
     private final Fates fates = new Fates();
-    private final ToldRules told = new ToldRules(decisions, fates, this::violated);
+    private final ObservedOutcomeRules told = new ObservedOutcomeRules(decisions, fates, this::violated);
     private final UndoRules undone = new UndoRules(fates, this::violated);
     private final DeciderRules elsewhere = new DeciderRules(fates, this::violated);
 
@@ -125,7 +125,7 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
     /** Checks P2: every branch that wrote is prepared, and the decision names it. */
     @Override
     public void decided(Gtrid gtrid, LoggedDecisions.Decided decided) {
-        scheduler.trace("log", () -> decided.decision() + " " + Words.of(gtrid) + " is decided");
+        scheduler.trace("log", () -> decided.decision() + " " + TraceFormat.of(gtrid) + " is decided");
         Transaction transaction = fates.of(gtrid);
         if (decided.decision() != Decision.COMMIT || transaction.disturbed || transaction.decidedIn != null) {
             return;
@@ -135,10 +135,10 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
             if (branch.fate != Fate.PREPARED) {
                 violated(
                         Rule.P2,
-                        Gids.words(branch.id) + " is " + branch.fate + " in " + branch.database
+                        Gids.message(branch.id) + " is " + branch.fate + " in " + branch.database
                                 + " when COMMIT is decided");
             } else if (decided.command().branches().stream().noneMatch(named -> isThat(gtrid, named, branch))) {
-                violated(Rule.P2, Gids.words(branch.id) + " of " + branch.database + " is not named in the decision");
+                violated(Rule.P2, Gids.message(branch.id) + " of " + branch.database + " is not named in the decision");
             }
         }
     }
@@ -175,7 +175,9 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
     /** Reports a violation of WATERMARK. */
     @Override
     public void abortedByWatermark(Gtrid gtrid) {
-        violated(Rule.WATERMARK, Words.of(gtrid) + " is to be committed, and its session's watermark has passed it");
+        violated(
+                Rule.WATERMARK,
+                TraceFormat.of(gtrid) + " is to be committed, and its session's watermark has passed it");
     }
 
     /** Called when a node becomes leader, whatever it and the others know. */
@@ -211,10 +213,12 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
     /** Checks P2. */
     @Override
     public void decided(SimDatabase database, BranchId decider) {
-        scheduler.trace(database.toString(), () -> "COMMIT " + Words.of(decider.gtrid()) + " is decided here");
+        scheduler.trace(database.toString(), () -> "COMMIT " + TraceFormat.of(decider.gtrid()) + " is decided here");
         elsewhere.decided(database, decider);
         if (decisions.locks().isWithout(decider.gtrid())) {
-            violated(Rule.P7, Words.of(decider.gtrid()) + " is committed in " + database + " after it lost a lock");
+            violated(
+                    Rule.P7,
+                    TraceFormat.of(decider.gtrid()) + " is committed in " + database + " after it lost a lock");
         }
     }
 
@@ -235,7 +239,7 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
     public void committed(SimDatabase database, BranchId branch, Hand hand, String process) {
         Known known = fates.of(database, branch);
         Transaction transaction = fates.of(branch.gtrid());
-        scheduler.trace(database.toString(), () -> Gids.words(branch) + " is committed by " + hand + " " + process);
+        scheduler.trace(database.toString(), () -> Gids.message(branch) + " is committed by " + hand + " " + process);
         known.fate = Fate.COMMITTED;
         if (hand == Hand.PERSON) {
             endedByHand(known, transaction);
@@ -247,10 +251,10 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
         if (hand == Hand.GROUP && !isCommitted(transaction)) {
             violated(
                     Rule.P4,
-                    process + " commits " + Gids.words(branch) + " in " + database + ", and the log says "
+                    process + " commits " + Gids.message(branch) + " in " + database + ", and the log says "
                             + decisions.outcome(branch.gtrid()));
         }
-        told.branchCommitted(transaction, branch, process + " commits " + Gids.words(branch) + " in " + database);
+        told.branchCommitted(transaction, branch, process + " commits " + Gids.message(branch) + " in " + database);
         checkWhole(transaction);
     }
 
@@ -260,7 +264,7 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
         Known known = fates.of(database, branch);
         Transaction transaction = fates.of(branch.gtrid());
         boolean wasPrepared = known.fate == Fate.PREPARED;
-        scheduler.trace(database.toString(), () -> Gids.words(branch) + " is rolled back by " + hand + " " + process);
+        scheduler.trace(database.toString(), () -> Gids.message(branch) + " is rolled back by " + hand + " " + process);
         known.fate = Fate.ROLLED_BACK;
         undone.rolledBack(known);
         if (hand == Hand.PERSON) {
@@ -274,13 +278,13 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
         if (wasPrepared && !decided && transaction.isHandedOver(known)) {
             violated(
                     Rule.P4,
-                    process + " rolls back " + Gids.words(branch) + " in " + database + " after "
+                    process + " rolls back " + Gids.message(branch) + " in " + database + " after "
                             + (known.isJoined() ? "its YES" : "COMMIT") + " was sent, and the log says "
                             + decisions.outcome(branch.gtrid()));
         }
         boolean perhapsForgotten = transaction.disturbed && transaction.decidedIn != null; // restored from a backup
         if (wasPrepared && isCommitted(transaction) && !perhapsForgotten) {
-            violated(Rule.P4, process + " rolls back " + Gids.words(branch) + " in " + database + ", decided COMMIT");
+            violated(Rule.P4, process + " rolls back " + Gids.message(branch) + " in " + database + ", decided COMMIT");
         }
         checkWhole(transaction);
     }
@@ -294,7 +298,7 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
         if (!transaction.disturbed && transaction.has(Fate.COMMITTED) && transaction.has(Fate.ROLLED_BACK)) {
             StringBuilder ends = new StringBuilder();
             transaction.branches.values().forEach(one -> ends.append(' ')
-                    .append(Gids.words(one.id))
+                    .append(Gids.message(one.id))
                     .append(' ')
                     .append(one.fate)
                     .append(" in ")
@@ -326,7 +330,7 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
     public void deniedLostCommit(SimDatabase database, Gtrid gtrid) {
         violated(
                 Rule.P4,
-                Words.of(gtrid) + " was committed in " + database
+                TraceFormat.of(gtrid) + " was committed in " + database
                         + " before its restore, and is taken for rolled back");
     }
 
@@ -400,7 +404,7 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
 
     /** Checks P3 when an application is told how its transaction ended. */
     public void told(String app, Gtrid gtrid, Told end) {
-        scheduler.trace(app, () -> Words.of(gtrid) + " ended: " + end);
+        scheduler.trace(app, () -> TraceFormat.of(gtrid) + " ended: " + end);
         if (end == Told.COMMITTED) {
             reads.committed(app, gtrid);
         }
@@ -409,7 +413,7 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
 
     /** Checks P3 when a process that joined is told how the transaction ended. */
     public void joinedTold(String app, Gtrid gtrid, int status) {
-        scheduler.trace(app, () -> "joined " + Words.of(gtrid) + " ended: " + status);
+        scheduler.trace(app, () -> "joined " + TraceFormat.of(gtrid) + " ended: " + status);
         told.joinedTold(app, gtrid, status);
     }
 
@@ -487,7 +491,7 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
         if (against && named && !Unrest.wasForAPerson(ledger, branch.id)) {
             violated(
                     Rule.HEURISTIC,
-                    Gids.words(branch.id) + " is decided " + decided.decision() + ", a person had it " + branch.fate
+                    Gids.message(branch.id) + " is decided " + decided.decision() + ", a person had it " + branch.fate
                             + " in " + branch.database + ", and nobody is told");
         }
     }
@@ -499,7 +503,7 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
 
     /** Reports that a bug has broken off a transaction's end: its application was told that the outcome is unknown. */
     public void broken(String app, Gtrid gtrid, Throwable fault) {
-        violated(Rule.SOUND, "the end of " + Words.of(gtrid) + " in " + app + " failed by a fault: " + fault);
+        violated(Rule.SOUND, "the end of " + TraceFormat.of(gtrid) + " in " + app + " failed by a fault: " + fault);
     }
 
     /** Reports a violation of SOUND. */

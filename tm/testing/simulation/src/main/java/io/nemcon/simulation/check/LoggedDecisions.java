@@ -465,7 +465,7 @@ final class LoggedDecisions {
      * Whether the branch was prepared when the group had no reason to look for it any more: it has forgotten the
      * session, and every scan since the session's end had made its list before.
      */
-    boolean isBehindTheHorizon(BranchId branch, ResourceName resource, long preparedNs) {
+    boolean isBeforePurgeWatermark(BranchId branch, ResourceName resource, long preparedNs) {
         Session session = sessions.get(branch.gtrid().session());
         return session != null
                 && (session.perhapsForgotten || standing(session) == Standing.FORGOTTEN)

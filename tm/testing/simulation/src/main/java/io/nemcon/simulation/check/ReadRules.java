@@ -6,7 +6,7 @@ import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.node.ReadAnswer;
 import io.nemcon.node.ReadLevel;
-import io.nemcon.simulation.network.Words;
+import io.nemcon.simulation.network.TraceFormat;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -108,8 +108,8 @@ final class ReadRules {
         boolean isIn = decided.index() <= index;
         boolean isOwn = level.kind() == ReadLevel.Kind.SESSION;
         if (said.outcome() == Outcome.PENDING && (isIn || isOwn) || said.outcome() == Outcome.COMMITTED && !isIn) {
-            wrong(what + " that " + Words.of(said.gtrid()) + " is " + said.outcome() + ", and entry " + decided.index()
-                    + " committed it");
+            wrong(what + " that " + TraceFormat.of(said.gtrid()) + " is " + said.outcome() + ", and entry "
+                    + decided.index() + " committed it");
         }
     }
 

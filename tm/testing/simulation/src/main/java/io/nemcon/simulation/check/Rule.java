@@ -34,13 +34,13 @@ public enum Rule {
     P16("replicas at the same index have the same state"),
     SOUND("nothing fails that has no reason to: no thread dies, no replica stops, no transaction's end breaks");
 
-    private final String words;
+    private final String message;
 
-    Rule(String words) {
-        this.words = words;
+    Rule(String message) {
+        this.message = message;
     }
 
-    public String words() {
-        return words;
+    public String message() {
+        return message;
     }
 }

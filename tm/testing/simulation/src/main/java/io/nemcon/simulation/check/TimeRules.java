@@ -30,7 +30,8 @@ final class TimeRules {
     private long aheadNs;
 
     /**
-     * Describes what is wrong with an entry's time; empty if nothing is. One term is led by one life of one node.
+     * Describes what is wrong with an entry's time; empty if nothing is. One term is led by one incarnation of one
+     * node.
      *
      * @param wallMs the leader's wall clock
      */

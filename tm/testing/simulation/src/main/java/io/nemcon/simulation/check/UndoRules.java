@@ -7,7 +7,7 @@ import io.nemcon.simulation.check.Fates.Known;
 import io.nemcon.simulation.check.Fates.Transaction;
 import io.nemcon.simulation.database.Gids;
 import io.nemcon.simulation.database.SimDatabase;
-import io.nemcon.simulation.network.Words;
+import io.nemcon.simulation.network.TraceFormat;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -29,7 +29,7 @@ final class UndoRules {
     /** Called when a branch has voted, which makes its changes visible. */
     void prepared(Known branch) {
         if (branch.reportedUndone && !isExempt(branch)) {
-            violated(Gids.words(branch.id) + " votes in " + branch.database + " after it was reported undone");
+            violated(Gids.message(branch.id) + " votes in " + branch.database + " after it was reported undone");
         }
     }
 
@@ -38,17 +38,17 @@ final class UndoRules {
         if (known != null) {
             known.reportedUndone = true;
             if (known.fate == Fate.PREPARED && !isExempt(known)) {
-                violated(Gids.words(branch) + " is reported undone, and its work is to be seen in " + known.database);
+                violated(Gids.message(branch) + " is reported undone, and its work is to be seen in " + known.database);
             }
             if (known.fate == Fate.WORKING && known.database.undoRows().letsVote(branch) && !isExempt(known)) {
-                violated(Gids.words(branch) + " is reported undone, and may vote yet in " + known.database);
+                violated(Gids.message(branch) + " is reported undone, and may vote yet in " + known.database);
             }
         }
     }
 
     void notUndone(SimDatabase database, BranchId branch, String why) {
         if (!fates.of(branch.gtrid()).disturbed) {
-            violated(Gids.words(branch) + " can't be undone in " + database + ": " + why);
+            violated(Gids.message(branch) + " can't be undone in " + database + ": " + why);
         }
     }
 
@@ -75,7 +75,7 @@ final class UndoRules {
     private void check(Known seen) {
         Gtrid reader = readByCommitted.get(seen);
         if (reader != null && seen.fate == Fate.ROLLED_BACK && !isExempt(seen) && !fates.of(reader).disturbed) {
-            violated(Words.of(reader) + " is committed, and under its lock it saw what " + Gids.words(seen.id)
+            violated(TraceFormat.of(reader) + " is committed, and under its lock it saw what " + Gids.message(seen.id)
                     + " did in " + seen.database + ", which is taken back");
         }
     }

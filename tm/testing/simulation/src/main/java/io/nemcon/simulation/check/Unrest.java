@@ -14,7 +14,7 @@ import io.nemcon.simulation.check.Fates.Known;
 import io.nemcon.simulation.check.Fates.Transaction;
 import io.nemcon.simulation.database.Gids;
 import io.nemcon.simulation.database.SimDatabase;
-import io.nemcon.simulation.network.Words;
+import io.nemcon.simulation.network.TraceFormat;
 import java.util.List;
 import java.util.Set;
 
@@ -34,7 +34,7 @@ final class Unrest {
         for (SimDatabase database : databases) {
             for (BranchId branch : database.preparedBranches()) {
                 if (!isForAPerson(ledger, branch) && !hasLostItsDecision(databases, ledger, branch.gtrid())) {
-                    return Gids.words(branch) + " is prepared in " + database + ", the log says "
+                    return Gids.message(branch) + " is prepared in " + database + ", the log says "
                             + decisions.outcome(branch.gtrid());
                 }
             }
@@ -45,7 +45,7 @@ final class Unrest {
             if (answer instanceof Answer.Unfinished unfinished) {
                 for (Answer.UnfinishedBranch one : unfinished.branches()) {
                     if (!isForAPerson(ledger, one.branch())) {
-                        return Gids.words(one.branch()) + " of " + database + ", decided " + one.decision()
+                        return Gids.message(one.branch()) + " of " + database + ", decided " + one.decision()
                                 + ", is not reported finished";
                     }
                 }
@@ -53,7 +53,7 @@ final class Unrest {
         }
         for (Transaction transaction : fates.all()) {
             if (!transaction.disturbed && transaction.has(Fate.WORKING)) {
-                return Words.of(transaction.gtrid) + " is still at work";
+                return TraceFormat.of(transaction.gtrid) + " is still at work";
             }
         }
         String held = heldLock(ledger);
@@ -118,7 +118,7 @@ final class Unrest {
         for (Answer.IncidentInfo incident : incidents(ledger)) {
             BranchId branch = BranchId.parse(incident.branch());
             if (branch != null && !fates.of(branch.gtrid()).disturbed && !hasReason(incident, branch, withoutWitness)) {
-                return "incident " + incident.kind() + " of " + incident.resource() + " about " + Gids.words(branch)
+                return "incident " + incident.kind() + " of " + incident.resource() + " about " + Gids.message(branch)
                         + ", and nobody interfered: " + incident.evidence();
             }
         }
@@ -128,7 +128,7 @@ final class Unrest {
     private boolean hasReason(Answer.IncidentInfo incident, BranchId branch, Set<SimDatabase> withoutWitness) {
         if (incident.kind() == IncidentKind.FORGOTTEN_BRANCH) {
             Known known = fates.of(branch.gtrid()).branches.get(branch);
-            return known != null && decisions.isBehindTheHorizon(branch, incident.resource(), known.preparedNs);
+            return known != null && decisions.isBeforePurgeWatermark(branch, incident.resource(), known.preparedNs);
         }
         return withoutWitness.stream().anyMatch(one -> one.name().equals(incident.resource()));
     }

@@ -8,7 +8,7 @@ public final class Violation extends Error {
     private final Rule rule;
 
     Violation(Rule rule, String what) {
-        super(rule + " is violated (" + rule.words() + "): " + what, null, false, false);
+        super(rule + " is violated (" + rule.message() + "): " + what, null, false, false);
         this.rule = rule;
     }
 

@@ -94,11 +94,11 @@ final class ExhaustiveReport {
             out.println("  gone through to the end, nothing was violated");
         } else {
             out.println(
-                    "  " + findings.rule() + " is violated (" + findings.rule().words() + "): " + findings.what());
+                    "  " + findings.rule() + " is violated (" + findings.rule().message() + "): " + findings.what());
             findings.steps().forEach(step -> out.println("    " + step));
         }
         for (Cover cover : Cover.values()) {
-            out.printf(Locale.ROOT, "  %9d  %s%n", findings.covers().getOrDefault(cover, 0L), cover.words());
+            out.printf(Locale.ROOT, "  %9d  %s%n", findings.covers().getOrDefault(cover, 0L), cover.message());
         }
         out.flush();
     }

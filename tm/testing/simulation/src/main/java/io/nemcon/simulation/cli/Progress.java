@@ -28,11 +28,11 @@ final class Progress {
             return;
         }
         shownSeconds = now;
-        talk.print(CLEAR + words());
+        talk.print(CLEAR + message());
         talk.flush();
     }
 
-    private String words() {
+    private String message() {
         return String.format(
                 Locale.ROOT,
                 "%d%s seeds, %.1f a second, %.0f s simulated, %.0f x real time, %d violations",

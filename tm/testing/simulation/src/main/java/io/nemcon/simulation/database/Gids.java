@@ -12,12 +12,12 @@ public final class Gids {
         return branch.toString();
     }
 
-    static String words(Gtrid gtrid) {
+    static String message(Gtrid gtrid) {
         return gtrid.session() + "." + gtrid.sequence();
     }
 
     /** Formats session, sequence and number, which are enough in one simulation. */
-    public static String words(BranchId branch) {
+    public static String message(BranchId branch) {
         return branch.gtrid().session() + "." + branch.gtrid().sequence() + "/" + branch.number();
     }
 }

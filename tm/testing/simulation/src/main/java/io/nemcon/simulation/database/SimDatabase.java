@@ -27,7 +27,7 @@ public final class SimDatabase {
 
     private static final long MILLI = 1_000_000;
     private static final long BLINK_NS = 30 * MILLI;
-    private static final long LOCK_PATIENCE_NS = 1_500 * MILLI;
+    private static final long LOCK_TIMEOUT_NS = 1_500 * MILLI;
 
     /** How often the server looks for clients that have disappeared. */
     private static final long KEEPALIVE_NS = 4_000 * MILLI;
@@ -53,13 +53,13 @@ public final class SimDatabase {
     private @Nullable Machine machine;
     private long nextBackend = 1;
 
-    /** Number of the server's current life. */
-    private int life;
+    /** Number of the server's current incarnation. */
+    private int incarnation;
 
     /** Number of the server's history, which a restore or a promotion raises. */
     private int timeline;
 
-    /** The next transaction's number in this life of the server. */
+    /** The next transaction's number in this incarnation of the server. */
     private long nextXid;
 
     public SimDatabase(
@@ -128,7 +128,7 @@ public final class SimDatabase {
         return store;
     }
 
-    // ---- its lives
+    // ---- its incarnations
 
     public boolean isUp() {
         return machine != null && machine.isAlive();
@@ -144,16 +144,16 @@ public final class SimDatabase {
         }
         Machine started = new Machine(name.value(), scheduler, random.split(), 0);
         machine = started;
-        life++;
+        incarnation++;
         nextXid = store.nextXid;
         locks.clear();
         store.prepared.values().forEach(work -> work.changes.keySet().forEach(account -> locks.put(account, work)));
         started.after(KEEPALIVE_NS, () -> lookForLostClients(started));
     }
 
-    /** Returns the number of the current life. */
-    int life() {
-        return life;
+    /** Returns the number of the current incarnation. */
+    int incarnation() {
+        return incarnation;
     }
 
     int timeline() {
@@ -281,7 +281,7 @@ public final class SimDatabase {
             waiting.add(one);
             Machine server = machine;
             if (server != null) {
-                server.after(LOCK_PATIENCE_NS, () -> {
+                server.after(LOCK_TIMEOUT_NS, () -> {
                     if (waiting.remove(one)) {
                         answer.completeExceptionally(
                                 new DatabaseException(Kind.REFUSED, "account " + account + " is locked for long"));

@@ -31,13 +31,13 @@ record SimDecisionStore(SimDatabase database, DatabaseSession session) implement
 
     @Override
     public Optional<Row> find(Gtrid gtrid) throws SQLException {
-        return session.read(
-                () -> "row of " + Gids.words(gtrid), at -> database.decisions().find(gtrid));
+        return session.read(() -> "row of " + Gids.message(gtrid), at -> database.decisions()
+                .find(gtrid));
     }
 
     @Override
     public Optional<SessionRecord> findSession(Gtrid gtrid) throws SQLException {
-        return session.read(() -> "session of " + Gids.words(gtrid), at -> database.decisions()
+        return session.read(() -> "session of " + Gids.message(gtrid), at -> database.decisions()
                 .findSession(gtrid));
     }
 
@@ -48,12 +48,12 @@ record SimDecisionStore(SimDatabase database, DatabaseSession session) implement
 
     @Override
     public String run() throws SQLException {
-        return session.read(() -> "run", at -> Integer.toString(database.life()));
+        return session.read(() -> "run", at -> Integer.toString(database.incarnation()));
     }
 
     @Override
     public void insertAborted(Gtrid gtrid) throws SQLException {
-        session.ask(() -> "rule out " + Gids.words(gtrid), at -> database.decisions()
+        session.ask(() -> "rule out " + Gids.message(gtrid), at -> database.decisions()
                 .insertAborted(gtrid));
     }
 

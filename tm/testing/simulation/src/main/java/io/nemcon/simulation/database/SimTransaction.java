@@ -32,7 +32,7 @@ abstract class SimTransaction implements LocalTransaction, ConnectionLease {
         this.host = host;
         this.session = DatabaseSession.open(database, machine, host);
         try {
-            session.read(() -> "BEGIN " + Gids.words(id), backend -> {
+            session.read(() -> "BEGIN " + Gids.message(id), backend -> {
                 database.begin(backend, id);
                 return true;
             });
@@ -96,11 +96,11 @@ abstract class SimTransaction implements LocalTransaction, ConnectionLease {
 
     /** Returns the transaction's number; 0 if it has written nothing. */
     final long xid() throws DatabaseException {
-        return session.read(() -> "xid of " + Gids.words(id), database::xid);
+        return session.read(() -> "xid of " + Gids.message(id), database::xid);
     }
 
     final void commitLocally() throws DatabaseException {
-        session.ask(() -> "COMMIT " + Gids.words(id), backend -> {
+        session.ask(() -> "COMMIT " + Gids.message(id), backend -> {
             database.commit(backend);
             return true;
         });
@@ -117,7 +117,7 @@ abstract class SimTransaction implements LocalTransaction, ConnectionLease {
 
     @Override
     public void rollback() throws SQLException {
-        session.ask(() -> "ROLLBACK " + Gids.words(id), backend -> {
+        session.ask(() -> "ROLLBACK " + Gids.message(id), backend -> {
             database.rollback(backend);
             return true;
         });
@@ -135,7 +135,7 @@ abstract class SimTransaction implements LocalTransaction, ConnectionLease {
 
     @Override
     public String describe() {
-        return "branch " + Gids.words(id) + " of " + database;
+        return "branch " + Gids.message(id) + " of " + database;
     }
 
     // ---- the connection. Statements run on the transaction's own thread, and the server bounds their time

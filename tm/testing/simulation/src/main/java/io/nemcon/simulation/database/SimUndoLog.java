@@ -80,14 +80,14 @@ final class SimUndoLog {
 
     /** Has the branch committed over this connection. Blocks. */
     UndoState commit(DatabaseSession over, BranchId branch) throws DatabaseException {
-        return over.ask(() -> "SETTLE " + Gids.words(branch), at -> commit(branch, at.client.name()));
+        return over.ask(() -> "SETTLE " + Gids.message(branch), at -> commit(branch, at.client.name()));
     }
 
     /** Has the branch undone in two commands. After the first one everybody can see that. Blocks. */
     UndoState undo(DatabaseSession over, BranchId branch) throws DatabaseException {
-        UndoState begun = over.ask(() -> "undo begins of " + Gids.words(branch), at -> beginUndo(branch));
+        UndoState begun = over.ask(() -> "undo begins of " + Gids.message(branch), at -> beginUndo(branch));
         return begun == UndoState.UNDOING
-                ? over.ask(() -> "UNDO " + Gids.words(branch), at -> undo(branch, at.client.name()))
+                ? over.ask(() -> "UNDO " + Gids.message(branch), at -> undo(branch, at.client.name()))
                 : begun;
     }
 
@@ -127,10 +127,10 @@ final class SimUndoLog {
         for (Map.Entry<Integer, Image> changed : row.images.entrySet()) {
             long there = database.read(changed.getKey());
             if (there != changed.getValue().after()) {
-                String words = "account " + changed.getKey() + " holds " + there + ", and the branch left "
+                String message = "account " + changed.getKey() + " holds " + there + ", and the branch left "
                         + changed.getValue().after();
-                tap.notUndone(database, branch, words);
-                throw new DatabaseException(Kind.REFUSED, words);
+                tap.notUndone(database, branch, message);
+                throw new DatabaseException(Kind.REFUSED, message);
             }
         }
         row.images.forEach((account, image) -> database.write(account, image.before()));

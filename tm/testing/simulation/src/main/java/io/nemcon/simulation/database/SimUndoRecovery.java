@@ -43,8 +43,8 @@ public final class SimUndoRecovery extends SimRecovery {
 
     @Override
     public Testimony ask(BranchId branch, Witness witness) throws ResourceUnreachableException {
-        return ask(open -> open.ask(() -> "row of " + Gids.words(branch), at -> database.undoLog()
+        return ask(open -> open.ask(() -> "row of " + Gids.message(branch), at -> database.undoLog()
                         .stateOf(branch)))
-                .testimony();
+                .status();
     }
 }

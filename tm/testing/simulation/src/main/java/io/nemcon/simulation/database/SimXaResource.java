@@ -130,7 +130,7 @@ public final class SimXaResource implements XAResource, AutoCloseable {
     @Override
     public void start(Xid xid, int flags) throws XAException {
         BranchId branch = branchOf(xid);
-        xa(() -> session().ask(() -> "XA START " + Gids.words(branch), backend -> {
+        xa(() -> session().ask(() -> "XA START " + Gids.message(branch), backend -> {
             database.begin(backend, branch);
             return true;
         }));
@@ -146,7 +146,9 @@ public final class SimXaResource implements XAResource, AutoCloseable {
     public int prepare(Xid xid) throws XAException {
         BranchId branch = branchOf(xid);
         long number = xa(() -> ownSession()
-                .ask(() -> "XA PREPARE " + Gids.words(branch), backend -> database.prepare(backend, Gids.of(branch))));
+                .ask(
+                        () -> "XA PREPARE " + Gids.message(branch),
+                        backend -> database.prepare(backend, Gids.of(branch))));
         return number == 0 ? XA_RDONLY : XA_OK;
     }
 
@@ -154,13 +156,13 @@ public final class SimXaResource implements XAResource, AutoCloseable {
     public void commit(Xid xid, boolean onePhase) throws XAException {
         BranchId branch = branchOf(xid);
         if (onePhase) {
-            xa(() -> ownSession().ask(() -> "XA COMMIT ONE PHASE " + Gids.words(branch), backend -> {
+            xa(() -> ownSession().ask(() -> "XA COMMIT ONE PHASE " + Gids.message(branch), backend -> {
                 database.commit(backend);
                 return true;
             }));
         } else {
             refuseBesideOwner(branch);
-            xa(() -> session().ask(() -> "XA COMMIT " + Gids.words(branch), backend -> {
+            xa(() -> session().ask(() -> "XA COMMIT " + Gids.message(branch), backend -> {
                 database.commitPrepared(Gids.of(branch), machine.name());
                 return true;
             }));
@@ -182,7 +184,7 @@ public final class SimXaResource implements XAResource, AutoCloseable {
     public void rollback(Xid xid) throws XAException {
         BranchId branch = branchOf(xid);
         refuseBesideOwner(branch);
-        xa(() -> session().ask(() -> "XA ROLLBACK " + Gids.words(branch), backend -> {
+        xa(() -> session().ask(() -> "XA ROLLBACK " + Gids.message(branch), backend -> {
             if (backend.work != null && backend.work.branch.equals(branch) && backend.work.state == Work.State.OPEN) {
                 database.rollback(backend);
             } else {

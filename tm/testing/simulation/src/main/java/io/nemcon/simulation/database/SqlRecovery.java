@@ -48,7 +48,7 @@ public final class SqlRecovery extends SimRecovery implements DecisionRecords {
     private String finish(Listed branch, Decision decision) throws ResourceUnreachableException {
         return finish(open -> {
             open.ask(
-                    () -> decision + " PREPARED " + Gids.words(Objects.requireNonNull(branch.branch())),
+                    () -> decision + " PREPARED " + Gids.message(Objects.requireNonNull(branch.branch())),
                     backend -> database.finish(branch.text(), decision, backend));
             return ACKNOWLEDGED;
         });

@@ -31,8 +31,8 @@ final class SqlTransaction extends SimTransaction implements TwoPhasePort, LastR
     private final boolean preparable;
     private final IntConsumer standStill;
 
-    /** The life of the server that the connection belongs to. */
-    private final int life;
+    /** The incarnation of the server that the connection belongs to. */
+    private final int incarnation;
 
     private long xid;
     private boolean ready;
@@ -43,7 +43,7 @@ final class SqlTransaction extends SimTransaction implements TwoPhasePort, LastR
         super(id, database, machine, host);
         this.preparable = preparable;
         this.standStill = standStill;
-        this.life = database.life();
+        this.incarnation = database.incarnation();
     }
 
     @Override
@@ -65,7 +65,7 @@ final class SqlTransaction extends SimTransaction implements TwoPhasePort, LastR
 
     @Override
     public Optional<Witness> prepare(DeciderTag decider) throws SQLException {
-        xid = session.ask(() -> "PREPARE " + Gids.words(id), backend -> database.prepare(backend, Gids.of(id)));
+        xid = session.ask(() -> "PREPARE " + Gids.message(id), backend -> database.prepare(backend, Gids.of(id)));
         return xid == 0 ? Optional.empty() : Optional.of(new Witness(Long.toString(xid)));
     }
 
@@ -81,7 +81,7 @@ final class SqlTransaction extends SimTransaction implements TwoPhasePort, LastR
 
     private BranchStatus finish(DatabaseSession over, Decision decision) throws DatabaseException {
         over.ask(
-                () -> decision + " PREPARED " + Gids.words(id),
+                () -> decision + " PREPARED " + Gids.message(id),
                 backend -> database.finish(Gids.of(id), decision, backend));
         return BranchStatus.of(decision);
     }
@@ -119,7 +119,7 @@ final class SqlTransaction extends SimTransaction implements TwoPhasePort, LastR
     public Witness decide(List<DecidedBranch> prepared) throws SQLException {
         standStill.accept(SELDOM);
         try {
-            xid = session.ask(() -> "DECIDE " + Gids.words(id), backend -> database.decisions()
+            xid = session.ask(() -> "DECIDE " + Gids.message(id), backend -> database.decisions()
                     .decide(backend, prepared));
         } catch (DatabaseException failed) {
             standStill.accept(refused(failed) ? SELDOM : OFTEN);
@@ -173,7 +173,7 @@ final class SqlTransaction extends SimTransaction implements TwoPhasePort, LastR
 
         @Override
         public boolean isPrepared() throws SQLException {
-            return other.ask(() -> "is " + Gids.words(id) + " prepared?", at -> database.prepared().stream()
+            return other.ask(() -> "is " + Gids.message(id) + " prepared?", at -> database.prepared().stream()
                     .anyMatch(row -> row.branch().equals(id)));
         }
 
@@ -200,14 +200,15 @@ final class SqlTransaction extends SimTransaction implements TwoPhasePort, LastR
         /** After a restart the server may have given the number out again. */
         private BranchStatus statusUnlessRestarted() throws DatabaseException {
             BranchStatus status = status();
-            return status.equals(BranchStatus.COMMITTED) && database.life() != life
+            return status.equals(BranchStatus.COMMITTED) && database.incarnation() != incarnation
                     ? BranchStatus.unknown("the server has died since")
                     : status;
         }
 
         private BranchStatus lookUpDecision() throws SQLException {
-            BranchStatus status =
-                    new SimDecisionStore(database, other).lookup(host).askAsOwner(id.gtrid(), Integer.toString(life));
+            BranchStatus status = new SimDecisionStore(database, other)
+                    .lookup(host)
+                    .askAsOwner(id.gtrid(), Integer.toString(incarnation));
             if (status.kind() == BranchStatus.Kind.ROLLED_BACK) {
                 database.decisions().denied(id.gtrid());
             }

@@ -46,7 +46,7 @@ final class UndoTransaction extends SimTransaction implements UndoLogPort {
 
     private void vote(boolean decided) throws DatabaseException {
         session.ask(
-                () -> "VOTE " + Gids.words(id), backend -> database.undoLog().vote(backend, decided));
+                () -> "VOTE " + Gids.message(id), backend -> database.undoLog().vote(backend, decided));
     }
 
     @Override

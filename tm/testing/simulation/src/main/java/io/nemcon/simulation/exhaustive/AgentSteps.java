@@ -118,7 +118,7 @@ final class AgentSteps {
                     case LIST -> machines.listed(prepared(next, database));
                     case COMMIT -> machines.commanded(commit(next, view.branch()));
                     case ROLLBACK -> machines.commanded(rollback(next, view.branch()));
-                    case ASK_WITNESS -> machines.testified(testimony(next, view.branch()));
+                    case ASK_WITNESS -> machines.testified(status(next, view.branch()));
                     case INQUIRE -> {
                         inquire(next, view.transactions());
                         yield machines.done;
@@ -174,8 +174,8 @@ final class AgentSteps {
         return done;
     }
 
-    private Testimony testimony(State next, int branch) {
-        Testimony testimony =
+    private Testimony status(State next, int branch) {
+        Testimony status =
                 switch (next.branch(branch)) {
                     case State.COMMITTED -> Testimony.COMMITTED;
                     case State.ROLLED_BACK -> Testimony.ROLLED_BACK;
@@ -183,11 +183,11 @@ final class AgentSteps {
                         world.scope.undo() ? Testimony.UNKNOWN : Testimony.IN_PROGRESS;
                     default -> Testimony.IN_PROGRESS;
                 };
-        move.detail(testimony);
-        if (testimony == Testimony.COMMITTED && next.outcome(branch / Cast.DATABASES) == Outcome.COMMITTED) {
+        move.detail(status);
+        if (status == Testimony.COMMITTED && next.outcome(branch / Cast.DATABASES) == Outcome.COMMITTED) {
             move.cover(Cover.WITNESS_PROVES_COMMIT);
         }
-        return testimony;
+        return status;
     }
 
     private void inquire(State next, int transactions) {

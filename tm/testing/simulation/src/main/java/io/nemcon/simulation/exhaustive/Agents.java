@@ -65,7 +65,7 @@ final class Agents extends Machines<Agents.Agent, String, Agents.View> {
 
         @Override
         public String toString() {
-            String what = branch >= 0 ? " " + Cast.words(branch) : report != null ? " " + report : "";
+            String what = branch >= 0 ? " " + Cast.message(branch) : report != null ? " " + report : "";
             return next + what;
         }
 
@@ -91,7 +91,7 @@ final class Agents extends Machines<Agents.Agent, String, Agents.View> {
 
         record Commanded(boolean acknowledged) implements Input {}
 
-        record Testified(Testimony testimony) implements Input {}
+        record Testified(Testimony status) implements Input {}
 
         record Done() implements Input {}
     }
@@ -133,8 +133,8 @@ final class Agents extends Machines<Agents.Agent, String, Agents.View> {
     Agents(int database) {
         super("agent of " + Cast.database(database), State.AGENT_BITS);
         this.database = database;
-        for (Testimony testimony : Testimony.values()) {
-            testified[testimony.ordinal()] = number(new Input.Testified(testimony));
+        for (Testimony status : Testimony.values()) {
+            testified[status.ordinal()] = number(new Input.Testified(status));
         }
         for (int transactions = 0; transactions < listed.length; transactions++) {
             listed[transactions] = number(new Input.Prepared(list(transactions)));
@@ -150,7 +150,7 @@ final class Agents extends Machines<Agents.Agent, String, Agents.View> {
         for (int transaction = 0; transaction < Cast.TRANSACTIONS; transaction++) {
             if ((transactions & 1 << transaction) != 0) {
                 int branch = Cast.branch(transaction, database);
-                listed.add(new Listed(Cast.id(branch), Cast.words(branch), 0));
+                listed.add(new Listed(Cast.id(branch), Cast.message(branch), 0));
             }
         }
         return listed;
@@ -160,8 +160,8 @@ final class Agents extends Machines<Agents.Agent, String, Agents.View> {
         return done ? acknowledged : refused;
     }
 
-    int testified(Testimony testimony) {
-        return testified[testimony.ordinal()];
+    int testified(Testimony status) {
+        return testified[status.ordinal()];
     }
 
     /** @param transactions those whose branches are prepared, as bits */
@@ -222,7 +222,7 @@ final class Agents extends Machines<Agents.Agent, String, Agents.View> {
             agent.steps.addAll(protocol.commanded(asked, commanded.acknowledged()));
         } else if (input instanceof Input.Testified testified) {
             BranchId branch = ((RecoveryStep.AskWitness) asked).branch();
-            agent.steps.addAll(protocol.witnessAnswered(branch, testified.testimony()));
+            agent.steps.addAll(protocol.witnessAnswered(branch, testified.status()));
         }
     }
 
@@ -231,7 +231,7 @@ final class Agents extends Machines<Agents.Agent, String, Agents.View> {
     }
 
     @Override
-    String words(Agent agent) {
+    String message(Agent agent) {
         return switch (viewOf(agent).next()) {
             case NOTHING -> "down";
             case QUERY_UNFINISHED -> AT_BEGIN.of(agent);

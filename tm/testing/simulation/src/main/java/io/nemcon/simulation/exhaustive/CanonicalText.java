@@ -36,9 +36,9 @@ final class CanonicalText {
     }
 
     String of(Object value) {
-        StringBuilder words = new StringBuilder(512);
-        write(words, value);
-        return words.toString();
+        StringBuilder message = new StringBuilder(512);
+        write(message, value);
+        return message.toString();
     }
 
     /** Returns the fields that count, including those of superclasses. */
@@ -62,32 +62,32 @@ final class CanonicalText {
         return List.copyOf(found);
     }
 
-    private void write(StringBuilder words, @Nullable Object value) {
+    private void write(StringBuilder message, @Nullable Object value) {
         if (value == null
                 || value instanceof Number
                 || value instanceof Boolean
                 || value instanceof Enum<?>
                 || value instanceof Character) {
-            words.append(value);
+            message.append(value);
         } else if (value instanceof String text) {
-            words.append('"').append(text).append('"');
+            message.append('"').append(text).append('"');
         } else if (value instanceof Map<?, ?> map) {
-            writeMap(words, map);
+            writeMap(message, map);
         } else if (value instanceof Collection<?> many) {
             boolean ordered =
                     !(value instanceof Set<?>) || value instanceof LinkedHashSet<?> || value instanceof SortedSet<?>;
-            writeAll(words, many, ordered);
+            writeAll(message, many, ordered);
         } else if (value instanceof Roaring64Bitmap bits) {
-            words.append(Arrays.toString(bits.toArray()));
+            message.append(Arrays.toString(bits.toArray()));
         } else if (value.getClass().getName().startsWith(OURS)) {
-            writeFields(words, value);
+            writeFields(message, value);
         } else {
             throw new IllegalStateException(
                     value.getClass() + " can't be told apart: say here what makes two of them equal");
         }
     }
 
-    private void writeMap(StringBuilder words, Map<?, ?> map) {
+    private void writeMap(StringBuilder message, Map<?, ?> map) {
         List<String> entries = new ArrayList<>();
         map.forEach((key, value) -> {
             StringBuilder entry = new StringBuilder();
@@ -99,10 +99,10 @@ final class CanonicalText {
         if (!(map instanceof LinkedHashMap<?, ?>) && !(map instanceof SortedMap<?, ?>)) {
             entries.sort(Comparator.naturalOrder());
         }
-        words.append(entries);
+        message.append(entries);
     }
 
-    private void writeAll(StringBuilder words, Collection<?> many, boolean ordered) {
+    private void writeAll(StringBuilder message, Collection<?> many, boolean ordered) {
         List<String> elements = new ArrayList<>();
         for (Object one : many) {
             StringBuilder element = new StringBuilder();
@@ -112,20 +112,20 @@ final class CanonicalText {
         if (!ordered) {
             elements.sort(Comparator.naturalOrder());
         }
-        words.append(elements);
+        message.append(elements);
     }
 
-    private void writeFields(StringBuilder words, Object value) {
-        words.append(value.getClass().getSimpleName()).append('{');
+    private void writeFields(StringBuilder message, Object value) {
+        message.append(value.getClass().getSimpleName()).append('{');
         for (Field field : fieldsOf(value.getClass())) {
-            words.append(field.getName()).append('=');
+            message.append(field.getName()).append('=');
             try {
-                write(words, field.get(value));
+                write(message, field.get(value));
             } catch (IllegalAccessException impossible) {
                 throw new IllegalStateException(field + " was made accessible", impossible);
             }
-            words.append(' ');
+            message.append(' ');
         }
-        words.append('}');
+        message.append('}');
     }
 }

@@ -64,7 +64,7 @@ final class Cast {
         return new Witness("x" + branch);
     }
 
-    static String words(int branch) {
+    static String message(int branch) {
         return "T" + (branch / DATABASES + 1) + " in " + database(branch % DATABASES);
     }
 }

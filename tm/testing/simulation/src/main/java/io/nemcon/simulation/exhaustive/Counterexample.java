@@ -26,7 +26,7 @@ final class Counterexample {
             found = false;
             steps.all();
             String argument = argument(StepKind.of(code), StepKind.argument(code));
-            lines.add(StepKind.of(code).words(argument) + (detail.isEmpty() ? "" : ": " + detail));
+            lines.add(StepKind.of(code).message(argument) + (detail.isEmpty() ? "" : ": " + detail));
             steps.move.at.set(reached);
         }
         return lines;
@@ -51,7 +51,7 @@ final class Counterexample {
                     LATE_PREPARE,
                     LATE_COMMIT,
                     LATE_ROLLBACK,
-                    CONNECTION_ENDS -> Cast.words(argument);
+                    CONNECTION_ENDS -> Cast.message(argument);
             case ANNOUNCED, NOT_ANNOUNCED, DECIDED, DECIDED_AND_LEFT, REFUSED, TIME_OVER, OWNER_ASKED ->
                 "T" + (argument + 1);
             case REQUEST_APPLIED -> world.requests.body(argument).toString();

@@ -24,13 +24,13 @@ public enum Cover {
     VOTE_AFTER_UNDO("a branch in undo mode wants to vote when an agent has undone it already"),
     LOCK_PASSES_AFTER_UNDO("a lock passes on when what was seen under it is undone");
 
-    private final String words;
+    private final String message;
 
-    Cover(String words) {
-        this.words = words;
+    Cover(String message) {
+        this.message = message;
     }
 
-    public String words() {
-        return words;
+    public String message() {
+        return message;
     }
 }

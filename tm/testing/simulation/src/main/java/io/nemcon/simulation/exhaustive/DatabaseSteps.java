@@ -81,11 +81,11 @@ final class DatabaseSteps {
         move.violatedIf(
                 outcome != Outcome.COMMITTED,
                 Rule.P4,
-                () -> Cast.words(branch) + " is committed, and the log says " + outcome);
+                () -> Cast.message(branch) + " is committed, and the log says " + outcome);
         move.violatedIf(
                 next.told(transaction) == State.TOLD_ROLLED_BACK,
                 Rule.P3,
-                () -> Cast.words(branch) + " is committed, and the application was told that it is rolled back");
+                () -> Cast.message(branch) + " is committed, and the application was told that it is rolled back");
         checkWhole(next, branch);
         return true;
     }
@@ -96,7 +96,7 @@ final class DatabaseSteps {
         move.violatedIf(
                 move.world.scope.undo() && move.world.ledgers.view(next.ledger).lockPassed(),
                 Rule.UNDO,
-                () -> Cast.words(branch) + " is seen by whoever has the lock now");
+                () -> Cast.message(branch) + " is seen by whoever has the lock now");
     }
 
     /**
@@ -125,7 +125,7 @@ final class DatabaseSteps {
         move.violatedIf(
                 outcome != Outcome.ABORTED && !mayStill,
                 Rule.P4,
-                () -> Cast.words(branch) + " is rolled back, and the log says " + outcome);
+                () -> Cast.message(branch) + " is rolled back, and the log says " + outcome);
         checkWhole(next, branch);
         return true;
     }

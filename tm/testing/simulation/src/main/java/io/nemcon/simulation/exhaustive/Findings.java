@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param machineStates numbers of states of the ledger, the owners and the agents
  * @param productRuns how often code of the product was run for a step
  * @param rule the violated rule; null if there is none, and then the search is complete
- * @param what the violation, in words
+ * @param what the violation, as text
  * @param steps a shortest sequence of steps that leads there
  * @param covers how often the events happened that have to happen somewhere
  */

@@ -182,7 +182,7 @@ final class GroupSteps {
             move.violatedIf(
                     next.branch(branch) == State.PREPARED,
                     Rule.UNDO,
-                    () -> "the lock passes on, and " + Cast.words(branch) + " may yet be taken back");
+                    () -> "the lock passes on, and " + Cast.message(branch) + " may yet be taken back");
         }
         if (next.branches != 0 && next.branch(0) == State.ROLLED_BACK) {
             move.cover(Cover.LOCK_PASSES_AFTER_UNDO);
@@ -238,7 +238,7 @@ final class GroupSteps {
             move.violatedIf(
                     there != State.ONLY_READ && (there != State.PREPARED || !named),
                     Rule.P2,
-                    () -> Cast.words(branch) + (named ? " is not prepared" : " is not named")
+                    () -> Cast.message(branch) + (named ? " is not prepared" : " is not named")
                             + " when COMMIT is decided");
         }
         move.violatedIf(
@@ -255,7 +255,7 @@ final class GroupSteps {
         move.violatedIf(
                 commit && there != State.COMMITTED,
                 Rule.P15,
-                () -> Cast.words(branch) + " is reported finished, decided COMMIT, and is not committed");
+                () -> Cast.message(branch) + " is reported finished, decided COMMIT, and is not committed");
     }
 
     /** Checks P5. */

@@ -99,8 +99,8 @@ final class Ledgers extends Machines<Ledgers.Replica, Ledgers.Output, Ledgers.Vi
         return entries.get(number);
     }
 
-    static Command opens(int agent, int life) {
-        return new Command.OpenSession(agent + 1L, life, SessionKind.AGENT, "agent-" + agent, TTL_MS);
+    static Command opens(int agent, int incarnation) {
+        return new Command.OpenSession(agent + 1L, incarnation, SessionKind.AGENT, "agent-" + agent, TTL_MS);
     }
 
     static Command of(SessionId session, SessionCommand body) {
@@ -167,7 +167,7 @@ final class Ledgers extends Machines<Ledgers.Replica, Ledgers.Output, Ledgers.Vi
     }
 
     @Override
-    String words(Replica replica) {
+    String message(Replica replica) {
         return TEXT.of(replica);
     }
 

@@ -53,14 +53,14 @@ abstract class Machines<M, O, V> {
 
     abstract O step(M machine, int input);
 
-    abstract String words(M machine);
+    abstract String message(M machine);
 
     abstract V viewOf(M machine);
 
     /** Returns the state of a new machine. */
     final int first() {
         M machine = make();
-        return number(words(machine), machine, NOWHERE, 0);
+        return number(message(machine), machine, NOWHERE, 0);
     }
 
     final int next(int state, int input) {
@@ -101,12 +101,12 @@ abstract class Machines<M, O, V> {
         stepped++;
         M machine = again(state);
         O output = step(machine, input);
-        String words = words(machine);
-        checkTheOther(state, input, words, output);
-        return (long) number(words, machine, state, input) << Integer.SIZE | outputs.of(output);
+        String message = message(machine);
+        checkTheOther(state, input, message, output);
+        return (long) number(message, machine, state, input) << Integer.SIZE | outputs.of(output);
     }
 
-    private void checkTheOther(int state, int input, String words, O output) {
+    private void checkTheOther(int state, int input, String message, O output) {
         Node node = nodes.get(state);
         if (node.otherParent == NOWHERE) {
             return;
@@ -114,22 +114,22 @@ abstract class Machines<M, O, V> {
         M other = again(node.otherParent);
         step(other, node.otherInput);
         O otherOutput = step(other, input);
-        String otherWords = words(other);
-        if (!otherWords.equals(words) || !otherOutput.equals(output)) {
+        String otherText = message(other);
+        if (!otherText.equals(message) || !otherOutput.equals(output)) {
             throw new IllegalStateException(kind + ": two ways lead into state " + state + ", and input " + input
-                    + " makes " + words + " with " + output + " of the one and " + otherWords + " with " + otherOutput
+                    + " makes " + message + " with " + output + " of the one and " + otherText + " with " + otherOutput
                     + " of the other: something that matters is left out of a state's words");
         }
     }
 
-    private int number(String words, M machine, int parent, int input) {
-        Integer number = numbers.get(words);
+    private int number(String message, M machine, int parent, int input) {
+        Integer number = numbers.get(message);
         if (number == null) {
             number = nodes.size();
             if (number >= statesMax) {
                 throw new IllegalStateException(kind + ": more than " + statesMax + " states");
             }
-            numbers.put(words, number);
+            numbers.put(message, number);
             nodes.add(new Node(parent, input));
             views.add(viewOf(machine));
             return number;

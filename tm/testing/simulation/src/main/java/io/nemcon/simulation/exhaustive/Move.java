@@ -58,17 +58,17 @@ final class Move {
     }
 
     /** Records a violation. The first one of a step counts. */
-    void violated(Rule rule, String words) {
+    void violated(Rule rule, String message) {
         if (broken == null) {
             broken = rule;
-            what = words;
+            what = message;
         }
     }
 
-    /** @param words called only if something is wrong, since every step comes here */
-    void violatedIf(boolean wrong, Rule rule, Supplier<String> words) {
+    /** @param message called only if something is wrong, since every step comes here */
+    void violatedIf(boolean wrong, Rule rule, Supplier<String> message) {
         if (wrong) {
-            violated(rule, words.get());
+            violated(rule, message.get());
         }
     }
 

@@ -216,7 +216,7 @@ final class Owners extends Machines<Owners.Owner, Owners.Output, Owners.View> {
 
     /** Constant for a closed owner, which gets no more inputs. */
     @Override
-    String words(Owner owner) {
+    String message(Owner owner) {
         return owner.closed ? "closed" : TEXT.of(owner);
     }
 

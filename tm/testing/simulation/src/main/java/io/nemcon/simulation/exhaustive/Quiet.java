@@ -36,17 +36,17 @@ final class Quiet {
         State at = move.at;
         int there = at.branch(branch);
         int told = at.told(branch / Cast.DATABASES);
-        move.violatedIf(there == State.PREPARED, Rule.P15, () -> Cast.words(branch) + " is prepared for ever");
-        move.violatedIf(there == State.WORKING, Rule.P15, () -> Cast.words(branch) + " is open for ever");
+        move.violatedIf(there == State.PREPARED, Rule.P15, () -> Cast.message(branch) + " is prepared for ever");
+        move.violatedIf(there == State.WORKING, Rule.P15, () -> Cast.message(branch) + " is open for ever");
         boolean mustBeCommitted =
                 told == State.TOLD_COMMITTED || at.outcome(branch / Cast.DATABASES) == Outcome.COMMITTED;
         move.violatedIf(
                 mustBeCommitted && there == State.ROLLED_BACK,
                 Rule.P3,
-                () -> Cast.words(branch) + " is rolled back for good, decided or told COMMITTED");
+                () -> Cast.message(branch) + " is rolled back for good, decided or told COMMITTED");
         move.violatedIf(
                 !mustBeCommitted && there == State.COMMITTED,
                 Rule.P3,
-                () -> Cast.words(branch) + " is committed for good, and nobody decided that");
+                () -> Cast.message(branch) + " is committed for good, and nobody decided that");
     }
 }

@@ -36,10 +36,10 @@ enum StepKind {
 
     private static final StepKind[] ALL = values();
 
-    private final String words;
+    private final String message;
 
-    StepKind(String words) {
-        this.words = words;
+    StepKind(String message) {
+        this.message = message;
     }
 
     /** Returns one number for the kind and the small number of its object. */
@@ -55,7 +55,7 @@ enum StepKind {
         return code >>> Byte.SIZE;
     }
 
-    String words(String argument) {
-        return words.formatted(argument);
+    String message(String argument) {
+        return message.formatted(argument);
     }
 }

@@ -43,7 +43,7 @@ public final class SimGroup {
     private static final long BEAT_NS = 100 * MILLI;
 
     /** Time without a leader that reaches a majority, after which there is an election. */
-    private static final long PATIENCE_NS = 500 * MILLI;
+    private static final long TIMEOUT_NS = 500 * MILLI;
 
     private final Scheduler scheduler;
     private final Weather weather;
@@ -87,7 +87,7 @@ public final class SimGroup {
         scheduler.after(BEAT_NS, this::beat);
     }
 
-    /** Returns the log for one life of a node. */
+    /** Returns the log for one incarnation of a node. */
     public SimLog open(Machine machine) {
         SimLog log = new SimLog(this, machine, diskOf(machine.name()));
         nodes.put(machine.name(), log);
@@ -248,7 +248,7 @@ public final class SimGroup {
         if (now != null && reachesMajority(now)) {
             leaderlessSinceNs = scheduler.nowNs();
             tellFollowers(now);
-        } else if (!electing && scheduler.nowNs() - leaderlessSinceNs > PATIENCE_NS) {
+        } else if (!electing && scheduler.nowNs() - leaderlessSinceNs > TIMEOUT_NS) {
             elect(now);
         }
         scheduler.after(BEAT_NS, this::beat);

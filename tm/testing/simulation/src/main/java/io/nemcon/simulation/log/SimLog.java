@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The log as one life of one node sees it. */
+/** The log as one incarnation of one node sees it. */
 public final class SimLog implements ReplicatedLog {
 
     private static final long MILLI = 1_000_000;
@@ -26,7 +26,7 @@ public final class SimLog implements ReplicatedLog {
     public static final int STATE_EVERY = 25;
 
     /** Time after which a read without a leader fails. */
-    private static final long READ_PATIENCE_NS = 1_000 * MILLI;
+    private static final long READ_TIMEOUT_NS = 1_000 * MILLI;
 
     private final SimGroup group;
     private final Machine machine;
@@ -278,7 +278,7 @@ public final class SimLog implements ReplicatedLog {
             return;
         }
         int atLeast = group.size();
-        long giveUpNs = group.scheduler().nowNs() + READ_PATIENCE_NS;
+        long giveUpNs = group.scheduler().nowNs() + READ_TIMEOUT_NS;
         machine.after(2 * group.networkNs(), () -> confirm(callback, atLeast, giveUpNs));
     }
 
@@ -296,7 +296,7 @@ public final class SimLog implements ReplicatedLog {
         } else if (asked && mayAsk) {
             reads.put(callback, atLeast);
             answerReads();
-            machine.after(READ_PATIENCE_NS, () -> {
+            machine.after(READ_TIMEOUT_NS, () -> {
                 if (reads.remove(callback) != null) {
                     callback.failed("this node is behind");
                 }

@@ -31,17 +31,17 @@ final class Baton {
      * Called by its thread: sleeps until the baton is given, or the time is over; 0 is no limit. Returns whether it was
      * given.
      */
-    boolean await(long patienceNanos) {
+    boolean await(long timeoutNanos) {
         for (int i = 0; i < spins && !given; i++) {
             Thread.onSpinWait();
         }
         long sinceNanos = System.nanoTime();
         while (!given) {
-            if (patienceNanos == 0) {
+            if (timeoutNanos == 0) {
                 LockSupport.park(this);
             } else {
-                LockSupport.parkNanos(this, patienceNanos);
-                if (System.nanoTime() - sinceNanos > patienceNanos) {
+                LockSupport.parkNanos(this, timeoutNanos);
+                if (System.nanoTime() - sinceNanos > timeoutNanos) {
                     break;
                 }
             }

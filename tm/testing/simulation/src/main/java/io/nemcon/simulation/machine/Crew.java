@@ -56,10 +56,10 @@ public final class Crew {
      * Called by the thread that runs the simulation: lets the others work until it is given its baton, or the time is
      * over.
      */
-    boolean await(Baton main, long patienceNanos) {
+    boolean await(Baton main, long timeoutNanos) {
         if (carrier != null) {
             carrier.carry();
         }
-        return main.await(patienceNanos);
+        return main.await(timeoutNanos);
     }
 }

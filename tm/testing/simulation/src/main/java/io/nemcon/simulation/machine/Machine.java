@@ -7,8 +7,8 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
 /**
- * One life of a simulated process, with its clocks. It ends by {@link #kill}, from outside or at one of its own steps,
- * and nothing of it happens after that. Everything that leaves the process does so in a step, see {@link #step}.
+ * One incarnation of a simulated process, with its clocks. It ends by {@link #kill}, from outside or at one of its own
+ * steps, and nothing of it happens after that. Everything that leaves the process does so in a step, see {@link #step}.
  */
 public final class Machine {
 

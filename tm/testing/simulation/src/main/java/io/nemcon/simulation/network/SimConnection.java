@@ -133,7 +133,7 @@ final class SimConnection implements WireConnection {
         }
         long number = ++calls;
         byte[] sent = payload.clone();
-        machine.trace(() -> "-> " + endpoint.host() + "  " + Words.ofRequest(method, sent));
+        machine.trace(() -> "-> " + endpoint.host() + "  " + TraceFormat.ofRequest(method, sent));
         network.tap().sent(machine, method, sent);
         long deadlineNs = network.scheduler().nowNs() + deadline.toNanos();
         now.toServer(() -> new SimCall(now, number, method, sent, deadlineNs).arrive());
@@ -151,7 +151,8 @@ final class SimConnection implements WireConnection {
         if (pending != null) {
             pending.timeIsUp().cancel();
             machine.trace(() -> "<- " + endpoint.host() + "  "
-                    + Words.ofReply(pending.method(), Reply.fromBytes(reply).body()));
+                    + TraceFormat.ofReply(
+                            pending.method(), Reply.fromBytes(reply).body()));
             pending.answer().complete(reply);
         }
     }
@@ -166,7 +167,7 @@ final class SimConnection implements WireConnection {
         Pending pending = inFlight.remove(number);
         if (pending != null) {
             pending.timeIsUp().cancel();
-            machine.trace(() -> "<- " + endpoint.host() + "  " + Words.ofMethod(pending.method()) + " failed: "
+            machine.trace(() -> "<- " + endpoint.host() + "  " + TraceFormat.ofMethod(pending.method()) + " failed: "
                     + failure.status() + ", " + failure.getMessage());
             pending.answer().completeExceptionally(failure);
         }
@@ -189,7 +190,7 @@ final class SimConnection implements WireConnection {
     }
 
     @Override
-    public boolean awaitUp(Duration patience) {
+    public boolean awaitUp(Duration timeout) {
         throw new UnsupportedOperationException("a simulated process waits through its host alone");
     }
 

@@ -32,7 +32,7 @@ public final class SimNetwork {
         this.tap = tap;
     }
 
-    /** Returns the address on which the process of this name listens, in each of its lives. */
+    /** Returns the address on which the process of this name listens, in each of its incarnations. */
     public static WireEndpoint endpointOf(String process) {
         return new WireEndpoint(process, 7650);
     }
@@ -41,7 +41,7 @@ public final class SimNetwork {
         listeners.put(endpointOf(machine.name()), new Listening(machine, service));
     }
 
-    /** Connects a client to a node, for the life of the client's process. */
+    /** Connects a client to a node, for the incarnation of the client's process. */
     public WireConnection connect(Machine client, WireEndpoint to, PushListener pushes, StateListener states) {
         SimConnection connection = new SimConnection(this, client, to, pushes, states);
         connection.start();

@@ -34,7 +34,7 @@ final class SimPeer implements WirePeer {
             return false;
         }
         byte[] sent = payload.clone();
-        circuit.serverMachine().trace(() -> "-> " + name + "  " + Words.ofPush(method, sent));
+        circuit.serverMachine().trace(() -> "-> " + name + "  " + TraceFormat.ofPush(method, sent));
         circuit.network().tap().pushed(circuit.serverMachine(), method, sent);
         circuit.toClient(() -> circuit.connection().pushed(service, method, sent));
         return true;

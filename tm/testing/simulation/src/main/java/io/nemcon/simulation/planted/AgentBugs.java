@@ -28,7 +28,7 @@ public final class AgentBugs {
                 new Planting(PROTOCOL, "preparedListed", 1, OnListed.class),
                 new Planting("io.nemcon.agent.ResourceAgent", "roundOrRest", 0, OnRound.class),
                 new Planting(DATABASE + "SimRecovery", "hasWitness", 0, OnHasWitness.class),
-                new Planting(DATABASE + "SimDatabase", "life", 0, OnLife.class),
+                new Planting(DATABASE + "SimDatabase", "life", 0, OnIncarnation.class),
                 new Planting(ENGINE + "InDoubtResolver", "resolve", 2, OnResolve.class),
                 new Planting(ENGINE + "BranchStateMachine", "prepare", 1, OnPrepare.class));
     }
@@ -106,11 +106,11 @@ public final class AgentBugs {
         }
     }
 
-    static final class OnLife {
+    static final class OnIncarnation {
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) int life) {
+        static void exit(@Advice.Return(readOnly = false) int incarnation) {
             if (Plant.NUMBER_OF_A_FORMER_LIFE_IS_BELIEVED.grows()) {
-                life = 0;
+                incarnation = 0;
             }
         }
     }

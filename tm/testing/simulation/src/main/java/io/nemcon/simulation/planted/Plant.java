@@ -121,14 +121,14 @@ public enum Plant {
 
     private static volatile @Nullable Plant active;
 
-    private final String words;
+    private final String message;
 
-    Plant(String words) {
-        this.words = words;
+    Plant(String message) {
+        this.message = message;
     }
 
-    public String words() {
-        return words;
+    public String message() {
+        return message;
     }
 
     /** Whether this bug is active. */

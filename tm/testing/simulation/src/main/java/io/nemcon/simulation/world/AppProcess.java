@@ -69,16 +69,16 @@ final class AppProcess extends SimProcess {
 
     private final SplittableRandom work;
 
-    /** The resources for which this life is an agent. */
+    /** The resources for which this incarnation is an agent. */
     private final Set<ResourceName> registered = new LinkedHashSet<>();
 
-    /** Serves other applications; null until this life is ready. */
+    /** Serves other applications; null until this incarnation is ready. */
     private @Nullable Service service;
 
-    /** The channel of this life's client; null before there is one. */
+    /** The channel of this incarnation's client; null before there is one. */
     private @Nullable GroupChannel channel;
 
-    /** The service's instance and watch of this life; null if it has none, or is not ready. */
+    /** The service's instance and watch of this incarnation; null if it has none, or is not ready. */
     private @Nullable OwnService ownService;
 
     private boolean goneForGood;
@@ -98,12 +98,12 @@ final class AppProcess extends SimProcess {
     }
 
     @Override
-    void live(Machine life) {
+    void live(Machine incarnation) {
         service = null;
         ownService = null;
-        SimHost host = new SimHost(life);
+        SimHost host = new SimHost(incarnation);
         SplittableRandom random = work.split();
-        host.start("main", () -> main(life, host, random));
+        host.start("main", () -> main(incarnation, host, random));
     }
 
     /** Whether, according to the process itself, its agent works for that resource. */
@@ -122,21 +122,21 @@ final class AppProcess extends SimProcess {
         return ownService.watching().isUpToDate() ? "" : name() + " has not heard how the service is now";
     }
 
-    private void main(Machine life, SimHost host, SplittableRandom random) {
+    private void main(Machine incarnation, SimHost host, SplittableRandom random) {
         registered.clear();
-        Nemcon client = world().plan().embedded() ? embedded(life, host) : connect(life, host);
+        Nemcon client = world().plan().embedded() ? embedded(incarnation, host) : connect(incarnation, host);
         ParticipantAgent agent = ParticipantAgent.of(client);
-        world().resources().forEach(resource -> register(agent, resource, life, host));
+        world().resources().forEach(resource -> register(agent, resource, incarnation, host));
         if (world().plan().openNs() > 0) {
             SplittableRandom turns = random.split();
-            host.start("opener", () -> reopen(agent, life, host, turns));
+            host.start("opener", () -> reopen(agent, incarnation, host, turns));
         }
         for (int i = 1; i <= world().plan().threads(); i++) {
-            Transfers transfers = new Transfers(world(), life, host, client, random.split());
+            Transfers transfers = new Transfers(world(), incarnation, host, client, random.split());
             host.start("teller-" + i, transfers::run);
         }
         if (world().plan().joinedPercent() > 0) {
-            service = new Service(world(), life, host, client, random.split());
+            service = new Service(world(), incarnation, host, client, random.split());
         }
         if (world().plan().reads()) {
             LevelReads reads = new LevelReads(world(), name(), host, Objects.requireNonNull(channel), random.split());
@@ -159,21 +159,25 @@ final class AppProcess extends SimProcess {
         }
     }
 
-    private void register(ParticipantAgent agent, Resource resource, Machine life, SimHost host) {
+    private void register(ParticipantAgent agent, Resource resource, Machine incarnation, SimHost host) {
         registered.add(resource.database().name());
         agent.register(FailingPort.around(
-                RecoverableResource.class, recoverable(resource, life, host), life, OF_RESOURCE, AppProcess::silent));
+                RecoverableResource.class,
+                recoverable(resource, incarnation, host),
+                incarnation,
+                OF_RESOURCE,
+                AppProcess::silent));
     }
 
-    private static RecoverableResource recoverable(Resource resource, Machine life, SimHost host) {
+    private static RecoverableResource recoverable(Resource resource, Machine incarnation, SimHost host) {
         if (resource.isXa()) {
             return new XaRecoverableResource(
                     resource.database().name().value(),
-                    () -> new Session(new SimXaResource(resource.database(), life, host)));
+                    () -> new Session(new SimXaResource(resource.database(), incarnation, host)));
         }
         return resource.isUndo()
-                ? new SimUndoRecovery(resource.database(), life, host)
-                : new SqlRecovery(resource.database(), life, host);
+                ? new SimUndoRecovery(resource.database(), incarnation, host)
+                : new SqlRecovery(resource.database(), incarnation, host);
     }
 
     private static ResourceUnreachableException silent(String why) {
@@ -181,9 +185,11 @@ final class AppProcess extends SimProcess {
     }
 
     /** Opens a client over this channel, whose requests can fail. */
-    private static Nemcon open(SimHost host, NemconConfig config, GroupChannel group, Machine life) {
+    private static Nemcon open(SimHost host, NemconConfig config, GroupChannel group, Machine incarnation) {
         return HostedClient.open(
-                host, config, FailingPort.around(GroupChannel.class, group, life, OF_GROUP, AppProcess::unanswered));
+                host,
+                config,
+                FailingPort.around(GroupChannel.class, group, incarnation, OF_GROUP, AppProcess::unanswered));
     }
 
     private static GroupException unanswered(String why) {
@@ -191,7 +197,7 @@ final class AppProcess extends SimProcess {
     }
 
     /** Closes and reopens data sources in phases, one at a time. All are open at the end. */
-    private void reopen(ParticipantAgent agent, Machine life, SimHost host, SplittableRandom turns) {
+    private void reopen(ParticipantAgent agent, Machine incarnation, SimHost host, SplittableRandom turns) {
         long openNs = world().plan().openNs();
         try {
             for (int turn = 1; world().isOpenForBusiness(); turn++) {
@@ -201,7 +207,7 @@ final class AppProcess extends SimProcess {
                 registered.remove(resource.database().name());
                 agent.unregister(resource.database().name());
                 host.sleep(turns.nextLong(turns.nextInt(2) == 0 ? openNs : openNs / 100));
-                register(agent, resource, life, host);
+                register(agent, resource, incarnation, host);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -221,7 +227,7 @@ final class AppProcess extends SimProcess {
         }
     }
 
-    private Nemcon connect(Machine life, SimHost host) {
+    private Nemcon connect(Machine incarnation, SimHost host) {
         NemconConfig config = NemconConfig.group(world().endpoints())
                 .name(name())
                 .sessionTtl(World.TTL)
@@ -230,9 +236,9 @@ final class AppProcess extends SimProcess {
                 .decidedBy(world().plan().databasesDecide() ? DecidedBy.AUTO : DecidedBy.GROUP);
         while (true) {
             try {
-                GroupChannel group = HostedClient.connect(host, config, new SimLines(life));
+                GroupChannel group = HostedClient.connect(host, config, new SimLines(incarnation));
                 channel = group;
-                return open(host, config, group, life);
+                return open(host, config, group, incarnation);
             } catch (GroupException unreachable) {
                 pause(host);
             }
@@ -240,21 +246,21 @@ final class AppProcess extends SimProcess {
     }
 
     /** Opens a client with the ledger in this process, over a log on a simulated disk. */
-    private Nemcon embedded(Machine life, SimHost host) {
-        Duration patience = Duration.ofMillis(world().plan().requestTimeoutMs());
+    private Nemcon embedded(Machine incarnation, SimHost host) {
+        Duration timeout = Duration.ofMillis(world().plan().requestTimeoutMs());
         NemconConfig config = NemconConfig.embedded(Path.of(name()))
                 .name(name())
                 .sessionTtl(World.TTL)
-                .requestTimeout(patience)
+                .requestTimeout(timeout)
                 .threadsMax(8)
                 .decidedBy(world().plan().databasesDecide() ? DecidedBy.AUTO : DecidedBy.GROUP);
         while (true) {
             try {
-                GroupChannel ledger =
-                        EmbeddedGroup.open(host, name(), world().group().open(life), "a simulated disk", patience);
-                GroupChannel tapped = new TappedGroup(ledger, life, world().invariants());
+                GroupChannel ledger = EmbeddedGroup.open(
+                        host, name(), world().group().open(incarnation), "a simulated disk", timeout);
+                GroupChannel tapped = new TappedGroup(ledger, incarnation, world().invariants());
                 channel = tapped;
-                return open(host, config, tapped, life);
+                return open(host, config, tapped, incarnation);
             } catch (GroupException notReady) {
                 pause(host);
             }
@@ -269,18 +275,18 @@ final class AppProcess extends SimProcess {
         }
     }
 
-    /** Creates the connections of one life of this process. */
+    /** Creates the connections of one incarnation of this process. */
     private final class SimLines implements Lines {
 
-        private final Machine life;
+        private final Machine incarnation;
 
-        SimLines(Machine life) {
-            this.life = life;
+        SimLines(Machine incarnation) {
+            this.incarnation = incarnation;
         }
 
         @Override
         public WireConnection connect(WireEndpoint endpoint, PushListener pushes, StateListener states) {
-            return world().network().connect(life, endpoint, pushes, states);
+            return world().network().connect(incarnation, endpoint, pushes, states);
         }
 
         @Override

@@ -116,9 +116,9 @@ final class FaultInjector {
             case PERSON_COMMITS -> database(fault).person().ends(true);
             case PERSON_ROLLS_BACK -> database(fault).person().ends(false);
             case WALL_CLOCK -> {
-                Machine life = World.lifeOf(node(fault));
-                if (life != null) {
-                    life.shiftWallClock(fault.amount() * MILLIS_A_SECOND);
+                Machine incarnation = World.incarnationOf(node(fault));
+                if (incarnation != null) {
+                    incarnation.shiftWallClock(fault.amount() * MILLIS_A_SECOND);
                 }
             }
         }
@@ -140,18 +140,18 @@ final class FaultInjector {
     }
 
     private void killAtStep(SimProcess process, Fault fault) {
-        Machine life = World.lifeOf(process);
-        if (life != null) {
-            life.dieAfter(fault.amount());
+        Machine incarnation = World.incarnationOf(process);
+        if (incarnation != null) {
+            incarnation.dieAfter(fault.amount());
             atEnd(fault, () -> startAgain(process));
         }
     }
 
     private void failAtPoint(SimProcess process, Fault fault) {
-        Machine life = World.lifeOf(process);
-        if (life != null) {
-            life.failAfter(fault.amount());
-            atEnd(fault, () -> life.failAfter(Long.MAX_VALUE));
+        Machine incarnation = World.incarnationOf(process);
+        if (incarnation != null) {
+            incarnation.failAfter(fault.amount());
+            atEnd(fault, () -> incarnation.failAfter(Long.MAX_VALUE));
         }
     }
 
@@ -167,9 +167,9 @@ final class FaultInjector {
     }
 
     private void pause(SimProcess process, Fault fault) {
-        Machine life = World.lifeOf(process);
-        if (life != null) {
-            life.pause(fault.forNs());
+        Machine incarnation = World.incarnationOf(process);
+        if (incarnation != null) {
+            incarnation.pause(fault.forNs());
         }
     }
 

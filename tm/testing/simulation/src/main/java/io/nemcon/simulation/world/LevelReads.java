@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 final class LevelReads {
 
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
     private static final int BOUND_MS_MAX = 2_000;
 
     private final World world;
@@ -53,7 +53,7 @@ final class LevelReads {
                 .thenAccept(answer ->
                         world.invariants().read(app, level, answer, askedNs)); // at the moment when it arrives
         try {
-            host.await(checked, PATIENCE_NS);
+            host.await(checked, TIMEOUT_NS);
         } catch (ExecutionException | TimeoutException unanswered) {
             // no node could answer, which is allowed
         }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class OperatorProcess extends SimProcess {
 
     private static final long PAUSE_NS = 700_000_000L;
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final int REMEMBERED_MAX = 20;
 
     /**
@@ -130,8 +130,8 @@ final class OperatorProcess extends SimProcess {
             throws InterruptedException {
         for (WireConnection node : nodes) {
             try {
-                byte[] reply = host.await(
-                        node.call(LedgerProtocol.SERVICE, method, request, PATIENCE), 2 * PATIENCE.toNanos());
+                byte[] reply =
+                        host.await(node.call(LedgerProtocol.SERVICE, method, request, TIMEOUT), 2 * TIMEOUT.toNanos());
                 return Reply.fromBytes(reply).body();
             } catch (ExecutionException | TimeoutException notHere) {
                 continue; // a command may be repeated without harm

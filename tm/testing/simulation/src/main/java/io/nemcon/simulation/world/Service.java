@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 final class Service {
 
     private static final long MILLI = 1_000_000;
-    private static final long PATIENCE_NS = 1_000 * MILLI;
+    private static final long TIMEOUT_NS = 1_000 * MILLI;
 
     private final World world;
     private final Machine machine;
@@ -81,7 +81,7 @@ final class Service {
         }
         ServiceRequest next = request.next();
         if (next != null) {
-            calls.await(calls.send(next), PATIENCE_NS);
+            calls.await(calls.send(next), TIMEOUT_NS);
         }
         if (random.nextInt(12) == 0) {
             throw new SQLException("thinks better of it");

@@ -45,7 +45,7 @@ final class ServiceCalls {
     }
 
     private void carry(String header, ServiceRequest request, CompletableFuture<Boolean> answer) {
-        Machine called = World.lifeOf(request.to());
+        Machine called = World.incarnationOf(request.to());
         machine.trace(() -> "-> " + request);
         if (called != null) {
             SimNetwork network = world.network();
@@ -55,10 +55,10 @@ final class ServiceCalls {
     }
 
     /** @throws SQLException if there is no answer in time, or the work was not done */
-    void await(CompletableFuture<Boolean> answer, long patienceNs) throws SQLException {
+    void await(CompletableFuture<Boolean> answer, long timeoutNs) throws SQLException {
         boolean done;
         try {
-            done = host.await(answer, patienceNs);
+            done = host.await(answer, timeoutNs);
         } catch (TimeoutException | ExecutionException silent) {
             throw new SQLException("no answer", silent);
         } catch (InterruptedException interrupted) {

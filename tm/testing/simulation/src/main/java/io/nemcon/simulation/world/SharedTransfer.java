@@ -50,17 +50,17 @@ final class SharedTransfer {
         for (ServiceRequest request : requests(others, worksItself ? amount : -amount, amount)) {
             answers.add(calls.send(request, waits ? 0 : random.nextLong(LATE_NS)));
             if (waits && random.nextInt(3) != 0) {
-                calls.await(answers.get(answers.size() - 1), patienceNs());
+                calls.await(answers.get(answers.size() - 1), timeoutNs());
             }
         }
         if (waits) {
             for (CompletableFuture<Boolean> answer : answers) {
-                calls.await(answer, patienceNs());
+                calls.await(answer, timeoutNs());
             }
         }
     }
 
-    private long patienceNs() {
+    private long timeoutNs() {
         return 100 * MILLI + random.nextLong(2_000 * MILLI);
     }
 

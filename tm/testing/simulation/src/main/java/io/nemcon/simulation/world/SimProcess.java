@@ -4,7 +4,7 @@ import io.nemcon.simulation.machine.Machine;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** A process by its name, over all its lives. */
+/** A process by its name, over all its incarnations. */
 abstract class SimProcess {
 
     /** Largest deviation of a clock's speed, in millionths. */
@@ -29,7 +29,7 @@ abstract class SimProcess {
         return name;
     }
 
-    /** Returns the machine of the current life, or of the last one; null before the first. */
+    /** Returns the machine of the current incarnation, or of the last one; null before the first. */
     @Nullable
     Machine machine() {
         return machine;
@@ -39,34 +39,34 @@ abstract class SimProcess {
         return machine != null && machine.isAlive();
     }
 
-    /** Starts the next life. Does nothing if the process is alive. */
+    /** Starts the next incarnation. Does nothing if the process is alive. */
     void start() {
         if (isAlive()) {
             return;
         }
         int ppm = random.nextInt(3) == 0 ? random.nextInt(-CLOCK_PPM_MAX, CLOCK_PPM_MAX) : 0;
-        Machine life = new Machine(name, world.scheduler(), random.split(), ppm);
-        machine = life;
-        life.trace(() -> "starts");
-        live(life);
+        Machine incarnation = new Machine(name, world.scheduler(), random.split(), ppm);
+        machine = incarnation;
+        incarnation.trace(() -> "starts");
+        live(incarnation);
     }
 
     void kill() {
-        Machine life = machine;
-        if (life != null && life.isAlive()) {
-            life.trace(() -> "is killed");
-            life.kill();
+        Machine incarnation = machine;
+        if (incarnation != null && incarnation.isAlive()) {
+            incarnation.trace(() -> "is killed");
+            incarnation.kill();
         }
     }
 
     /** Cancels a planned death at a step. */
     void spare() {
-        Machine life = machine;
-        if (life != null && life.isAlive()) {
-            life.dieAfter(Long.MAX_VALUE);
+        Machine incarnation = machine;
+        if (incarnation != null && incarnation.isAlive()) {
+            incarnation.dieAfter(Long.MAX_VALUE);
         }
     }
 
-    /** Begins a life: everything that it does is scheduled, or runs on threads of its own. */
-    abstract void live(Machine life);
+    /** Begins an incarnation: everything that it does is scheduled, or runs on threads of its own. */
+    abstract void live(Machine incarnation);
 }

@@ -75,7 +75,7 @@ final class TappedGroup extends ForwardingGroupChannel {
     }
 
     @Override
-    public void onNews(GroupNews news) {
-        super.onNews(new TappedNews(news, machine, tap).tapped());
+    public void onNews(GroupNews listener) {
+        super.onNews(new TappedNotifications(listener, machine, tap).tapped());
     }
 }

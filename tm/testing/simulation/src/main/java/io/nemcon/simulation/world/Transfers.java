@@ -106,9 +106,9 @@ final class Transfers {
                 }
             });
             if (isLocked()) {
-                Duration patience = Duration.ofMillis(random.nextInt(2_000));
+                Duration timeout = Duration.ofMillis(random.nextInt(2_000));
                 String[] names = locks();
-                if (client.userTransaction().tryLock(patience, names)) {
+                if (client.userTransaction().tryLock(timeout, names)) {
                     Stream.of(names).forEach(name -> locks.add(Integer.valueOf(name.substring(LOCK.length()))));
                 }
             }

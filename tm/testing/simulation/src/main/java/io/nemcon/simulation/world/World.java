@@ -252,7 +252,7 @@ public final class World {
     }
 
     /** Returns the machine of a process that is alive; null if it is not. */
-    static @Nullable Machine lifeOf(SimProcess process) {
+    static @Nullable Machine incarnationOf(SimProcess process) {
         return process.isAlive() ? process.machine() : null;
     }
 }

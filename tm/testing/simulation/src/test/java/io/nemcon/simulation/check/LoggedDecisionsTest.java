@@ -114,9 +114,9 @@ class LoggedDecisionsTest {
         return new Gtrid(new GroupId(7), 1, owner, 1);
     }
 
-    private boolean isBehindTheHorizon(double preparedAtSecond) {
+    private boolean isBeforePurgeWatermark(double preparedAtSecond) {
         BranchId branch = new DecidedBranch(ORDERS, 1, Witness.NONE).id(transaction());
-        return decisions.isBehindTheHorizon(branch, ORDERS, (long) (preparedAtSecond * SECOND_NS));
+        return decisions.isBeforePurgeWatermark(branch, ORDERS, (long) (preparedAtSecond * SECOND_NS));
     }
 
     @Test
@@ -125,7 +125,7 @@ class LoggedDecisionsTest {
         ends();
         scans(ORDERS);
         long listedAt = index - 1;
-        assertThat(isBehindTheHorizon(listedAt + 1.0))
+        assertThat(isBeforePurgeWatermark(listedAt + 1.0))
                 .as("while its session is known")
                 .isFalse();
 
@@ -133,8 +133,8 @@ class LoggedDecisionsTest {
         forgets();
 
         assertThat(ofOwner()).isEqualTo(Standing.FORGOTTEN);
-        assertThat(isBehindTheHorizon(listedAt - 0.1)).isFalse();
-        assertThat(isBehindTheHorizon(listedAt + 0.1)).isTrue();
+        assertThat(isBeforePurgeWatermark(listedAt - 0.1)).isFalse();
+        assertThat(isBeforePurgeWatermark(listedAt + 0.1)).isTrue();
     }
 
     @Test
@@ -148,7 +148,7 @@ class LoggedDecisionsTest {
         seconds(RETENTION_MS / 1_000);
         forgets();
 
-        assertThat(isBehindTheHorizon(listedAt - 0.1)).isFalse();
+        assertThat(isBeforePurgeWatermark(listedAt - 0.1)).isFalse();
     }
 
     @Test

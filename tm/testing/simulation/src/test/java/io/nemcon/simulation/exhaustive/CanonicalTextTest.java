@@ -95,10 +95,10 @@ class CanonicalTextTest {
     void theWordsOfALedgerNameWhatItHolds() {
         Ledgers ledgers = new Ledgers(Scope.AGENTS);
 
-        String words = ledgers.words(ledgers.make());
+        String message = ledgers.message(ledgers.make());
 
-        assertThat(words).contains("sessions=", "transactions=", "resources=", "incidents=", "term=1", "lastEnd=0");
-        assertThat(words).doesNotContain(" index=9", "timeMs=");
+        assertThat(message).contains("sessions=", "transactions=", "resources=", "incidents=", "term=1", "lastEnd=0");
+        assertThat(message).doesNotContain(" index=9", "timeMs=");
     }
 
     @Test
@@ -140,13 +140,13 @@ class CanonicalTextTest {
         }
 
         @Override
-        String words(int[] machine) {
+        String message(int[] machine) {
             return machine[0] > 0 ? "some" : "none";
         }
 
         @Override
         String viewOf(int[] machine) {
-            return words(machine);
+            return message(machine);
         }
     }
 

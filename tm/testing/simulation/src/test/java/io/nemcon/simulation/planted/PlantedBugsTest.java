@@ -77,7 +77,7 @@ class PlantedBugsTest {
         Harvest harvest = GARDEN.harvest(plant, firstSeed(plant), SEEDS_MAX);
         System.out.println(plant + " is found in " + harvest.seeds() + " seeds: " + harvest.how());
 
-        assertThat(harvest.found()).as("%s: %s", plant, plant.words()).isTrue();
+        assertThat(harvest.found()).as("%s: %s", plant, plant.message()).isTrue();
     }
 
     @Test

@@ -39,7 +39,7 @@ class PlantedSearchTest {
         List<String> found = GARDEN.search(plant);
         System.out.println(plant + ":\n  " + String.join("\n  ", found));
 
-        assertThat(found).as("%s: %s", plant, plant.words()).isNotEmpty();
+        assertThat(found).as("%s: %s", plant, plant.message()).isNotEmpty();
         assertThat(found.get(0)).startsWith(rule + " ");
         assertThat(found).hasSize(1 + steps);
     }

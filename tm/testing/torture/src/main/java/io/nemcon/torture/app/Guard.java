@@ -101,11 +101,11 @@ final class Guard {
      *
      * @throws LockException if the lock is not free in time
      */
-    Section enter(int number, Duration patience) throws IOException, InterruptedException {
+    Section enter(int number, Duration timeout) throws IOException, InterruptedException {
         String name = lockOf(number);
         DistributedLock lock = locks.lock(name);
         long askedNs = requests.ask(name, System.nanoTime());
-        if (!lock.tryLock(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!lock.tryLock(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new LockException(LockException.Kind.UNREACHABLE, name + " is not free in time");
         }
         requests.granted(name);
@@ -116,11 +116,11 @@ final class Guard {
 
     /** Takes the lock for the thread's transaction. Returns null if it is not free in time. */
     @Nullable
-    Grant enter(int number, Duration patience, LockingTransaction transaction, Gtrid gtrid)
+    Grant enter(int number, Duration timeout, LockingTransaction transaction, Gtrid gtrid)
             throws IOException, InterruptedException {
         String name = lockOf(number);
         long askedNs = requests.ask(name, System.nanoTime());
-        if (!tryLock(transaction, patience, name)) {
+        if (!tryLock(transaction, timeout, name)) {
             return null;
         }
         long heardNs = System.nanoTime();
@@ -134,9 +134,9 @@ final class Guard {
     }
 
     /** Returns false also if the transaction has timed out, as it does while its process is paused. */
-    static boolean tryLock(LockingTransaction transaction, Duration patience, String name) throws InterruptedException {
+    static boolean tryLock(LockingTransaction transaction, Duration timeout, String name) throws InterruptedException {
         try {
-            return transaction.tryLock(patience, name);
+            return transaction.tryLock(timeout, name);
         } catch (IllegalStateException refused) {
             try {
                 int status = transaction.getStatus();

@@ -54,7 +54,7 @@ final class HeardGroup extends ForwardingGroupChannel {
     }
 
     @Override
-    public void onNews(GroupNews news) {
+    public void onNews(GroupNews listener) {
         super.onNews((GroupNews) Proxy.newProxyInstance(
                 GroupNews.class.getClassLoader(), new Class<?>[] {GroupNews.class}, (proxy, method, arguments) -> {
                     if (arguments != null
@@ -62,7 +62,7 @@ final class HeardGroup extends ForwardingGroupChannel {
                             && told.kind() == LockNews.Kind.GRANTED) {
                         claims.granted(told.session(), told.claim(), told.token());
                     }
-                    return method.invoke(news, arguments);
+                    return method.invoke(listener, arguments);
                 }));
     }
 }

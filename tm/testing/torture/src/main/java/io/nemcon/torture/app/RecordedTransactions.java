@@ -4,7 +4,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.lock.LockException;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.harness.TransactionCalls;
 import io.nemcon.torture.history.HistoryFile;
 import io.nemcon.torture.history.Invocation;
@@ -46,10 +46,10 @@ final class RecordedTransactions {
     private static final int GUARDED_ONE_IN = 5;
 
     /** Longer than a transaction and shorter than most faults, since the thread does no other work while it waits. */
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /** Longer than a session's lease, so that somebody waits for the locks of a dead process. */
-    private static final Duration LONG_PATIENCE = Duration.ofSeconds(6);
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(6);
 
     /** The work of a transaction before its end. */
     private interface Body {
@@ -76,10 +76,10 @@ final class RecordedTransactions {
      * @throws SystemException if none could be begun
      * @throws IOException if it could not be recorded; then nothing that this app does can be checked any more
      */
-    ToldOutcome once() throws NotSupportedException, SystemException, IOException, InterruptedException {
+    ObservedOutcome once() throws NotSupportedException, SystemException, IOException, InterruptedException {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         if (random.nextInt(GUARDED_ONE_IN) == 0) {
-            return guarded(PATIENCE);
+            return guarded(TIMEOUT);
         }
         return random.nextDouble() < TRANSFERS
                 ? once(true, (gtrid, ops) -> work.transfer(gtrid))
@@ -90,24 +90,24 @@ final class RecordedTransactions {
      * Runs one transaction under a lock, and waits for it until a dead holder must have lost it. Throws as
      * {@link #once()}.
      */
-    ToldOutcome onceGuarded() throws NotSupportedException, SystemException, IOException, InterruptedException {
-        return guarded(LONG_PATIENCE);
+    ObservedOutcome onceGuarded() throws NotSupportedException, SystemException, IOException, InterruptedException {
+        return guarded(LONG_TIMEOUT);
     }
 
-    private ToldOutcome guarded(Duration patience)
+    private ObservedOutcome guarded(Duration timeout)
             throws NotSupportedException, SystemException, IOException, InterruptedException {
         int number = work.anyGuarded();
         return ThreadLocalRandom.current().nextBoolean()
-                ? underOwnLock(number, patience)
-                : underLockOfThread(number, patience);
+                ? underOwnLock(number, timeout)
+                : underLockOfThread(number, timeout);
     }
 
-    private ToldOutcome underOwnLock(int number, Duration patience)
+    private ObservedOutcome underOwnLock(int number, Duration timeout)
             throws NotSupportedException, SystemException, IOException {
         AtomicReference<Guard.@Nullable Grant> had = new AtomicReference<>();
         AtomicLong workedNs = new AtomicLong();
-        ToldOutcome told = once(false, (gtrid, ops) -> {
-            Guard.Grant grant = guard.enter(number, patience, transaction, gtrid);
+        ObservedOutcome told = once(false, (gtrid, ops) -> {
+            Guard.Grant grant = guard.enter(number, timeout, transaction, gtrid);
             if (grant != null) {
                 had.set(grant);
                 work.guarded(number, ops);
@@ -115,21 +115,21 @@ final class RecordedTransactions {
             }
         });
         Guard.Grant grant = had.get();
-        if (grant != null && told == ToldOutcome.COMMITTED) {
+        if (grant != null && told == ObservedOutcome.COMMITTED) {
             grant.committed(workedNs.get());
         }
         return told;
     }
 
-    private ToldOutcome underLockOfThread(int number, Duration patience)
+    private ObservedOutcome underLockOfThread(int number, Duration timeout)
             throws NotSupportedException, SystemException, IOException, InterruptedException {
-        try (Guard.Section section = guard.enter(number, patience)) {
+        try (Guard.Section section = guard.enter(number, timeout)) {
             AtomicLong workedNs = new AtomicLong();
-            ToldOutcome told = once(false, (gtrid, ops) -> {
+            ObservedOutcome told = once(false, (gtrid, ops) -> {
                 work.guarded(number, ops);
                 workedNs.set(System.nanoTime());
             });
-            if (told == ToldOutcome.COMMITTED) {
+            if (told == ObservedOutcome.COMMITTED) {
                 section.committed(workedNs.get());
             }
             return told;
@@ -138,7 +138,8 @@ final class RecordedTransactions {
         }
     }
 
-    private ToldOutcome once(boolean transfer, Body body) throws NotSupportedException, SystemException, IOException {
+    private ObservedOutcome once(boolean transfer, Body body)
+            throws NotSupportedException, SystemException, IOException {
         boolean hasty = ThreadLocalRandom.current().nextInt(HASTY_ONE_IN) == 0;
         transaction.setTransactionTimeout(hasty ? HASTY_SECONDS : 0);
         transaction.begin();
@@ -149,7 +150,7 @@ final class RecordedTransactions {
                 transfer ? Invocation.ofTransfer(gtrid) : Invocation.ofLists(gtrid, ops), System.currentTimeMillis());
         TransactionCalls.Answer answer =
                 worked ? TransactionCalls.commit(transaction) : TransactionCalls.rollback(transaction);
-        history.told(gtrid, answer.told(), System.currentTimeMillis(), answer.words());
+        history.told(gtrid, answer.told(), System.currentTimeMillis(), answer.message());
         return answer.told();
     }
 

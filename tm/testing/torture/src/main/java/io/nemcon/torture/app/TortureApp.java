@@ -8,7 +8,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.group.WireLines;
 import io.nemcon.harness.Counts;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.process.ChildMain;
 import io.nemcon.harness.process.CountedProcess;
@@ -52,19 +52,19 @@ public final class TortureApp {
     private static final int SPARE_CONNECTIONS = 4;
     private static final int THINK_MS_MAX = 12;
 
-    private final LifeConfig config;
+    private final IncarnationConfig config;
     private final JumpingHost host = new JumpingHost(Host.real());
     private final ParentPipe parent = new ParentPipe(host::hear);
     private final Claims claims = new Claims();
     private volatile Counts counts = Counts.NONE;
 
-    private TortureApp(LifeConfig config) {
+    private TortureApp(IncarnationConfig config) {
         this.config = config;
     }
 
-    /** @param arguments the file of a {@link LifeConfig} */
+    /** @param arguments the file of a {@link IncarnationConfig} */
     public static void main(String[] arguments) {
-        ChildMain.run(arguments, LifeConfig.class, config -> new TortureApp(config).run());
+        ChildMain.run(arguments, IncarnationConfig.class, config -> new TortureApp(config).run());
     }
 
     private void run() throws IOException, InterruptedException, SystemException {
@@ -147,7 +147,7 @@ public final class TortureApp {
 
     /** One transaction, which a thread repeats. */
     private interface Job {
-        ToldOutcome once() throws NotSupportedException, SystemException, IOException, InterruptedException;
+        ObservedOutcome once() throws NotSupportedException, SystemException, IOException, InterruptedException;
     }
 
     private void workUntilStopped(Job job) {
@@ -162,13 +162,13 @@ public final class TortureApp {
         }
     }
 
-    private synchronized void count(ToldOutcome told) {
+    private synchronized void count(ObservedOutcome told) {
         counts = counts.plus(told);
     }
 
     private void workOnce(Job job) throws IOException, NotSupportedException, InterruptedException {
         try {
-            ToldOutcome told = job.once();
+            ObservedOutcome told = job.once();
             count(told);
         } catch (SystemException e) {
             LOG.info("no transaction could be begun, trying again: {}", e.getMessage());

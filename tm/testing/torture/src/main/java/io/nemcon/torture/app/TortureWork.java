@@ -30,10 +30,10 @@ final class TortureWork {
 
     private final List<DataSource> databases;
     private final List<String> names;
-    private final LifeConfig config;
+    private final IncarnationConfig config;
     private final AtomicLong nextElement;
 
-    TortureWork(List<DataSource> databases, LifeConfig config) {
+    TortureWork(List<DataSource> databases, IncarnationConfig config) {
         this.databases = List.copyOf(databases);
         this.names = config.logins().stream().map(BankLogin::database).toList();
         this.config = config;

@@ -2,7 +2,7 @@ package io.nemcon.torture.beside;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.harness.TransactionCalls;
 import io.nemcon.harness.process.ChildMain;
 import io.nemcon.harness.process.ParentPipe;
@@ -81,14 +81,14 @@ public final class BesideApp {
 
     private void carryOut(String[] words) {
         UserTransaction transaction = nemcon.userTransaction();
-        ToldOutcome told;
+        ObservedOutcome told;
         try {
             transaction.begin();
             told = (worked(words) ? TransactionCalls.commit(transaction) : TransactionCalls.rollback(transaction))
                     .told();
         } catch (Exception notBegun) { // the group may be out of reach
             LOG.warn("no transaction could be begun", notBegun);
-            told = ToldOutcome.ROLLED_BACK;
+            told = ObservedOutcome.ROLLED_BACK;
         }
         ParentPipe.say(TOLD + " " + told);
     }

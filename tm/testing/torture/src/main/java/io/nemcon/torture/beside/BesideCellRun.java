@@ -1,6 +1,6 @@
 package io.nemcon.torture.beside;
 
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.torture.beside.BesideRole.Seat;
 import io.nemcon.torture.matrix.CellResult;
 import io.nemcon.torture.point.CrashPoint;
@@ -51,7 +51,7 @@ final class BesideCellRun {
         if (passed != null) {
             (cell.role().killed() == Seat.OTHER ? world.other().process() : passed).kill();
         }
-        ToldOutcome told = told(passed);
+        ObservedOutcome told = told(passed);
         world.startDead();
         boolean canProve = !(world.other() instanceof BrokerProcess);
         faults.addAll(judge.awaitQuiet(cell.mayStayUnproved() && !canProve ? 1 : 0));
@@ -89,7 +89,7 @@ final class BesideCellRun {
      * Returns what the application is told, after it may go on; null if it is dead. What was killed is started again
      * meanwhile: a commit may wait for it.
      */
-    private @Nullable ToldOutcome told(@Nullable BesideProcess passed) throws IOException, InterruptedException {
+    private @Nullable ObservedOutcome told(@Nullable BesideProcess passed) throws IOException, InterruptedException {
         if (!world.app().isAlive()) {
             return null;
         }
@@ -100,9 +100,9 @@ final class BesideCellRun {
         return outcome(world.app());
     }
 
-    private static @Nullable ToldOutcome outcome(BesideProcess app) throws InterruptedException {
+    private static @Nullable ObservedOutcome outcome(BesideProcess app) throws InterruptedException {
         String told = app.hear(BesideApp.TOLD, TOLD_TIMEOUT);
-        return told == null ? null : ToldOutcome.valueOf(told);
+        return told == null ? null : ObservedOutcome.valueOf(told);
     }
 
     /**
@@ -111,13 +111,13 @@ final class BesideCellRun {
     private List<String> othersGoOn() throws InterruptedException {
         List<String> faults = new ArrayList<>();
         for (BesideProcess one : List.of(world.app(), world.mate())) {
-            ToldOutcome told = null;
-            for (int i = 0; i < TRIES && told != ToldOutcome.COMMITTED; i++) {
+            ObservedOutcome told = null;
+            for (int i = 0; i < TRIES && told != ObservedOutcome.COMMITTED; i++) {
                 Thread.sleep(i * BETWEEN_TRIES_MS);
                 one.tell(BesideApp.ORDER + " " + ++lastOrder);
                 told = outcome(one);
             }
-            if (told != ToldOutcome.COMMITTED) {
+            if (told != ObservedOutcome.COMMITTED) {
                 faults.add("expected that " + (one == world.app() ? "the application" : "its mate")
                         + " commits an order; of " + TRIES + " the last was told " + told);
             }

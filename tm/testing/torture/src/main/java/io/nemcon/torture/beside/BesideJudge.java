@@ -1,6 +1,6 @@
 package io.nemcon.torture.beside;
 
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.node.NodeStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ final class BesideJudge {
      * @param number of the order that the cell is about; null if it is about another transaction
      * @param told what its application was told; null if it died before that
      */
-    List<String> judge(BesideCell cell, @Nullable Integer number, @Nullable ToldOutcome told) throws Exception {
+    List<String> judge(BesideCell cell, @Nullable Integer number, @Nullable ObservedOutcome told) throws Exception {
         List<String> faults = new ArrayList<>();
         List<Integer> ordered = Rows.of(world.first().plain(), BesideApp.ORDERED);
         world.other().numbers(world.first(), world.second()).forEach((where, numbers) -> {
@@ -101,10 +101,10 @@ final class BesideJudge {
                 + ordered.size();
     }
 
-    static List<String> faultsOf(BesideCell cell, boolean there, @Nullable ToldOutcome told) {
+    static List<String> faultsOf(BesideCell cell, boolean there, @Nullable ObservedOutcome told) {
         List<String> faults = new ArrayList<>();
         String seen = there ? "; it is there" : "; it is not there";
-        if (told == ToldOutcome.COMMITTED && !there || told == ToldOutcome.ROLLED_BACK && there) {
+        if (told == ObservedOutcome.COMMITTED && !there || told == ObservedOutcome.ROLLED_BACK && there) {
             faults.add("expected what the application was told, " + told + seen);
         }
         if (cell.isDecided() && !there) {

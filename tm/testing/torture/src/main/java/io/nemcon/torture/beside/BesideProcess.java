@@ -17,21 +17,21 @@ final class BesideProcess implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(20);
 
-    /** Starts a life of the process. */
+    /** Starts an incarnation of the process. */
     interface Launch {
-        ChildProcess start(int life) throws IOException;
+        ChildProcess start(int incarnation) throws IOException;
     }
 
     private final Launch launch;
     private TalkingProcess process;
     private final List<String> heard = new ArrayList<>();
-    private int lives = 1;
+    private int incarnations = 1;
     private boolean ready;
 
     /** Starts it, without waiting until it is ready. */
     BesideProcess(Launch launch) throws IOException {
         this.launch = launch;
-        this.process = new TalkingProcess(launch.start(lives));
+        this.process = new TalkingProcess(launch.start(incarnations));
     }
 
     /** Sends SIGKILL. */
@@ -43,14 +43,14 @@ final class BesideProcess implements AutoCloseable {
         return process.process().isAlive();
     }
 
-    /** Starts the next life if it is dead, without waiting until it is ready. */
+    /** Starts the next incarnation if it is dead, without waiting until it is ready. */
     void startIfDead() throws IOException {
         if (!isAlive()) {
             process.close();
-            lives++;
+            incarnations++;
             ready = false;
             heard.clear();
-            process = new TalkingProcess(launch.start(lives));
+            process = new TalkingProcess(launch.start(incarnations));
         }
     }
 
@@ -87,13 +87,13 @@ final class BesideProcess implements AutoCloseable {
      * lines are kept for those who wait for them.
      */
     @Nullable
-    String hear(String words, Duration atMost) throws InterruptedException {
+    String hear(String message, Duration atMost) throws InterruptedException {
         long deadline = System.nanoTime() + atMost.toNanos();
         while (true) {
             for (String line : heard) {
-                if (line.startsWith(words)) {
+                if (line.startsWith(message)) {
                     heard.remove(line);
-                    return line.substring(words.length()).strip();
+                    return line.substring(message.length()).strip();
                 }
             }
             String next = process.hear(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
@@ -112,10 +112,10 @@ final class BesideProcess implements AutoCloseable {
         heard.clear();
     }
 
-    private void require(String words, Duration atMost) throws IOException, InterruptedException {
-        if (hear(words, atMost) == null) {
+    private void require(String message, Duration atMost) throws IOException, InterruptedException {
+        if (hear(message, atMost) == null) {
             throw new IOException(
-                    "\"" + words + "\" was expected of " + process.process().obituary());
+                    "\"" + message + "\" was expected of " + process.process().obituary());
         }
     }
 

@@ -82,8 +82,8 @@ final class BesideWorld {
     }
 
     private BesideProcess startApp(String seat, int own) throws IOException {
-        return new BesideProcess(life -> {
-            String name = seat + "-" + life;
+        return new BesideProcess(incarnation -> {
+            String name = seat + "-" + incarnation;
             BesideConfig config = new BesideConfig(
                     name,
                     group.endpoints(),

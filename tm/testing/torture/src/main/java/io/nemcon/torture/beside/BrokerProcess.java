@@ -55,7 +55,7 @@ public final class BrokerProcess implements OtherSide {
         String url = "tcp://" + FreePorts.address();
         return new BrokerProcess(
                 url,
-                new BesideProcess(life -> ChildProcess.start(
+                new BesideProcess(incarnation -> ChildProcess.start(
                         "broker",
                         folder,
                         JvmLaunch.SMALL,

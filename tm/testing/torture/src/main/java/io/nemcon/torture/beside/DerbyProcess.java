@@ -39,7 +39,7 @@ final class DerbyProcess implements OtherSide {
         int port = FreePorts.find(1).get(0);
         return new DerbyProcess(
                 port,
-                new BesideProcess(life -> ChildProcess.start(
+                new BesideProcess(incarnation -> ChildProcess.start(
                         "derby",
                         folder,
                         JvmLaunch.SMALL.with(

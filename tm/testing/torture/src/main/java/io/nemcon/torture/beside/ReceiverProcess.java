@@ -58,7 +58,7 @@ final class ReceiverProcess implements OtherSide {
         return new ReceiverProcess(
                 port,
                 file,
-                new BesideProcess(life -> ChildProcess.start(
+                new BesideProcess(incarnation -> ChildProcess.start(
                         "receiver",
                         folder,
                         JvmLaunch.SMALL,

@@ -66,11 +66,11 @@ public final class LockOrder {
     }
 
     /** Requires that this time of every hold comes before any later hold was granted; 0 stands for never. */
-    private void requireBefore(ToLongFunction<Hold> instant, Kind kind, String words) {
+    private void requireBefore(ToLongFunction<Hold> instant, Kind kind, String message) {
         Hold latest = null;
         for (Hold hold : holds) {
             if (latest != null && hold.token() != latest.token() && hold.heardNs() < instant.applyAsLong(latest)) {
-                add(kind, latest, words, hold);
+                add(kind, latest, message, hold);
             }
             boolean ever = instant.applyAsLong(hold) != 0;
             if (ever && (latest == null || instant.applyAsLong(hold) > instant.applyAsLong(latest))) {
@@ -98,7 +98,7 @@ public final class LockOrder {
         }
     }
 
-    private void add(Kind kind, Hold one, String words, Hold other) {
-        anomalies.add(new Anomaly(kind, one.lock() + ": " + one + " " + words + " " + other));
+    private void add(Kind kind, Hold one, String message, Hold other) {
+        anomalies.add(new Anomaly(kind, one.lock() + ": " + one + " " + message + " " + other));
     }
 }

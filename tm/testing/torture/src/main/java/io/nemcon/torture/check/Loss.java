@@ -1,7 +1,7 @@
 package io.nemcon.torture.check;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.torture.check.Anomaly.Kind;
 import io.nemcon.torture.history.History;
 import io.nemcon.torture.history.Invocation;
@@ -114,7 +114,7 @@ public record Loss(
             anomalies.add(new Anomaly(
                     Kind.WORK_AFTER_LOSS, one.gtrid() + " changed " + database() + " before an operator acted", named));
         }
-        if (lost && wasCommitted(one) && one.told() == ToldOutcome.ROLLED_BACK) {
+        if (lost && wasCommitted(one) && one.told() == ObservedOutcome.ROLLED_BACK) {
             anomalies.add(new Anomaly(
                     Kind.ROLLED_BACK_PRESENT,
                     one.gtrid() + " is committed on the old primary of " + database(),
@@ -127,14 +127,14 @@ public record Loss(
         List<ListOp> ops = one.invocation().ops().stream()
                 .filter(op -> !now.lists().containsKey(op.list()) || !(lost || readWhatIsLost(one, op, now)))
                 .toList();
-        boolean committed = lost && wasCommitted(one) && one.told() == ToldOutcome.UNKNOWN;
+        boolean committed = lost && wasCommitted(one) && one.told() == ObservedOutcome.UNKNOWN;
         return new Recorded(
                 new Invocation(one.gtrid(), one.invocation().transfer(), ops),
-                one.life(),
-                committed ? ToldOutcome.COMMITTED : one.told(),
+                one.incarnation(),
+                committed ? ObservedOutcome.COMMITTED : one.told(),
                 one.endBeganMs(),
                 one.toldMs(),
-                one.words());
+                one.message());
     }
 
     private boolean readWhatIsLost(Recorded one, ListOp op, Contents now) {

@@ -1,7 +1,7 @@
 package io.nemcon.torture.check;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.torture.check.Anomaly.Kind;
 import io.nemcon.torture.history.History;
 import io.nemcon.torture.history.ListOp;
@@ -40,7 +40,7 @@ final class Presence {
 
     /** Whether it is committed according to the evidence: its app was told so, or some of its effects are there. */
     boolean committed(Recorded one) {
-        return one.told() == ToldOutcome.COMMITTED || there.contains(one.gtrid());
+        return one.told() == ObservedOutcome.COMMITTED || there.contains(one.gtrid());
     }
 
     private void judge(Recorded one) {
@@ -50,10 +50,10 @@ final class Presence {
             there.add(one.gtrid());
         }
         String numbers = one.gtrid() + ": " + present + " of " + expected + " effects are there, told " + one.told();
-        if (one.told() == ToldOutcome.COMMITTED && present < expected) {
+        if (one.told() == ObservedOutcome.COMMITTED && present < expected) {
             anomalies.add(new Anomaly(Kind.COMMITTED_MISSING, numbers, List.of(one.gtrid())));
         }
-        if (one.told() == ToldOutcome.ROLLED_BACK && present > 0) {
+        if (one.told() == ObservedOutcome.ROLLED_BACK && present > 0) {
             anomalies.add(new Anomaly(Kind.ROLLED_BACK_PRESENT, numbers, List.of(one.gtrid())));
         }
         if (present > 0 && present < expected) {

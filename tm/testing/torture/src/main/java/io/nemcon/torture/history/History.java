@@ -2,7 +2,7 @@ package io.nemcon.torture.history;
 
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.harness.LineFile;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 public record History(List<Recorded> transactions) {
 
     private static final String[] TOLD_WORDS =
-            Stream.of(ToldOutcome.values()).map(HistoryFile::word).toArray(String[]::new);
+            Stream.of(ObservedOutcome.values()).map(HistoryFile::word).toArray(String[]::new);
 
-    /** End of the name of each life's file. */
+    /** End of the name of each incarnation's file. */
     public static final String FILE_END = ".history";
 
     private static final int TOLD_FIELDS = 4;
@@ -47,7 +47,7 @@ public record History(List<Recorded> transactions) {
         return new History(new ArrayList<>(found.values()));
     }
 
-    public long count(ToldOutcome told) {
+    public long count(ObservedOutcome told) {
         return transactions.stream().filter(one -> one.told() == told).count();
     }
 
@@ -74,8 +74,8 @@ public record History(List<Recorded> transactions) {
                         found,
                         new Recorded(
                                 invocation(gtrid, fields),
-                                life(file),
-                                ToldOutcome.UNKNOWN,
+                                incarnation(file),
+                                ObservedOutcome.UNKNOWN,
                                 Long.parseLong(fields[2]),
                                 0,
                                 ""));
@@ -89,8 +89,8 @@ public record History(List<Recorded> transactions) {
                         gtrid,
                         new Recorded(
                                 before.invocation(),
-                                before.life(),
-                                ToldOutcome.values()[word],
+                                before.incarnation(),
+                                ObservedOutcome.values()[word],
                                 before.endBeganMs(),
                                 Long.parseLong(fields[2]),
                                 line.split(" ", TOLD_FIELDS)[TOLD_FIELDS - 1]));
@@ -101,7 +101,7 @@ public record History(List<Recorded> transactions) {
         }
     }
 
-    static String life(Path file) {
+    static String incarnation(Path file) {
         String name = String.valueOf(file.getFileName());
         return name.endsWith(FILE_END) ? name.substring(0, name.length() - FILE_END.length()) : name;
     }

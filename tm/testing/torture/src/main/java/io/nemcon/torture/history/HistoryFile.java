@@ -2,14 +2,14 @@ package io.nemcon.torture.history;
 
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.harness.LineFile;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The file to which one life of an app writes its history. Thread-safe.
+ * The file to which one incarnation of an app writes its history. Thread-safe.
  *
  * <p>When a method returns, the operating system has the line, so that it outlives the process, whatever signal ends
  * that. Lines are {@code invoke GTRID WHEN transfer}, {@code invoke GTRID WHEN lists LIST:ELEMENT:SEEN ...}, and
@@ -51,8 +51,8 @@ public final class HistoryFile implements AutoCloseable {
     }
 
     /** Records an outcome. The app counts as told only when this has returned. */
-    public void told(Gtrid gtrid, ToldOutcome told, long nowMs, String words) throws IOException {
-        String oneLine = words.length() > WORDS_MAX ? words.substring(0, WORDS_MAX) : words;
+    public void told(Gtrid gtrid, ObservedOutcome told, long nowMs, String message) throws IOException {
+        String oneLine = message.length() > WORDS_MAX ? message.substring(0, WORDS_MAX) : message;
         file.write(word(told) + " " + gtrid + " " + nowMs + " "
                 + NOT_PRINTABLE.matcher(oneLine).replaceAll(" ") + "\n");
     }
@@ -80,7 +80,7 @@ public final class HistoryFile implements AutoCloseable {
         file.write(LOCK + " " + lock + " " + token + " " + RELEASED + " " + surelyNs + "\n");
     }
 
-    static String word(ToldOutcome told) {
+    static String word(ObservedOutcome told) {
         return switch (told) {
             case COMMITTED -> "ok";
             case ROLLED_BACK -> "fail";

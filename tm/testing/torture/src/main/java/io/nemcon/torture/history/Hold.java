@@ -6,7 +6,7 @@ package io.nemcon.torture.history;
  * <p>Times are those of {@link System#nanoTime}, which all processes of one machine share, and which no jump of a wall
  * clock affects.
  *
- * @param holder the thread, and the app's life
+ * @param holder the thread, and the app's incarnation
  * @param askedNs before the lock was requested; before the first of them if earlier requests had timed out
  * @param queuedNs when the group was known to have the claim, granted or waiting; 0 if that is unknown
  * @param heardNs when the grant arrived

@@ -15,23 +15,23 @@ public final class Holds {
 
     private final List<Hold> all = new ArrayList<>();
     private final Map<String, Integer> places = new LinkedHashMap<>();
-    private final String life;
+    private final String incarnation;
 
-    private Holds(String life) {
-        this.life = life;
+    private Holds(String incarnation) {
+        this.incarnation = incarnation;
     }
 
     /** Reads the grants that {@link HistoryFile}s recorded. A lock without a release was held when its app died. */
     public static List<Hold> read(Collection<Path> files) throws IOException {
         List<Hold> found = new ArrayList<>();
         for (Path file : files) {
-            Holds ofLife = new Holds(History.life(file));
+            Holds ofIncarnation = new Holds(History.incarnation(file));
             if (Files.exists(file)) {
                 for (String line : LineFile.read(file)) {
-                    ofLife.read(line, file);
+                    ofIncarnation.read(line, file);
                 }
             }
-            found.addAll(ofLife.all);
+            found.addAll(ofIncarnation.all);
         }
         return found;
     }
@@ -56,7 +56,7 @@ public final class Holds {
         if (fields[3].equals(HistoryFile.GRANTED)) {
             places.put(key, all.size());
             all.add(Hold.granted(
-                    life + " " + fields[7],
+                    incarnation + " " + fields[7],
                     lock,
                     Long.parseLong(fields[2]),
                     number,

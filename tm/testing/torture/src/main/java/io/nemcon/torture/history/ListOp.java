@@ -31,8 +31,8 @@ public record ListOp(
     }
 
     String text() {
-        String words = seen == null ? NOTHING : elementsText(seen);
-        return list + ":" + (appended == null ? NOTHING : appended) + ":" + words;
+        String message = seen == null ? NOTHING : elementsText(seen);
+        return list + ":" + (appended == null ? NOTHING : appended) + ":" + message;
     }
 
     /** @throws IllegalArgumentException if the text has another form */

@@ -48,7 +48,7 @@ public final class InDoubtApp {
     private static final int LANES = 4;
 
     /** Long, since the machine may be busy with everything that a test starts. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static final int AT_ONCE_MAX = 500;
 
@@ -78,7 +78,7 @@ public final class InDoubtApp {
                 config,
                 Nemcon.open(NemconConfig.group(config.endpoints())
                         .name(config.name())
-                        .requestTimeout(PATIENCE)
+                        .requestTimeout(TIMEOUT)
                         .sessionTtl(config.sessionTtl())));
         app.prepare(config.first(), -1);
         if (config.branches() > 1) {

@@ -1,7 +1,7 @@
 package io.nemcon.torture.matrix;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.torture.point.WorkKind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ final class Book {
             }
             case TOLD -> {
                 Gtrid gtrid = Objects.requireNonNull(Gtrid.parse(words[2]));
-                entries.computeIfPresent(gtrid, (key, entry) -> entry.told(ToldOutcome.valueOf(words[3])));
+                entries.computeIfPresent(gtrid, (key, entry) -> entry.told(ObservedOutcome.valueOf(words[3])));
             }
             case NONE -> notBegun.put(words[1], true);
             default -> {
@@ -65,7 +65,7 @@ final class Book {
     /**
      * Waits for the outcome. Returns null if there is none within this time, and at once if no transaction was begun.
      */
-    synchronized @Nullable ToldOutcome awaitTold(String order, long timeoutMs) throws InterruptedException {
+    synchronized @Nullable ObservedOutcome awaitTold(String order, long timeoutMs) throws InterruptedException {
         long deadline = System.nanoTime() + timeoutMs * 1_000_000;
         while (true) {
             MatrixTransaction entry = of(order);

@@ -57,7 +57,7 @@ public final class CellReport {
     }
 
     /** Returns the sum for people. */
-    public String inWords(long seconds) {
+    public String describe(long seconds) {
         return String.format(
                 Locale.ROOT,
                 "%s: %d cells, %d passed, %d failed, %d of them not reached, in %d s",

@@ -1,6 +1,6 @@
 package io.nemcon.torture.matrix;
 
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.torture.point.Action;
 import io.nemcon.torture.point.PointApp;
 import java.io.IOException;
@@ -99,12 +99,12 @@ final class CellRun {
      */
     private void requireThatOthersGoOn() throws InterruptedException {
         for (MatrixProcess seat : List.of(world.app(), world.mate())) {
-            @Nullable ToldOutcome told = null;
-            for (int i = 0; i < TRIES && told != ToldOutcome.COMMITTED; i++) {
+            @Nullable ObservedOutcome told = null;
+            for (int i = 0; i < TRIES && told != ObservedOutcome.COMMITTED; i++) {
                 Thread.sleep(i * BETWEEN_TRIES.toMillis());
                 told = world.book().awaitTold(orders.order(seat, drive.way().workAfter()), TOLD_MS);
             }
-            if (told != ToldOutcome.COMMITTED) {
+            if (told != ObservedOutcome.COMMITTED) {
                 faults.add("expected that " + seat.name() + " commits a transfer afterwards; of " + TRIES
                         + " the last was told " + told);
             }

@@ -1,6 +1,6 @@
 package io.nemcon.torture.matrix;
 
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.torture.point.Action;
 import io.nemcon.torture.point.CrashPoint;
 import java.util.EnumSet;
@@ -12,7 +12,7 @@ import java.util.Set;
  * @param there final content of its databases
  * @param told outcomes that its app may be told, if it lives
  */
-record Expectation(There there, Set<ToldOutcome> told) {
+record Expectation(There there, Set<ObservedOutcome> told) {
 
     /** Effects of the transaction in the databases that it wrote to. */
     enum There {
@@ -22,10 +22,11 @@ record Expectation(There there, Set<ToldOutcome> told) {
         EITHER
     }
 
-    private static final Set<ToldOutcome> COMMITTED = EnumSet.of(ToldOutcome.COMMITTED);
-    private static final Set<ToldOutcome> ROLLED_BACK = EnumSet.of(ToldOutcome.ROLLED_BACK);
-    private static final Set<ToldOutcome> DEFINITE = EnumSet.of(ToldOutcome.COMMITTED, ToldOutcome.ROLLED_BACK);
-    private static final Set<ToldOutcome> UNKNOWN = EnumSet.of(ToldOutcome.UNKNOWN);
+    private static final Set<ObservedOutcome> COMMITTED = EnumSet.of(ObservedOutcome.COMMITTED);
+    private static final Set<ObservedOutcome> ROLLED_BACK = EnumSet.of(ObservedOutcome.ROLLED_BACK);
+    private static final Set<ObservedOutcome> DEFINITE =
+            EnumSet.of(ObservedOutcome.COMMITTED, ObservedOutcome.ROLLED_BACK);
+    private static final Set<ObservedOutcome> UNKNOWN = EnumSet.of(ObservedOutcome.UNKNOWN);
 
     /**
      * Returns the expectation for a transaction's stage at the point, and the action there. An app that is dead is told

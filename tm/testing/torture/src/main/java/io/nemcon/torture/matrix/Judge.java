@@ -1,7 +1,7 @@
 package io.nemcon.torture.matrix;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.harness.database.BankDatabase;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.torture.point.WorkKind;
@@ -97,12 +97,13 @@ final class Judge {
         List<String> faults = new ArrayList<>();
         String seen = entry + ": it is " + (inFirst ? "" : "not ") + "in the first database, "
                 + (inSecond ? "" : "not ") + "in the second";
-        @Nullable ToldOutcome told = entry.told();
+        @Nullable ObservedOutcome told = entry.told();
         boolean whole = inFirst == inSecond || !entry.kind().writesToBoth();
         if (!whole) {
             faults.add("expected all of it or nothing; " + seen);
         }
-        if (told == ToldOutcome.COMMITTED && !inFirst || told == ToldOutcome.ROLLED_BACK && (inFirst || inSecond)) {
+        if (told == ObservedOutcome.COMMITTED && !inFirst
+                || told == ObservedOutcome.ROLLED_BACK && (inFirst || inSecond)) {
             faults.add("expected what its app was told; " + seen);
         }
         if (expected.there() == Expectation.There.ALL && !inFirst

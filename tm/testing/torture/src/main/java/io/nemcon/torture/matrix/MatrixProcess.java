@@ -7,26 +7,26 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * A process of the matrix over all its lives: it can be ended and started again. Used by one thread, except for
+ * A process of the matrix over all its incarnations: it can be ended and started again. Used by one thread, except for
  * {@link #close}.
  */
 final class MatrixProcess implements AutoCloseable {
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
-    /** Starts a life of the process. */
+    /** Starts an incarnation of the process. */
     interface Launch {
         /** @param armed crash points that are armed from the start, as {@code POINT=ACTION} */
-        ChildProcess start(String life, List<String> armed) throws IOException;
+        ChildProcess start(String incarnation, List<String> armed) throws IOException;
     }
 
     private final String name;
     private final Launch launch;
     private final BiConsumer<String, String> others;
     private volatile Child child;
-    private int lives = 1;
+    private int incarnations = 1;
 
-    /** @param others gets the life's name, and each line that is not about crash points */
+    /** @param others gets the incarnation's name, and each line that is not about crash points */
     MatrixProcess(String name, Launch launch, BiConsumer<String, String> others) throws IOException {
         this.name = name;
         this.launch = launch;
@@ -34,8 +34,8 @@ final class MatrixProcess implements AutoCloseable {
         this.child = live(name + ".1", List.of());
     }
 
-    private Child live(String life, List<String> armed) throws IOException {
-        return new Child(launch.start(life, armed), line -> others.accept(life, line));
+    private Child live(String incarnation, List<String> armed) throws IOException {
+        return new Child(launch.start(incarnation, armed), line -> others.accept(incarnation, line));
     }
 
     String name() {
@@ -55,11 +55,11 @@ final class MatrixProcess implements AutoCloseable {
         child.close();
     }
 
-    /** Ends the current life and starts the next one, without waiting until it is ready. */
+    /** Ends the current incarnation and starts the next one, without waiting until it is ready. */
     void start(String... armed) throws IOException {
         child.close();
-        lives++;
-        child = live(name + "." + lives, List.of(armed));
+        incarnations++;
+        child = live(name + "." + incarnations, List.of(armed));
     }
 
     void startIfDead() throws IOException {

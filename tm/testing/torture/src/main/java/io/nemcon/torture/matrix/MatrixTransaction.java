@@ -1,7 +1,7 @@
 package io.nemcon.torture.matrix;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.torture.point.WorkKind;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +15,9 @@ record MatrixTransaction(
         String process,
         Gtrid gtrid,
         WorkKind kind,
-        @Nullable ToldOutcome told) {
+        @Nullable ObservedOutcome told) {
 
-    MatrixTransaction told(ToldOutcome how) {
+    MatrixTransaction told(ObservedOutcome how) {
         return new MatrixTransaction(process, gtrid, kind, how);
     }
 

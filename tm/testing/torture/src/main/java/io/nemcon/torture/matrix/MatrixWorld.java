@@ -126,12 +126,12 @@ final class MatrixWorld {
                     "group.name=matrix",
                     "raft.electionTimeout=500ms",
                     "raft.maxElectionDelay=250ms");
-            MatrixProcess.Launch launch = (life, armed) -> {
+            MatrixProcess.Launch launch = (incarnation, armed) -> {
                 List<String> arguments = new ArrayList<>(List.of(config.toString()));
                 arguments.addAll(armed);
-                return launch(name, life, PointNode.class, arguments);
+                return launch(name, incarnation, PointNode.class, arguments);
             };
-            nodes.put(endpoint, teardown.add(new MatrixProcess(name, launch, (life, line) -> {})));
+            nodes.put(endpoint, teardown.add(new MatrixProcess(name, launch, (incarnation, line) -> {})));
         }
     }
 
@@ -140,10 +140,10 @@ final class MatrixWorld {
     }
 
     private MatrixProcess startClient(String name, boolean hasAgent, boolean joins) throws IOException {
-        MatrixProcess.Launch launch = (life, armed) -> {
-            List<BankLogin> logins = databases.logins(life);
+        MatrixProcess.Launch launch = (incarnation, armed) -> {
+            List<BankLogin> logins = databases.logins(incarnation);
             PointConfig config = new PointConfig(
-                    life,
+                    incarnation,
                     WireEndpoints.join(List.copyOf(nodes.keySet())),
                     logins.get(0),
                     logins.get(1),
@@ -152,17 +152,18 @@ final class MatrixWorld {
                     joinsAt,
                     decidedBy,
                     folder.resolve(name + "-redo"));
-            Path file = folder.resolve(life + ".properties");
+            Path file = folder.resolve(incarnation + ".properties");
             RecordFile.write(file, config);
             List<String> arguments = new ArrayList<>(List.of(file.toString()));
             arguments.addAll(armed);
-            return launch(name, life, PointApp.class, arguments);
+            return launch(name, incarnation, PointApp.class, arguments);
         };
         return teardown.add(new MatrixProcess(name, launch, book::hear));
     }
 
-    private ChildProcess launch(String name, String life, Class<?> main, List<String> arguments) throws IOException {
-        return ChildProcess.start(life, folder.resolve(name + ".log"), launch, main.getName(), arguments);
+    private ChildProcess launch(String name, String incarnation, Class<?> main, List<String> arguments)
+            throws IOException {
+        return ChildProcess.start(incarnation, folder.resolve(name + ".log"), launch, main.getName(), arguments);
     }
 
     /** Returns the SQL for the first database. */

@@ -19,7 +19,7 @@ public enum PlannedFaultKind {
     /** All nodes at once: only what is on disk survives. */
     GROUP_KILL(Lane.NODES, FaultAction.KILL),
 
-    /** A new life of the app is started at the end. */
+    /** A new incarnation of the app is started at the end. */
     APP_KILL(Lane.APPS, FaultAction.KILL),
     APP_PAUSE(Lane.APPS, FaultAction.PAUSE),
     /**

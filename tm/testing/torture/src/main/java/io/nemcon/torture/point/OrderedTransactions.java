@@ -5,7 +5,7 @@ import io.nemcon.client.lock.DistributedLock;
 import io.nemcon.client.lock.LockLostException;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.harness.TransactionCalls;
 import jakarta.transaction.NotSupportedException;
 import jakarta.transaction.SystemException;
@@ -134,7 +134,7 @@ final class OrderedTransactions {
         Parent.say("began " + id + " " + gtrid + " " + kind);
         boolean worked = worked(transaction, what, kind, gtrid, account);
         boolean commits = worked && kind.isToCommit();
-        ToldOutcome told =
+        ObservedOutcome told =
                 (commits ? TransactionCalls.commit(transaction) : TransactionCalls.rollback(transaction)).told();
         Parent.say("told " + id + " " + gtrid + " " + told);
         Unanswered.told();

@@ -149,13 +149,16 @@ public final class FaultProxy implements AutoCloseable {
 
         private CallerName() {}
 
-        /** Returns the name without additions: tm-1 for {@code node tm-1}, and app-1 for every life {@code app-1.3}. */
+        /**
+         * Returns the name without additions: tm-1 for {@code node tm-1}, and app-1 for every incarnation {@code
+         * app-1.3}.
+         */
         static String of(byte[] firstFrame) throws IOException {
             int start = FramePieces.PREAMBLE_BYTES + FramePieces.HEADER_BYTES;
             String name = hello(Arrays.copyOfRange(firstFrame, start, firstFrame.length));
             String bare = name.startsWith(NODE) ? name.substring(NODE.length()) : name;
-            int life = bare.indexOf('.');
-            return life < 0 ? bare : bare.substring(0, life);
+            int incarnation = bare.indexOf('.');
+            return incarnation < 0 ? bare : bare.substring(0, incarnation);
         }
 
         private static String hello(byte[] body) throws IOException {

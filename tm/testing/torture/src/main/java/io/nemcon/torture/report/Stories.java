@@ -1,7 +1,7 @@
 package io.nemcon.torture.report;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.torture.check.Found;
 import io.nemcon.torture.history.History;
 import io.nemcon.torture.history.ListOp;
@@ -76,13 +76,13 @@ public final class Stories {
     }
 
     private void tell(Recorded one, List<String> lines) {
-        lines.add(at(one.endBeganMs()) + one.life() + " asked for its end; it "
+        lines.add(at(one.endBeganMs()) + one.incarnation() + " asked for its end; it "
                 + (one.invocation().transfer() ? "moved money" : "worked on lists"));
         if (one.toldMs() == 0) {
-            lines.add("              " + one.life() + " wrote down no answer: it died, or was stopped for good");
+            lines.add("              " + one.incarnation() + " wrote down no answer: it died, or was stopped for good");
         } else {
-            lines.add(at(one.toldMs()) + one.life() + " was told " + one.told()
-                    + (one.words().isEmpty() ? "" : ", in these words: " + one.words()));
+            lines.add(at(one.toldMs()) + one.incarnation() + " was told " + one.told()
+                    + (one.message().isEmpty() ? "" : ", in these words: " + one.message()));
         }
         lines.add("  there now:");
         effects(one).forEach(effect -> lines.add("    " + effect));
@@ -116,7 +116,7 @@ public final class Stories {
 
     private void faults(Recorded one, List<String> lines) {
         long fromMs = one.endBeganMs() - BEFORE_MS;
-        long toMs = one.toldMs() == 0 || one.told() == ToldOutcome.UNKNOWN
+        long toMs = one.toldMs() == 0 || one.told() == ObservedOutcome.UNKNOWN
                 ? Math.max(one.endBeganMs(), one.toldMs()) + AFTER_DEATH_MS
                 : one.toldMs() + AFTER_MS;
         List<Strike> meanwhile =

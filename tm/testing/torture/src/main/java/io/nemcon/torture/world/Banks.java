@@ -113,17 +113,19 @@ public final class Banks {
         return poolerOf(server).map(PgBouncer::port).orElse(server.port());
     }
 
-    BankLogin login(BankServer server, String life, int proxyPort) {
-        return poolerOf(server).map(one -> one.login(life, proxyPort)).orElse(server.login(life, proxyPort));
+    BankLogin login(BankServer server, String incarnation, int proxyPort) {
+        return poolerOf(server)
+                .map(one -> one.login(incarnation, proxyPort))
+                .orElse(server.login(incarnation, proxyPort));
     }
 
     /**
-     * Whether a killed life of an app has left no connection, and then no prepared branch. A pooler's connections keep
-     * the name of their last client, so they do not count.
+     * Whether a killed incarnation of an app has left no connection, and then no prepared branch. A pooler's
+     * connections keep the name of their last client, so they do not count.
      */
-    boolean nothingLeftOf(String life, Set<String> sessionPrefixes) throws SQLException {
+    boolean nothingLeftOf(String incarnation, Set<String> sessionPrefixes) throws SQLException {
         for (BankServer server : servers) {
-            if (poolerOf(server).isEmpty() && server.connectionsOf(life) > 0) {
+            if (poolerOf(server).isEmpty() && server.connectionsOf(incarnation) > 0) {
                 return false;
             }
         }

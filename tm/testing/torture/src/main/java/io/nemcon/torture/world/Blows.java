@@ -117,7 +117,7 @@ final class Blows {
         long aheadMs = fault.kind() == PlannedFaultKind.CLOCK_AHEAD ? jumpMs : -jumpMs;
         ChildProcess process = victim.process(); // a new one has the true time anyway
         return new Blow(
-                victim.life(),
+                victim.incarnation(),
                 () -> process.tell(JumpingHost.command(aheadMs)),
                 () -> process.tell(JumpingHost.command(0)));
     }

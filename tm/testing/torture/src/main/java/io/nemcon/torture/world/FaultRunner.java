@@ -148,22 +148,24 @@ public final class FaultRunner implements AutoCloseable {
         log.printf("%7.3f s: %s%n", (System.currentTimeMillis() - beganMs) / 1e3, line);
     }
 
-    /** Returns a task for the time after the app is killed: it waits until nothing of the current life is left. */
+    /**
+     * Returns a task for the time after the app is killed: it waits until nothing of the current incarnation is left.
+     */
     private Runnable watch(AppSeat app) {
-        String life = app.life();
+        String incarnation = app.incarnation();
         Path history = app.history();
         long nowNs = System.nanoTime();
-        return () -> awaitNothingLeft(life, history, nowNs);
+        return () -> awaitNothingLeft(incarnation, history, nowNs);
     }
 
-    private void awaitNothingLeft(String life, Path history, long sentNs) {
+    private void awaitNothingLeft(String incarnation, Path history, long sentNs) {
         try {
             Set<String> prefixes = History.read(List.of(history)).sessionPrefixes();
             while (System.nanoTime() - sentNs < RESOLVE_TIMEOUT.toNanos()) {
-                if (isNothingLeft(life, prefixes)) {
+                if (isNothingLeft(incarnation, prefixes)) {
                     long tookMs = (System.nanoTime() - sentNs) / 1_000_000;
                     resolveMs.add(tookMs);
-                    write("nothing left of " + life + " after " + tookMs + " ms");
+                    write("nothing left of " + incarnation + " after " + tookMs + " ms");
                     return;
                 }
                 Thread.sleep(RESOLVE_POLL.toMillis());
@@ -171,13 +173,13 @@ public final class FaultRunner implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {
-            LOG.error("the history of {} cannot be read", life, e);
+            LOG.error("the history of {} cannot be read", incarnation, e);
         }
     }
 
-    private boolean isNothingLeft(String life, Set<String> prefixes) {
+    private boolean isNothingLeft(String incarnation, Set<String> prefixes) {
         try {
-            return world.banks().nothingLeftOf(life, prefixes);
+            return world.banks().nothingLeftOf(incarnation, prefixes);
         } catch (SQLException e) {
             return false; // a database is away just now
         }

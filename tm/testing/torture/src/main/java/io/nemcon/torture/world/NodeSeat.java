@@ -27,7 +27,7 @@ final class NodeSeat extends ProcessSeat {
     }
 
     /**
-     * Starts the first life.
+     * Starts the first incarnation.
      *
      * @param endpoint address on which it listens
      * @param proxy address of its own proxy

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 final class Operator implements AutoCloseable {
 
     private static final String NAME = "operator";
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Duration LOOK_FOR = Duration.ofSeconds(1);
     private static final Duration LOOK_EVERY = Duration.ofMillis(10);
     private static final int LOCKS_MAX = 100;
@@ -52,7 +52,7 @@ final class Operator implements AutoCloseable {
         this.runs = runs;
         group = HostedClient.connect(
                 Host.real(),
-                NemconConfig.group(endpoints).name(NAME).requestTimeout(PATIENCE),
+                NemconConfig.group(endpoints).name(NAME).requestTimeout(TIMEOUT),
                 new WireLines(NAME, WireSecurity.none(), WireLimits.defaults()));
     }
 

@@ -12,7 +12,7 @@ abstract sealed class ProcessSeat implements Seat permits NodeSeat, AppSeat {
     private final String name;
     private ChildProcess process;
 
-    /** Describes how an earlier life ended, if nobody had ended it; empty otherwise. */
+    /** Describes how an earlier incarnation ended, if nobody had ended it; empty otherwise. */
     private String endedBefore = "";
 
     ProcessSeat(String name, ChildProcess first) {
@@ -25,7 +25,7 @@ abstract sealed class ProcessSeat implements Seat permits NodeSeat, AppSeat {
         return JvmLaunch.SMALL.with("-Dnemcon.log.level=INFO").with(more);
     }
 
-    /** Starts the next life. */
+    /** Starts the next incarnation. */
     abstract ChildProcess start() throws IOException;
 
     @Override

@@ -7,8 +7,8 @@ interface Seat extends AutoCloseable {
 
     String name();
 
-    /** Returns its name, with the number of the current life if there is one. */
-    default String life() {
+    /** Returns its name, with the number of the current incarnation if there is one. */
+    default String incarnation() {
         return name();
     }
 

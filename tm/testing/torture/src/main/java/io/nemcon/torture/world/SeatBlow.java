@@ -37,7 +37,7 @@ final class SeatBlow {
 
     /** @param note follows the names, for people */
     static Blow on(List<? extends Seat> seats, FaultAction deed, String note) {
-        String victim = seats.stream().map(Seat::life).collect(Collectors.joining("+")) + note;
+        String victim = seats.stream().map(Seat::incarnation).collect(Collectors.joining("+")) + note;
         SeatBlow blow = new SeatBlow(victim, seats, deed);
         return new Blow(victim, blow::begin, blow::end);
     }

@@ -1,6 +1,6 @@
 package io.nemcon.torture.world;
 
-import io.nemcon.harness.database.ServerLives;
+import io.nemcon.harness.database.RestartableServer;
 import io.nemcon.harness.process.Leash;
 import io.nemcon.harness.process.Signals;
 import java.io.IOException;
@@ -16,11 +16,11 @@ final class ServerSeat implements Seat {
     }
 
     private final String name;
-    private final ServerLives lives;
+    private final RestartableServer lives;
     private final Start start;
     private @Nullable Leash whilePaused;
 
-    ServerSeat(String name, ServerLives lives, Start start) {
+    ServerSeat(String name, RestartableServer lives, Start start) {
         this.name = name;
         this.lives = lives;
         this.start = start;

@@ -7,7 +7,7 @@ import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.group.Leaders;
 import io.nemcon.harness.group.WireEndpoints;
 import io.nemcon.node.NodeStatus;
-import io.nemcon.torture.app.LifeConfig;
+import io.nemcon.torture.app.IncarnationConfig;
 import io.nemcon.torture.app.Lists;
 import io.nemcon.torture.check.Loss;
 import io.nemcon.torture.history.History;
@@ -44,7 +44,7 @@ public final class TortureWorld {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
     private static final long ELEMENTS_A_LIFE = 1_000_000;
-    private static final int LIVES_MAX = 10_000;
+    private static final int INCARNATIONS_MAX = 10_000;
 
     private final Teardown teardown;
     private final RunSetting setting;
@@ -101,10 +101,11 @@ public final class TortureWorld {
         operator = teardown.add(new Operator(endpoints(), this::runs));
     }
 
-    /** Whether this is the current life of an app, and alive. */
-    private boolean runs(String life) {
+    /** Whether this is the current incarnation of an app, and alive. */
+    private boolean runs(String incarnation) {
         return apps.values().stream()
-                .anyMatch(app -> app.life().equals(life) && app.process().isAlive());
+                .anyMatch(app ->
+                        app.incarnation().equals(incarnation) && app.process().isAlive());
     }
 
     private String endpoints() {
@@ -125,23 +126,23 @@ public final class TortureWorld {
             int number = names.indexOf(name) + 1;
             apps.put(
                     name,
-                    teardown.add(
-                            AppSeat.start(name, life -> config(name, number, life), folder, setting.jvmOptions())));
+                    teardown.add(AppSeat.start(
+                            name, incarnation -> config(name, number, incarnation), folder, setting.jvmOptions())));
         }
         await("all apps are ready", () -> apps.values().stream().allMatch(AppSeat::isUp));
     }
 
-    private LifeConfig config(String name, int number, int life) {
-        String lifeName = name + "." + life;
+    private IncarnationConfig config(String name, int number, int incarnation) {
+        String incarnationName = name + "." + incarnation;
         List<BankLogin> logins = banks.servers().stream()
-                .map(server ->
-                        banks.login(server, lifeName, proxy(way(name, server)).port()))
+                .map(server -> banks.login(
+                        server, incarnationName, proxy(way(name, server)).port()))
                 .toList();
         // Fencing relies on a store that loses nothing.
         boolean firstLoses = setting.round().setup() == Setup.ASYNC_STANDBY
                 && setting.subject().equals(logins.get(0).database());
-        return new LifeConfig(
-                lifeName,
+        return new IncarnationConfig(
+                incarnationName,
                 endpoints(),
                 logins.get(0),
                 logins.get(1),
@@ -152,8 +153,8 @@ public final class TortureWorld {
                 name.equals(cast.agent()) ? 0 : THREADS,
                 Banks.ACCOUNTS,
                 lists,
-                ((long) number * LIVES_MAX + life) * ELEMENTS_A_LIFE,
-                folder.resolve(lifeName + History.FILE_END));
+                ((long) number * INCARNATIONS_MAX + incarnation) * ELEMENTS_A_LIFE,
+                folder.resolve(incarnationName + History.FILE_END));
     }
 
     private static String way(String caller, BankServer server) {

@@ -10,7 +10,7 @@ import java.time.Duration;
 record LockShown(String endpoints) {
 
     private static final int NO_LEADER = 3;
-    private static final Duration PATIENCE = Duration.ofSeconds(Puppet.PATIENCE_S);
+    private static final Duration TIMEOUT = Duration.ofSeconds(Puppet.TIMEOUT_S);
 
     /** All locks whose names begin so, in JSON; empty if no leader answers. */
     String json(String prefix) {
@@ -20,8 +20,8 @@ record LockShown(String endpoints) {
         return exit == 0 ? shell.out() : "";
     }
 
-    void awaitShown(String lock, String words) {
-        await().atMost(PATIENCE).until(() -> json(lock), shown -> shown.contains(words));
+    void awaitShown(String lock, String message) {
+        await().atMost(TIMEOUT).until(() -> json(lock), shown -> shown.contains(message));
     }
 
     void awaitWaiters(String lock, int count) {
@@ -30,7 +30,7 @@ record LockShown(String endpoints) {
 
     /** Nobody holds it or waits for it. */
     void awaitUnused(String lock) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> json(lock), shown -> !shown.isEmpty() && !shown.contains("\"lock\":\"" + lock));
     }
 }

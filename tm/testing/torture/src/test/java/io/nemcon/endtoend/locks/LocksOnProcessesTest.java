@@ -42,7 +42,7 @@ class LocksOnProcessesTest {
 
     private static final String DONE = "done";
     private static final int MINUTE_MS = 60_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(Puppet.PATIENCE_S);
+    private static final Duration TIMEOUT = Duration.ofSeconds(Puppet.TIMEOUT_S);
 
     @AutoClose
     private static final Teardown TEARDOWN = new Teardown();
@@ -168,12 +168,12 @@ class LocksOnProcessesTest {
     private static GroupChannel channel() {
         return HostedClient.connect(
                 Host.real(),
-                NemconConfig.group(group.endpoints()).requestTimeout(PATIENCE),
+                NemconConfig.group(group.endpoints()).requestTimeout(TIMEOUT),
                 new WireLines("test", WireSecurity.none(), WireLimits.defaults()));
     }
 
     private static <T> T get(CompletableFuture<T> answer) throws Exception {
-        return answer.get(2 * PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        return answer.get(2 * TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     private static Claimant holder(GroupChannel group, String lock) throws Exception {

@@ -43,10 +43,10 @@ class ManyFallSilentTest extends EndToEnd {
 
         String[] locks =
                 IntStream.rangeClosed(1, CROWD).mapToObj(ManySessions::lock).toArray(String[]::new);
-        assertThat(left.locks().all(locks).tryLock(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        assertThat(left.locks().all(locks).tryLock(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                 .as("all that the dead held")
                 .isTrue();
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             List<RegisteredInstance> there = left.registry().instances(ManySessions.SERVICE);
             assertThat(there).hasSize(14); // 30 percent of 20 may go within a minute
             assertThat(there).filteredOn(RegisteredInstance::suspect).hasSize(4).allSatisfy(one -> assertThat(

@@ -86,7 +86,7 @@ class NextHolderReadsTest extends EndToEnd {
             lastToSecond.become(LinkState.CUT);
             agentToSecond.become(LinkState.CUT);
             last.resume();
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> banks.get(0).prepared().isEmpty()
                             && (read.isDone() || locks.json(ACCOUNT).contains("COMMITTING")));
             assertThat(banks.get(1).prepared()).as("late").hasSize(1);
@@ -110,7 +110,7 @@ class NextHolderReadsTest extends EndToEnd {
         assertThat(scene.next.does("commit")).isEqualTo("done");
 
         // its pool may have connections that died with the link
-        await().atMost(PATIENCE).until(() -> scene.last.does("read"), "9,9"::equals);
+        await().atMost(TIMEOUT).until(() -> scene.last.does("read"), "9,9"::equals);
         CompletableFuture<String> killed = scene.readByNext(8, "CRASH");
         assertThat(killed)
                 .as("while the agent can't finish what a dead process left")

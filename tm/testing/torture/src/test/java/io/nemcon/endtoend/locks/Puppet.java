@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A {@link LockingApp} and its strings. */
 public final class Puppet implements AutoCloseable {
 
-    static final long PATIENCE_S = 120;
+    static final long TIMEOUT_S = 120;
 
     private final ChildProcess process;
     private final AtomicInteger questions = new AtomicInteger();
@@ -78,7 +78,7 @@ public final class Puppet implements AutoCloseable {
 
     public String get(CompletableFuture<String> answer) throws Exception {
         try {
-            return answer.get(PATIENCE_S, TimeUnit.SECONDS);
+            return answer.get(TIMEOUT_S, TimeUnit.SECONDS);
         } catch (java.util.concurrent.TimeoutException late) {
             throw new AssertionError("no answer; " + process.obituary(), late);
         }

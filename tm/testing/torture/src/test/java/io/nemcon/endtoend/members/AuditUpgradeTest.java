@@ -1,6 +1,6 @@
 package io.nemcon.endtoend.members;
 
-import static io.nemcon.endtoend.members.OwnNodes.PATIENCE;
+import static io.nemcon.endtoend.members.OwnNodes.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -44,7 +44,7 @@ class AuditUpgradeTest {
                 shop.commit();
                 group.start(node);
             }
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(shell.expect(0, "audit", "list"))
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(shell.expect(0, "audit", "list"))
                     .doesNotContain("nothing is kept"));
 
             shell.expect(1, "incident", "close", "7", "--who", "ann", "--reason", "after");

@@ -46,7 +46,7 @@ class AwayNodeLogTest extends EndToEnd {
             }
         });
         try (var client = OwnNodes.connect(
-                PATIENCE, others.stream().map(TmNodeProcess::endpoint).toList())) {
+                TIMEOUT, others.stream().map(TmNodeProcess::endpoint).toList())) {
             CommittingClient shop = new CommittingClient(client);
             shop.commit();
             Map<TmNodeProcess, Integer> before = new HashMap<>();

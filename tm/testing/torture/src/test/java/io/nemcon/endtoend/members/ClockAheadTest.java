@@ -51,7 +51,7 @@ class ClockAheadTest {
                     group.start(follower, machine);
                     group.awaitRole(follower, Role.FOLLOWER);
                     long before = index(client);
-                    await().atMost(OwnNodes.PATIENCE).until(() -> index(client) >= before + ENTRIES);
+                    await().atMost(OwnNodes.TIMEOUT).until(() -> index(client) >= before + ENTRIES);
                 }
             }
 

@@ -1,7 +1,7 @@
 package io.nemcon.endtoend.members;
 
 import static io.nemcon.endtoend.members.CommittingClient.get;
-import static io.nemcon.endtoend.members.OwnNodes.PATIENCE;
+import static io.nemcon.endtoend.members.OwnNodes.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -120,7 +120,7 @@ class MembersEndToEndTest {
             group.wipe(wiped);
             group.start(wiped);
 
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(TIMEOUT).untilAsserted(() -> {
                 assertThat(refused(leader, "member", "remove", others.get(1)))
                         .contains("2 voters, of which 1 answer")
                         .contains("remove, " + wiped);

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** TM nodes in this process, each as its configuration says, and clients that know some of them. */
 final class OwnNodes implements AutoCloseable {
 
-    static final Duration PATIENCE = Duration.ofSeconds(90);
+    static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final Path folder;
     private final List<String> nodes = new ArrayList<>();
@@ -111,7 +111,7 @@ final class OwnNodes implements AutoCloseable {
     }
 
     String awaitLeader() {
-        await().atMost(PATIENCE).until(() -> servers.keySet().stream().anyMatch(node -> role(node) == Role.LEADER));
+        await().atMost(TIMEOUT).until(() -> servers.keySet().stream().anyMatch(node -> role(node) == Role.LEADER));
         return servers.keySet().stream()
                 .filter(node -> role(node) == Role.LEADER)
                 .findFirst()
@@ -119,13 +119,13 @@ final class OwnNodes implements AutoCloseable {
     }
 
     void awaitRole(String node, Role role) {
-        await().atMost(PATIENCE).until(() -> role(node) == role);
+        await().atMost(TIMEOUT).until(() -> role(node) == role);
     }
 
     /** A client that was told of these nodes alone. */
     RemoteGroup client(String... known) {
         RemoteGroup client =
-                connect(PATIENCE, Stream.of(known).map(WireEndpoint::parse).toList());
+                connect(TIMEOUT, Stream.of(known).map(WireEndpoint::parse).toList());
         clients.add(client);
         return client;
     }
@@ -136,11 +136,11 @@ final class OwnNodes implements AutoCloseable {
     }
 
     /** Returns a client that was told of these nodes, and reads from some of them if that is possible. */
-    static RemoteGroup connect(Duration patience, List<WireEndpoint> known, WireEndpoint... readFrom) {
+    static RemoteGroup connect(Duration timeout, List<WireEndpoint> known, WireEndpoint... readFrom) {
         Duration attempt = Duration.ofSeconds(5);
         return new RemoteGroup(
                 Host.real(),
-                new RemoteGroupConfig("test", known, patience, attempt, attempt, List.of(readFrom)),
+                new RemoteGroupConfig("test", known, timeout, attempt, attempt, List.of(readFrom)),
                 new WireLines("test", WireSecurity.none(), WireLimits.defaults()));
     }
 

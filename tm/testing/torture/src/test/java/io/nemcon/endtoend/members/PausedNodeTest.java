@@ -52,11 +52,11 @@ class PausedNodeTest extends EndToEnd {
     private RemoteGroup client(WireEndpoint... readFrom) {
         List<WireEndpoint> all =
                 group.nodes().stream().map(TmNodeProcess::endpoint).toList();
-        return teardown.add(OwnNodes.connect(OwnNodes.PATIENCE, all, readFrom));
+        return teardown.add(OwnNodes.connect(OwnNodes.TIMEOUT, all, readFrom));
     }
 
-    private RemoteGroup clientOf(TmNodeProcess node, Duration patience) {
-        return teardown.add(OwnNodes.connect(patience, List.of(node.endpoint())));
+    private RemoteGroup clientOf(TmNodeProcess node, Duration timeout) {
+        return teardown.add(OwnNodes.connect(timeout, List.of(node.endpoint())));
     }
 
     private static void send(Signals signal, TmNodeProcess node) throws IOException {
@@ -93,7 +93,7 @@ class PausedNodeTest extends EndToEnd {
             }
         }
         ReadAnswer later =
-                get(clientOf(old, OwnNodes.PATIENCE).read(question, ReadLevel.linearizable())); // it follows again
+                get(clientOf(old, OwnNodes.TIMEOUT).read(question, ReadLevel.linearizable())); // it follows again
         assertThat(CommittingClient.outcomes(later.answer())).containsExactly(Outcome.COMMITTED);
     }
 

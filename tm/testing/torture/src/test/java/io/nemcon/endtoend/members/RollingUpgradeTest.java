@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class RollingUpgradeTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @TempDir
     Path folder;
@@ -50,7 +50,7 @@ class RollingUpgradeTest {
             start(founder, ReleasedNode.WITHOUT_LOCKS);
         }
         shell = new NemconShell("--nodes", WireEndpoints.join(founders()), "--timeout", "60000");
-        client = OwnNodes.connect(PATIENCE, founders());
+        client = OwnNodes.connect(TIMEOUT, founders());
     }
 
     @AfterEach
@@ -90,15 +90,15 @@ class RollingUpgradeTest {
         start(node, release);
     }
 
-    private void awaitSaid(String words, String... command) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+    private void awaitSaid(String message, String... command) {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             shell.run(command);
-            assertThat(shell.said()).contains(words);
+            assertThat(shell.said()).contains(message);
         });
     }
 
     private void awaitUpgraded(WireEndpoint node) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             shell.run("member", "list");
             assertThat(shell.said().lines())
                     .as(shell.said())
@@ -117,7 +117,7 @@ class RollingUpgradeTest {
                 replace(node, ReleasedNode.WITH_LOCKS);
                 awaitUpgraded(node);
             }
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(shop.lock())
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(shop.lock())
                     .contains("node " + observer() + " knows only 1: upgrade it"));
             awaitSaid("Version of the ledger in force: 1", "member", "list");
             awaitSaid("1, knows 2", "status");
@@ -136,7 +136,7 @@ class RollingUpgradeTest {
     private void refusesToGoBack(WireEndpoint node) throws Exception {
         replace(node, ReleasedNode.WITHOUT_LOCKS);
         ChildProcess old = processes.get(node);
-        assertThat(old.awaitEnd(PATIENCE)).as(old.obituary()).isTrue();
+        assertThat(old.awaitEnd(TIMEOUT)).as(old.obituary()).isTrue();
         assertThat(old.tail())
                 .contains("the group's ledger has version 2, and this node knows only 1: start it with the software");
     }

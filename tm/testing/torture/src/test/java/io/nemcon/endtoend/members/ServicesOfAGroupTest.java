@@ -47,11 +47,11 @@ class ServicesOfAGroupTest {
     private Nemcon client(String name) {
         return Nemcon.open(NemconConfig.group(String.join(",", group.founders()))
                 .name(name)
-                .requestTimeout(OwnNodes.PATIENCE));
+                .requestTimeout(OwnNodes.TIMEOUT));
     }
 
     private static ConditionFactory eventually() {
-        return await().atMost(OwnNodes.PATIENCE);
+        return await().atMost(OwnNodes.TIMEOUT);
     }
 
     /** Every change that was told, and the state again if anything may have been missed. */

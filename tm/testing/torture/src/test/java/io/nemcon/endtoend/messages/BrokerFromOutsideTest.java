@@ -87,14 +87,14 @@ class BrokerFromOutsideTest extends EndToEnd {
                 new BesideConfig("app", group.endpoints(), DecidedBy.AUTO, Beside.messages, own, own, broker.url(), 0);
         TalkingProcess app = teardown.add(new TalkingProcess(ChildProcess.start(
                 "app", folder, JvmLaunch.SMALL.with(CrashPoints.jvmOption(folder)), BesideApp.class, config)));
-        app.hear(Parent.READY, PATIENCE);
+        app.hear(Parent.READY, TIMEOUT);
         app.tell(Parent.ARM + " " + CrashPoint.CLIENT_ONE_PHASE_COMMITTED + " " + Action.CRASH);
-        app.hear(Parent.ARMED, PATIENCE);
+        app.hear(Parent.ARMED, TIMEOUT);
 
         app.tell(BesideApp.ORDER + " 1");
 
-        assertThat(app.process().awaitEnd(PATIENCE)).isTrue();
-        await().atMost(PATIENCE).until(() -> List.of("1").equals(broker.messages()));
+        assertThat(app.process().awaitEnd(TIMEOUT)).isTrue();
+        await().atMost(TIMEOUT).until(() -> List.of("1").equals(broker.messages()));
         assertThat(broker.prepared()).isZero();
     }
 }

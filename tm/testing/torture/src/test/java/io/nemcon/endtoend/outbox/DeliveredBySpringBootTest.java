@@ -25,7 +25,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Tag("long")
 class DeliveredBySpringBootTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int MESSAGES = 10;
 
     @TempDir
@@ -39,11 +39,11 @@ class DeliveredBySpringBootTest {
         try (KafkaBroker broker = KafkaBroker.start(folder);
                 ConfigurableApplicationContext application = start(broker)) {
             send(application, 0);
-            await().atMost(PATIENCE).until(() -> waiting(application) == 0);
+            await().atMost(TIMEOUT).until(() -> waiting(application) == 0);
 
             broker.killAndRestart();
             IntStream.range(1, MESSAGES).forEach(number -> send(application, number));
-            await().atMost(PATIENCE).until(() -> waiting(application) == 0);
+            await().atMost(TIMEOUT).until(() -> waiting(application) == 0);
 
             List<String> arrived = broker.received("orders").stream()
                     .map(one -> one.key() + " " + one.value())

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class DeliveredToKafkaTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Teardown TEARDOWN = new Teardown();
 
     @TempDir
@@ -82,7 +82,7 @@ class DeliveredToKafkaTest {
         }
 
         String of = "{resource=\"" + login.database() + "\"} ";
-        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> assertThat(ask("/metrics"))
+        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> assertThat(ask("/metrics"))
                 .contains(
                         "nemcon_outbox_delivered_total" + of + "1",
                         "nemcon_outbox_active" + of + "1",

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class KilledReceiverTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int KILLS = 4;
     private static final int BETWEEN_KILLS = 50;
 
@@ -55,7 +55,7 @@ class KilledReceiverTest {
     private ServerDatabases databases;
     private TmGroup group;
     private KafkaBroker broker;
-    private int lives;
+    private int incarnations;
 
     @Test
     void everyCommittedMessageArrivesInOrderAndRepeatsHaveTheIdOfTheFirst() throws Exception {
@@ -72,7 +72,7 @@ class KilledReceiverTest {
         List<ChildProcess> apps = new ArrayList<>(List.of(startApp(true), startApp(true)));
         for (int i = 0; i < KILLS; i++) {
             long before = committed();
-            await().atMost(PATIENCE).until(() -> committed() > before + BETWEEN_KILLS);
+            await().atMost(TIMEOUT).until(() -> committed() > before + BETWEEN_KILLS);
             if (i % 2 == 1) {
                 broker.killAndRestart();
             } else {
@@ -82,7 +82,7 @@ class KilledReceiverTest {
         }
         apps.forEach(ChildProcess::kill);
         startApp(false);
-        await().atMost(PATIENCE).until(() -> databases.prepared() == 0 && waiting() == 0);
+        await().atMost(TIMEOUT).until(() -> databases.prepared() == 0 && waiting() == 0);
 
         Map<String, List<String>> sent = sent();
         Set<String> ids = new HashSet<>();
@@ -119,13 +119,13 @@ class KilledReceiverTest {
             nemcon.outbox(orders).send("orders", "customer-7", "{\"item\":42}");
             tx.commit(); // the row and the message, or none
 
-            await().atMost(PATIENCE).until(() -> delivery.health().delivered() == 1);
+            await().atMost(TIMEOUT).until(() -> delivery.health().delivered() == 1);
             delivery.close();
         }
     }
 
     private ChildProcess startApp(boolean sends) throws Exception {
-        String name = "app-" + ++lives;
+        String name = "app-" + ++incarnations;
         SendingApp.Config config = new SendingApp.Config(
                 name,
                 group.endpoints(),

@@ -149,16 +149,15 @@ final class Application implements AutoCloseable {
 
     private void arm(CrashPoint point, Action action) throws Exception {
         process.tell(Parent.ARM + " " + point + " " + action);
-        process.hear(Parent.ARMED, Run.PATIENCE);
+        process.hear(Parent.ARMED, Run.TIMEOUT);
     }
 
     void awaitDeath() throws InterruptedException {
-        assertThat(process.process().awaitEnd(Run.PATIENCE)).isTrue();
+        assertThat(process.process().awaitEnd(Run.TIMEOUT)).isTrue();
     }
 
     CrashPoint awaitStop() throws Exception {
-        return CrashPoint.valueOf(
-                process.hear(Parent.PASSED + " ", Run.PATIENCE).split(" ", -1)[0]);
+        return CrashPoint.valueOf(process.hear(Parent.PASSED + " ", Run.TIMEOUT).split(" ", -1)[0]);
     }
 
     /** Releases the stopped thread without waiting for it. */
@@ -192,7 +191,7 @@ final class Application implements AutoCloseable {
     }
 
     private String nextLine() throws Exception {
-        return process.hear("", Run.PATIENCE);
+        return process.hear("", Run.TIMEOUT);
     }
 
     @Override

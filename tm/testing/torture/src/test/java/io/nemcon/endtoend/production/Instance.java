@@ -46,8 +46,8 @@ public final class Instance implements AutoCloseable {
                 .name(name)
                 .decidedBy(decidedBy)
                 .sessionTtl(sessionTtl)
-                .requestTimeout(Run.PATIENCE)
-                .transactionTimeout(Run.PATIENCE.multipliedBy(2)));
+                .requestTimeout(Run.TIMEOUT)
+                .transactionTimeout(Run.TIMEOUT.multipliedBy(2)));
     }
 
     /** Answers each line of standard input with one line. Arguments: name, node, who decides, time to live. */

@@ -204,7 +204,7 @@ class PromisesTest extends Comparison {
             app.begin().lock(LOCK).insert(1, orders, stock).commitUntilVoted();
             app.signal(Signals.STOP);
             DistributedLock lock = run.survivor().nemcon().locks().lock(LOCK);
-            assertThat(lock.tryLock(Run.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(lock.tryLock(Run.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
             app.signal(Signals.CONT);
             app.finishCommit();
 
@@ -228,7 +228,7 @@ class PromisesTest extends Comparison {
             app.finishCommit();
             app.kill();
 
-            assertThat(lock.tryLock(Run.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(lock.tryLock(Run.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
             run.expect(Observation.of("orders[1] stock[1]", COMMITTED).withTold(COMMITTED));
         });
     }
@@ -251,7 +251,7 @@ class PromisesTest extends Comparison {
             app.kill();
 
             DistributedLock lock = run.survivor().nemcon().locks().lock(LOCK);
-            assertThat(lock.tryLock(Run.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(lock.tryLock(Run.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
             run.expect(Observation.of("orders[1] stock[1] tenant:down", ABORTED));
         });
     }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Run implements AutoCloseable {
 
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** For processes that the scenario pauses. The session of a killed one ends when its connection is lost. */
     static final Duration SHORT_TTL = Duration.ofSeconds(3);
@@ -171,7 +171,7 @@ final class Run implements AutoCloseable {
 
     /** Begins to wait for a condition. Failures count as "not yet", because a server may be starting. */
     static ConditionFactory eventually() {
-        return await().atMost(PATIENCE)
+        return await().atMost(TIMEOUT)
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(200))
                 .dontCatchUncaughtExceptions()

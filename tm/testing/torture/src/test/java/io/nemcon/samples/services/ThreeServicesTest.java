@@ -66,25 +66,25 @@ class ThreeServicesTest extends EndToEnd {
 
     private static void stopAt(RunningService service, String point) throws InterruptedException {
         service.tell(Parent.ARM + " " + point + " " + Action.PAUSE);
-        assertThat(service.hear(PATIENCE)).isEqualTo(Parent.ARMED);
+        assertThat(service.hear(TIMEOUT)).isEqualTo(Parent.ARMED);
     }
 
     /** Whether a thread of it stands still at the point it was told; waits for that. */
     private static boolean stands(RunningService service) throws InterruptedException {
-        String line = service.hear(PATIENCE);
+        String line = service.hear(TIMEOUT);
         return line != null && line.startsWith(Parent.PASSED);
     }
 
     /** The status that the caller is told; 0 if the service died under the call. */
     private CompletableFuture<Integer> order(int id) {
         HttpRequest request =
-                HttpRequest.newBuilder(shop.order(id, 1)).timeout(PATIENCE).build();
+                HttpRequest.newBuilder(shop.order(id, 1)).timeout(TIMEOUT).build();
         return http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
                 .handle((answer, failure) -> answer == null ? 0 : answer.statusCode());
     }
 
     private void awaitNothingPrepared() {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(shop.prepared()).as("branches prepared").isZero());
     }

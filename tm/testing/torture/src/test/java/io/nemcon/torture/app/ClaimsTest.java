@@ -14,7 +14,7 @@ import io.nemcon.core.protocol.Result;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Records of claims on locks, whose news arrive in any order. */
+/** Records of claims on locks, whose notifications arrive in any order. */
 class ClaimsTest {
 
     private static final SessionId SESSION = new SessionId(7);

@@ -3,7 +3,7 @@ package io.nemcon.torture.beside;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.DecidedBy;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.torture.point.CrashPoint;
 import java.util.EnumSet;
 import java.util.List;
@@ -39,14 +39,17 @@ class BesideCellsTest {
     void whatIsAsExpectedIsNoFault() {
         assertThat(BesideJudge.faultsOf(PREPARED, false, null)).isEmpty();
         assertThat(BesideJudge.faultsOf(DECIDED, true, null)).isEmpty();
-        assertThat(BesideJudge.faultsOf(PREPARED, true, ToldOutcome.COMMITTED)).isEmpty();
-        assertThat(BesideJudge.faultsOf(PREPARED, false, ToldOutcome.UNKNOWN)).isEmpty();
+        assertThat(BesideJudge.faultsOf(PREPARED, true, ObservedOutcome.COMMITTED))
+                .isEmpty();
+        assertThat(BesideJudge.faultsOf(PREPARED, false, ObservedOutcome.UNKNOWN))
+                .isEmpty();
     }
 
     @Test
     void whatWasToldAndIsNotSoIsAFaultAndSoIsALostDecision() {
-        assertThat(BesideJudge.faultsOf(PREPARED, false, ToldOutcome.COMMITTED)).hasSize(1);
-        assertThat(BesideJudge.faultsOf(PREPARED, true, ToldOutcome.ROLLED_BACK))
+        assertThat(BesideJudge.faultsOf(PREPARED, false, ObservedOutcome.COMMITTED))
+                .hasSize(1);
+        assertThat(BesideJudge.faultsOf(PREPARED, true, ObservedOutcome.ROLLED_BACK))
                 .hasSize(1);
         assertThat(BesideJudge.faultsOf(PREPARED, true, null)).hasSize(1);
         assertThat(BesideJudge.faultsOf(DECIDED, false, null)).hasSize(1);

@@ -1,8 +1,8 @@
 package io.nemcon.torture.check;
 
-import static io.nemcon.harness.ToldOutcome.COMMITTED;
-import static io.nemcon.harness.ToldOutcome.ROLLED_BACK;
-import static io.nemcon.harness.ToldOutcome.UNKNOWN;
+import static io.nemcon.harness.ObservedOutcome.COMMITTED;
+import static io.nemcon.harness.ObservedOutcome.ROLLED_BACK;
+import static io.nemcon.harness.ObservedOutcome.UNKNOWN;
 import static io.nemcon.torture.check.HistoryFixture.append;
 import static io.nemcon.torture.check.HistoryFixture.gtrid;
 import static io.nemcon.torture.check.HistoryFixture.read;

@@ -1,7 +1,7 @@
 package io.nemcon.torture.check;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.torture.history.History;
 import io.nemcon.torture.history.Invocation;
 import io.nemcon.torture.history.ListOp;
@@ -37,17 +37,17 @@ final class HistoryFixture {
         return ListOp.read(list, List.of(seen));
     }
 
-    private static Recorded recorded(Invocation invocation, ToldOutcome told) {
+    private static Recorded recorded(Invocation invocation, ObservedOutcome told) {
         return new Recorded(invocation, "app-1.1", told, 1, 2, "");
     }
 
-    HistoryFixture lists(int number, ToldOutcome told, ListOp... ops) {
+    HistoryFixture lists(int number, ObservedOutcome told, ListOp... ops) {
         transactions.add(recorded(Invocation.ofLists(gtrid(number), List.of(ops)), told));
         return this;
     }
 
     /** @param databases in which it has a row: 0, 1 */
-    HistoryFixture transfer(int number, ToldOutcome told, int... databases) {
+    HistoryFixture transfer(int number, ObservedOutcome told, int... databases) {
         transactions.add(recorded(Invocation.ofTransfer(gtrid(number)), told));
         return row(number, databases);
     }

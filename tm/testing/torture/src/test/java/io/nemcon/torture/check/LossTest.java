@@ -1,14 +1,14 @@
 package io.nemcon.torture.check;
 
-import static io.nemcon.harness.ToldOutcome.COMMITTED;
-import static io.nemcon.harness.ToldOutcome.ROLLED_BACK;
-import static io.nemcon.harness.ToldOutcome.UNKNOWN;
+import static io.nemcon.harness.ObservedOutcome.COMMITTED;
+import static io.nemcon.harness.ObservedOutcome.ROLLED_BACK;
+import static io.nemcon.harness.ObservedOutcome.UNKNOWN;
 import static io.nemcon.torture.check.HistoryFixture.append;
 import static io.nemcon.torture.check.HistoryFixture.gtrid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.torture.check.Anomaly.Kind;
 import io.nemcon.torture.history.History;
 import io.nemcon.torture.history.Invocation;
@@ -30,11 +30,11 @@ class LossTest {
     private static final Contents B_WITHOUT = new Contents("b", 0, Map.of(), Map.of());
     private static final Contents B_WITH = new Contents("b", 5, Map.of(TRANSFER, 5L), Map.of());
 
-    private static Recorded recorded(Invocation invocation, ToldOutcome told, long endBeganMs) {
+    private static Recorded recorded(Invocation invocation, ObservedOutcome told, long endBeganMs) {
         return new Recorded(invocation, "app-1.1", told, endBeganMs, endBeganMs + 1, "");
     }
 
-    private static List<Kind> kinds(Loss loss, ToldOutcome told, long endBeganMs, Contents a, Contents b) {
+    private static List<Kind> kinds(Loss loss, ObservedOutcome told, long endBeganMs, Contents a, Contents b) {
         History history = new History(List.of(recorded(Invocation.ofTransfer(TRANSFER), told, endBeganMs)));
         return loss.check(history, 0, List.of(a, b)).stream().map(Anomaly::kind).toList();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,14 +43,14 @@ class HistoryTest {
         try (HistoryFile out = HistoryFile.create(file())) {
             out.invoke(Invocation.ofTransfer(FIRST), 9);
             out.invoke(lists, 10);
-            out.told(SECOND, ToldOutcome.ROLLED_BACK, 11, "no: \u00e9 in\ntwo lines");
+            out.told(SECOND, ObservedOutcome.ROLLED_BACK, 11, "no: \u00e9 in\ntwo lines");
         }
 
         assertThat(History.read(List.of(file(), folder.resolve("of-one-that-never-began")))
                         .transactions())
                 .containsExactlyInAnyOrder(
-                        new Recorded(Invocation.ofTransfer(FIRST), "app-1.2", ToldOutcome.UNKNOWN, 9, 0, ""),
-                        new Recorded(lists, "app-1.2", ToldOutcome.ROLLED_BACK, 10, 11, "no:   in two lines"));
+                        new Recorded(Invocation.ofTransfer(FIRST), "app-1.2", ObservedOutcome.UNKNOWN, 9, 0, ""),
+                        new Recorded(lists, "app-1.2", ObservedOutcome.ROLLED_BACK, 10, 11, "no:   in two lines"));
     }
 
     @Test
@@ -81,7 +81,7 @@ class HistoryTest {
         }
         Files.writeString(file(), "ok " + FIRST + " 1", StandardOpenOption.APPEND);
 
-        assertThat(History.read(List.of(file())).count(ToldOutcome.UNKNOWN)).isOne();
+        assertThat(History.read(List.of(file())).count(ObservedOutcome.UNKNOWN)).isOne();
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
-import io.nemcon.harness.ToldOutcome;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.torture.point.Action;
 import io.nemcon.torture.point.CrashPoint;
 import io.nemcon.torture.point.WorkKind;
@@ -22,12 +22,12 @@ class JudgeTest {
     private static final Set<Gtrid> ABSENT = Set.of();
 
     private static List<String> faults(
-            CrashPoint point, Action action, @Nullable ToldOutcome told, Set<Gtrid> first, Set<Gtrid> second) {
+            CrashPoint point, Action action, @Nullable ObservedOutcome told, Set<Gtrid> first, Set<Gtrid> second) {
         return faults(new Cell(point, action, MatrixRole.APP), WorkKind.TRANSFER, told, first, second);
     }
 
     private static List<String> faults(
-            Cell cell, WorkKind kind, @Nullable ToldOutcome told, Set<Gtrid> first, Set<Gtrid> second) {
+            Cell cell, WorkKind kind, @Nullable ObservedOutcome told, Set<Gtrid> first, Set<Gtrid> second) {
         return Judge.faultsOf(new MatrixTransaction("app.1", GTRID, kind, told), Expectation.of(cell), first, second);
     }
 
@@ -37,9 +37,9 @@ class JudgeTest {
                 .isEmpty();
         assertThat(faults(CrashPoint.CLIENT_DECIDED, Action.CRASH, null, THERE, THERE))
                 .isEmpty();
-        assertThat(faults(CrashPoint.CLIENT_BEFORE_DECIDE, Action.PAUSE, ToldOutcome.ROLLED_BACK, ABSENT, ABSENT))
+        assertThat(faults(CrashPoint.CLIENT_BEFORE_DECIDE, Action.PAUSE, ObservedOutcome.ROLLED_BACK, ABSENT, ABSENT))
                 .isEmpty();
-        assertThat(faults(CrashPoint.CLIENT_BEFORE_DECIDE, Action.ERROR, ToldOutcome.COMMITTED, THERE, THERE))
+        assertThat(faults(CrashPoint.CLIENT_BEFORE_DECIDE, Action.ERROR, ObservedOutcome.COMMITTED, THERE, THERE))
                 .isEmpty();
     }
 
@@ -71,21 +71,21 @@ class JudgeTest {
     void whatAMateDidAloneIsAFaultAndSoIsItsDeathAfterItsVoteThatUndoesTheTransfer() {
         Cell voted = new Cell(CrashPoint.CLIENT_VOTED, Action.CRASH, MatrixRole.JOINED);
 
-        assertThat(faults(voted, WorkKind.JOINED, ToldOutcome.COMMITTED, THERE, THERE))
+        assertThat(faults(voted, WorkKind.JOINED, ObservedOutcome.COMMITTED, THERE, THERE))
                 .isEmpty();
         assertThat(faults(voted, WorkKind.JOINED, null, ABSENT, THERE))
                 .anyMatch(fault -> fault.contains("all of it or nothing"));
-        assertThat(faults(voted, WorkKind.JOINED, ToldOutcome.ROLLED_BACK, ABSENT, ABSENT))
+        assertThat(faults(voted, WorkKind.JOINED, ObservedOutcome.ROLLED_BACK, ABSENT, ABSENT))
                 .anyMatch(fault -> fault.contains("expected ALL"));
     }
 
     @Test
     void anAppThatIsToldWhatIsNotSoIsAFault() {
-        assertThat(faults(CrashPoint.CLIENT_BEFORE_HEARTBEAT, Action.ERROR, ToldOutcome.COMMITTED, ABSENT, ABSENT))
+        assertThat(faults(CrashPoint.CLIENT_BEFORE_HEARTBEAT, Action.ERROR, ObservedOutcome.COMMITTED, ABSENT, ABSENT))
                 .singleElement()
                 .asString()
                 .contains("what its app was told");
-        assertThat(faults(CrashPoint.CLIENT_BEFORE_HEARTBEAT, Action.ERROR, ToldOutcome.ROLLED_BACK, THERE, THERE))
+        assertThat(faults(CrashPoint.CLIENT_BEFORE_HEARTBEAT, Action.ERROR, ObservedOutcome.ROLLED_BACK, THERE, THERE))
                 .singleElement()
                 .asString()
                 .contains("what its app was told");
@@ -93,7 +93,7 @@ class JudgeTest {
 
     @Test
     void anAppThatIsToldNothingDefiniteIsAFault() {
-        assertThat(faults(CrashPoint.CLIENT_DECIDED, Action.PAUSE, ToldOutcome.UNKNOWN, THERE, THERE))
+        assertThat(faults(CrashPoint.CLIENT_DECIDED, Action.PAUSE, ObservedOutcome.UNKNOWN, THERE, THERE))
                 .singleElement()
                 .asString()
                 .contains("told one of [COMMITTED]");

@@ -102,16 +102,16 @@ public enum WovenBug {
             "the list of prepared branches comes back empty",
             new Place("io.nemcon.core.recovery.RecoveryProtocol", "preparedListed", 1, AgentPlants.OnListed.class));
 
-    private final String words;
+    private final String message;
     private final List<Place> places;
 
-    WovenBug(String words, Place... places) {
-        this.words = words;
+    WovenBug(String message, Place... places) {
+        this.message = message;
         this.places = List.of(places);
     }
 
-    public String words() {
-        return words;
+    public String message() {
+        return message;
     }
 
     /** Returns the JVM option with which a process that has this one's class path has the bug. */

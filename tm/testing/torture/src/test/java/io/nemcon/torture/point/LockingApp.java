@@ -138,14 +138,14 @@ public final class LockingApp {
      */
     private static int flicker(DistributedLock lock, int times) throws InterruptedException {
         int got = 0;
-        long patienceMs = 1;
+        long timeoutMs = 1;
         for (int i = 0; i < times; i++) {
-            if (lock.tryLock(patienceMs, TimeUnit.MILLISECONDS)) {
+            if (lock.tryLock(timeoutMs, TimeUnit.MILLISECONDS)) {
                 got++;
                 lock.unlock();
-                patienceMs = Math.max(1, patienceMs / 2);
+                timeoutMs = Math.max(1, timeoutMs / 2);
             } else {
-                patienceMs *= 2;
+                timeoutMs *= 2;
             }
         }
         return got;

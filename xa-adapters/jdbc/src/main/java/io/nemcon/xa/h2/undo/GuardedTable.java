@@ -39,7 +39,7 @@ final class GuardedTable {
     /** Foreign keys that refer to this table. */
     final List<ForeignKey> children;
 
-    /** Says in words why its changes can't be captured; empty if they can. */
+    /** Says why its changes can't be captured; empty if they can. */
     final String trouble;
 
     private final long catalog;

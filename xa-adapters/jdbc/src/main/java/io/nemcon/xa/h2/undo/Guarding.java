@@ -77,7 +77,7 @@ final class Guarding {
         if (mine != null) {
             key.guards.hold(value, mine, hold);
         }
-        await(key.guards, value, against, () -> "row " + key.words(value) + " of " + table.name());
+        await(key.guards, value, against, () -> "row " + key.message(value) + " of " + table.name());
     }
 
     /** Waits until no other branch holds the row with this primary key. Takes no guard. */
@@ -97,7 +97,7 @@ final class Guarding {
             }
             value[i] = ValueVarchar.get(row[i]).convertTo(type, session);
         }
-        await(key.guards, value, HeldKeys.ROW, () -> "row " + key.words(value) + " of " + table.name());
+        await(key.guards, value, HeldKeys.ROW, () -> "row " + key.message(value) + " of " + table.name());
     }
 
     private void refer(ForeignKey parent, Value @Nullable [] old, Value @Nullable [] now) throws SQLException {
@@ -117,7 +117,7 @@ final class Guarding {
 
     /** Describes what is held; called only if that is needed. */
     private interface What {
-        String words();
+        String message();
     }
 
     /**
@@ -133,14 +133,14 @@ final class Guarding {
         long timeout = session.getLockTimeout() * 1_000_000L;
         while (by != null) {
             if (by.state() == OpenBranch.State.UNDOING || System.nanoTime() - start >= timeout) {
-                throw UndoErrors.held(what.words(), by);
+                throw UndoErrors.held(what.message(), by);
             }
             session.checkCanceled();
             try {
                 by.awaitChange(LOOK_MS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw UndoErrors.held(what.words(), by);
+                throw UndoErrors.held(what.message(), by);
             }
             by = guards.against(value, how, mine);
         }

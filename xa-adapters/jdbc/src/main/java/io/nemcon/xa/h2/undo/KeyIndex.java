@@ -55,15 +55,15 @@ final class KeyIndex {
     }
 
     /** Formats a value for people, such as {@code ID=5}. */
-    String words(Value[] key) {
-        StringBuilder words = new StringBuilder();
+    String message(Value[] key) {
+        StringBuilder message = new StringBuilder();
         for (int i = 0; i < key.length; i++) {
-            words.append(i == 0 ? "" : ", ")
+            message.append(i == 0 ? "" : ", ")
                     .append(index.getColumns()[i].getName())
                     .append('=')
                     .append(shortened(String.valueOf(key[i].getString())));
         }
-        return words.toString();
+        return message.toString();
     }
 
     static String shortened(String text) {

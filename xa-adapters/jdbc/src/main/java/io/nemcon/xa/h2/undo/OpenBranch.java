@@ -142,7 +142,7 @@ final class OpenBranch {
     }
 
     /** Describes the branch, as the subject of a sentence. */
-    String words() {
+    String message() {
         BranchKey known = key;
         return known == null
                 ? "a transaction that is still at work"

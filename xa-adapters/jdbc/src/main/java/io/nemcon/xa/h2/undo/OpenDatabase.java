@@ -41,7 +41,7 @@ final class OpenDatabase {
 
     private volatile long catalogSeen = -1;
 
-    /** Whether undecided branches were read while a table was damaged. They are read again once that is mended. */
+    /** Whether undecided branches were read while a table was damaged. They are read again once that is fixed. */
     private volatile boolean isIncomplete;
 
     private final Map<Integer, Captured> sessions = new ConcurrentHashMap<>();
@@ -144,7 +144,7 @@ final class OpenDatabase {
             }
         }
         for (GuardedTable table : found.isEmpty() ? List.<GuardedTable>of() : tables(system)) {
-            if (table.trouble.isEmpty()) { // else no transaction begins or is undone here until that is mended
+            if (table.trouble.isEmpty()) { // else no transaction begins or is undone here until that is fixed
                 for (OpenBranch branch : found) {
                     holdAgain(connection, table, branch);
                 }

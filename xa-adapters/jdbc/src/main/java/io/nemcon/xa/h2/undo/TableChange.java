@@ -64,7 +64,7 @@ final class TableChange {
             Row row = table.find(session, key);
             row = row == null ? null : table.table.lockRow(session, row, timeoutMs);
             if (row == null) {
-                changed.add(changed(key, "it is gone, the branch had " + foundWords(key)));
+                changed.add(changed(key, "it is gone, the branch had " + foundText(key)));
             } else if (!RowVersions.isSame(row.getValueList(), expected)) {
                 changed.add(changed(key, difference(row.getValueList(), expected, found.get(key))));
             } else {
@@ -73,14 +73,14 @@ final class TableChange {
         });
         found.forEach((key, before) -> {
             if (!left.containsKey(key) && table.find(session, key) != null) {
-                changed.add(changed(key, "there is one again, the branch had removed it and " + foundWords(key)));
+                changed.add(changed(key, "there is one again, the branch had removed it and " + foundText(key)));
             }
         });
         return changed;
     }
 
     private Changed changed(Value[] key, String difference) {
-        return new Changed(table.name(), primary.words(key), difference);
+        return new Changed(table.name(), primary.message(key), difference);
     }
 
     /** Describes each column that the branch or somebody else has changed, so that a person can put it right. */
@@ -88,36 +88,36 @@ final class TableChange {
         List<String> words = new ArrayList<>();
         for (int i = 0; i < is.length; i++) {
             if (!RowVersions.isSame(is[i], expected[i]) || before != null && !RowVersions.isSame(is[i], before[i])) {
-                words.add(table.table.getColumn(i).getName() + " is " + words(is[i]) + ", the branch had left "
-                        + words(expected[i]) + (before == null ? "" : " and found " + words(before[i])));
+                words.add(table.table.getColumn(i).getName() + " is " + message(is[i]) + ", the branch had left "
+                        + message(expected[i]) + (before == null ? "" : " and found " + message(before[i])));
             }
         }
         return String.join("; ", words) + (before == null ? "; the branch had found no such row" : "");
     }
 
-    private String foundWords(Value[] key) {
+    private String foundText(Value[] key) {
         Value[] before = found.get(key);
         if (before == null) {
             return "found none";
         }
-        StringBuilder words = new StringBuilder("found");
+        StringBuilder text = new StringBuilder("found");
         for (int i = 0; i < before.length; i++) {
-            words.append(i == 0 ? " " : ", ")
+            text.append(i == 0 ? " " : ", ")
                     .append(table.table.getColumn(i).getName())
                     .append(' ')
-                    .append(words(before[i]));
+                    .append(message(before[i]));
         }
-        return words.toString();
+        return text.toString();
     }
 
-    private static String words(Value value) {
+    private static String message(Value value) {
         return KeyIndex.shortened(String.valueOf(value.getString()));
     }
 
     /** Leaves a row out of the undo. */
     void leaveAlone(Changed one) {
-        found.keySet().removeIf(key -> primary.words(key).equals(one.key()));
-        left.keySet().removeIf(key -> primary.words(key).equals(one.key()));
+        found.keySet().removeIf(key -> primary.message(key).equals(one.key()));
+        left.keySet().removeIf(key -> primary.message(key).equals(one.key()));
     }
 
     void removeLeft(SessionLocal session) {

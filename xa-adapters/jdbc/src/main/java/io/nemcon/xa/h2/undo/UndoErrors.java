@@ -19,19 +19,19 @@ final class UndoErrors {
     static SQLException held(String what, OpenBranch by) {
         long seconds = Math.max(0, System.currentTimeMillis() - by.sinceMs()) / 1000;
         return new SQLException(
-                what + " belongs to " + by.words() + ", begun " + seconds + " s ago, which is "
+                what + " belongs to " + by.message() + ", begun " + seconds + " s ago, which is "
                         + (by.state() == OpenBranch.State.UNDOING ? "being undone just now" : "not decided yet")
                         + "; try again",
                 "40001",
                 TRY_AGAIN);
     }
 
-    static SQLException tryAgain(String words) {
-        return new SQLException(words + "; try again", "40001", TRY_AGAIN);
+    static SQLException tryAgain(String message) {
+        return new SQLException(message + "; try again", "40001", TRY_AGAIN);
     }
 
-    static SQLException damaged(String words) {
-        return new SQLException(words + "; run nemcon undo install", "55000", REFUSED);
+    static SQLException damaged(String message) {
+        return new SQLException(message + "; run nemcon undo install", "55000", REFUSED);
     }
 
     static SQLException tooMany() {
@@ -51,7 +51,7 @@ final class UndoErrors {
                 REFUSED);
     }
 
-    static SQLException vote(String words) {
-        return new SQLException(words, "25000", REFUSED);
+    static SQLException vote(String message) {
+        return new SQLException(message, "25000", REFUSED);
     }
 }

@@ -28,9 +28,9 @@ final class Base {
 
     private Base() {}
 
-    static List<Step> tables(Dialect words) {
+    static List<Step> tables(Dialect dialect) {
         return List.of(
-                words.numbers(),
+                dialect.numbers(),
                 new Step(
                         "branches: V voted, U being undone, C committed, O committed in one phase, R undone",
                         SqlTemplate.of("tables.sql", "branches").text()),

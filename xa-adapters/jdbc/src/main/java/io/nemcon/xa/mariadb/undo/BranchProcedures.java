@@ -35,7 +35,7 @@ final class BranchProcedures {
                 END IF;""".formatted(Names.changed(table), Names.image(table), SkippedChanges.procedure(table)));
     }
 
-    static List<Step> steps(Dialect words, List<WatchedTable> tables) {
+    static List<Step> steps(Dialect dialect, List<WatchedTable> tables) {
         return List.of(
                 new Step(
                         "a connection begins to serve branches: its work is captured, in transactions that begin by themselves",
@@ -46,7 +46,7 @@ final class BranchProcedures {
                           COMMIT;
                           SET autocommit = 0;
                           SAVEPOINT nemcon;
-                        END""".formatted(words.draw(), words.next())),
+                        END""".formatted(dialect.draw(), dialect.next())),
                 new Step(
                         "it goes on by itself: nothing of what it does is captured, and each statement is committed",
                         """
@@ -61,28 +61,28 @@ final class BranchProcedures {
                                 .with("undoneBefore", UNDONE_BEFORE)
                                 .with("notCaptured", NOT_CAPTURED)
                                 .with("endedBefore", ENDED_BEFORE)
-                                .with("announceVote", EndNotifications.voted(words, "me"))
+                                .with("announceVote", EndNotifications.voted(dialect, "me"))
                                 .with("countImages", SqlPieces.indented(4, count(tables)))
-                                .with("ownNumber", words.mine())
-                                .with("drawNumber", words.draw())
-                                .with("nextNumber", words.next())
+                                .with("ownNumber", dialect.mine())
+                                .with("drawNumber", dialect.draw())
+                                .with("nextNumber", dialect.next())
                                 .with("rehearsal", Rehearsal.inVote(tables))
                                 .text()),
                 new Step(
                         "a branch that won't vote; what a statement has committed of it by the way is taken back",
                         SqlTemplate.of("branches.sql", "rollback")
-                                .with("announceVote", EndNotifications.voted(words, "me"))
-                                .with("ownNumber", words.mine())
-                                .with("drawNumber", words.draw())
-                                .with("nextNumber", words.next())
+                                .with("announceVote", EndNotifications.voted(dialect, "me"))
+                                .with("ownNumber", dialect.mine())
+                                .with("drawNumber", dialect.draw())
+                                .with("nextNumber", dialect.next())
                                 .text()),
                 new Step(
                         "phase two, of many branches: gtrid and bqual of each, one after the other",
                         SqlTemplate.of("branches.sql", "commit")
-                                .with("commitVoted", words.commitVoted(EndNotifications.entry("tx", "C")))
+                                .with("commitVoted", dialect.commitVoted(EndNotifications.entry("tx", "C")))
                                 .with(
                                         "commitAndNotify",
-                                        SqlPieces.indented(4, EndNotifications.commitAndTell(words, "@nemcon_ended")))
+                                        SqlPieces.indented(4, EndNotifications.commitAndTell(dialect, "@nemcon_ended")))
                                 .text()),
                 new Step(
                         "branches whose transactions are over and forgotten everywhere",

@@ -39,12 +39,12 @@ final class Cleaning {
     private Cleaning() {}
 
     /**
-     * @param words the server's SQL
+     * @param dialect the server's SQL
      * @param guards whether there are keys, and writers that wait
      */
-    static Step procedure(Dialect words, List<WatchedTable> tables, boolean guards) {
-        String old = words.of("old", "tx");
-        String late = words.of("late", "tx");
+    static Step procedure(Dialect dialect, List<WatchedTable> tables, boolean guards) {
+        String old = dialect.of("old", "tx");
+        String late = dialect.of("late", "tx");
         return new Step(
                 "what is over is cleaned up, some branches at a time",
                 SqlTemplate.of("cleaning.sql", "clean")
@@ -52,9 +52,9 @@ final class Cleaning {
                                 "cleanKeys",
                                 guards
                                         ? SqlPieces.join(
-                                                tables, "\n", table -> SqlPieces.indented(2, keys(words, table)))
+                                                tables, "\n", table -> SqlPieces.indented(2, keys(dialect, table)))
                                         : "")
-                        .with("forEachOld", words.each("old", List.of("tx", "place"), OLD))
+                        .with("forEachOld", dialect.each("old", List.of("tx", "place"), OLD))
                         .with(
                                 "deleteImages",
                                 SqlPieces.join(
@@ -62,13 +62,15 @@ final class Cleaning {
                                         "\n",
                                         table -> "    DELETE FROM " + Names.image(table) + " WHERE tx = " + old + ";"))
                         .with("oldTx", old)
-                        .with("oldPlace", words.of("old", "place"))
-                        .with("endOld", words.endEach("old"))
-                        .with("forEachLate", words.each("late", List.of("tx"), LATE))
+                        .with("oldPlace", dialect.of("old", "place"))
+                        .with("endOld", dialect.endEach("old"))
+                        .with("forEachLate", dialect.each("late", List.of("tx"), LATE))
                         .with("lateTx", late)
                         .with("deleteVote", guards ? "DELETE FROM nemcon_news WHERE number = -" + late + ";" : "")
-                        .with("endLate", words.endEach("late"))
-                        .with("cleanNotifications", guards ? SqlPieces.indented(2, EndNotifications.clean(words)) : "")
+                        .with("endLate", dialect.endEach("late"))
+                        .with(
+                                "cleanNotifications",
+                                guards ? SqlPieces.indented(2, EndNotifications.clean(dialect)) : "")
                         .text());
     }
 
@@ -77,19 +79,20 @@ final class Cleaning {
      * transaction. Writers lock these rows in any order, so this skips the locked ones and commits after each table:
      * otherwise a writer could become the victim of a deadlock. MySQL can't skip at once, and waits for a second.
      */
-    private static String keys(Dialect words, WatchedTable table) {
+    private static String keys(Dialect dialect, WatchedTable table) {
         return SqlPieces.join(kept(table), "\n", kept -> SqlTemplate.of("cleaning.sql", "cleanKeys")
                 .with(
                         "deleteKeys",
-                        words.impatient("DELETE FROM " + kept + " WHERE nemcon_tx = " + words.of("kept", "tx") + ";"))
+                        dialect.impatient(
+                                "DELETE FROM " + kept + " WHERE nemcon_tx = " + dialect.of("kept", "tx") + ";"))
                 .with(
                         "forEachBranch",
-                        words.each(
+                        dialect.each(
                                 "kept",
                                 List.of("tx"),
                                 "SELECT DISTINCT k.nemcon_tx AS tx FROM " + kept
                                         + " k LEFT JOIN nemcon_branch b ON b.tx = k.nemcon_tx AND b.state IN ('V', 'U') WHERE b.tx IS NULL LIMIT branches_max"))
-                .with("endBranch", words.endEach("kept"))
+                .with("endBranch", dialect.endEach("kept"))
                 .text());
     }
 

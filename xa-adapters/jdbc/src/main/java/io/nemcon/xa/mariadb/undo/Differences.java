@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  */
 final class Differences {
 
-    static final String MEND = "nemcon undo install";
+    static final String FIX = "nemcon undo install";
 
     private static final Pattern BODY = Pattern.compile("(?s)CREATE OR REPLACE TRIGGER `(.*?)`.*?\\n(BEGIN\\n.*)");
 
@@ -47,14 +47,14 @@ final class Differences {
             if (parts.matches()) {
                 String there = bodies.get(parts.group(1));
                 if (there == null) {
-                    note("its trigger " + parts.group(1) + " is gone", MEND);
+                    note("its trigger " + parts.group(1) + " is gone", FIX);
                 } else if (same && !there.strip().equals(parts.group(2).strip())) {
-                    note("its trigger " + parts.group(1) + " is not what the table needs now", MEND);
+                    note("its trigger " + parts.group(1) + " is not what the table needs now", FIX);
                 }
             }
         });
         if (found.isEmpty()) {
-            note("has other keys or triggers than it had", MEND);
+            note("has other keys or triggers than it had", FIX);
         }
         return found;
     }
@@ -71,19 +71,19 @@ final class Differences {
             String image = images.remove(column.newName());
             String now = column.type() + " " + (column.collation() == null ? "" : column.collation());
             if (image == null) {
-                note("its column " + column.name() + " is new, and is not written down", MEND);
+                note("its column " + column.name() + " is new, and is not written down", FIX);
             } else if (!image.equals(now) && !image.startsWith("medium")) {
-                note("its column " + column.name() + " is " + now.strip() + " now, and was " + image.strip(), MEND);
+                note("its column " + column.name() + " is " + now.strip() + " now, and was " + image.strip(), FIX);
             }
         }
         images.keySet().stream()
                 .filter(name -> name.startsWith("`new_"))
                 .sorted()
-                .forEach(name -> note("its column " + name.substring(5, name.length() - 1) + " is gone", MEND));
+                .forEach(name -> note("its column " + name.substring(5, name.length() - 1) + " is gone", FIX));
         return found.isEmpty();
     }
 
-    private void note(String words, String mend) {
-        found.add(new Difference(table.name(), words, mend));
+    private void note(String message, String fix) {
+        found.add(new Difference(table.name(), message, fix));
     }
 }

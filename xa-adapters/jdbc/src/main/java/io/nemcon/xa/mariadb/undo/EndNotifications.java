@@ -30,9 +30,9 @@ final class EndNotifications {
 
     private EndNotifications() {}
 
-    static List<Step> tables(Dialect words) {
+    static List<Step> tables(Dialect dialect) {
         List<Step> steps = new ArrayList<>();
-        steps.add(words.told());
+        steps.add(dialect.told());
         steps.add(new Step(
                 "for writers that wait: branches that ended, C committed and U being undone; and below zero each that has voted",
                 """
@@ -42,13 +42,13 @@ final class EndNotifications {
                           ended MEDIUMTEXT CHARACTER SET ascii COLLATE ascii_bin NULL,
                           at TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP
                         ) ENGINE=InnoDB"""));
-        steps.addAll(words.startTelling());
+        steps.addAll(dialect.startTelling());
         return steps;
     }
 
     /** With the vote, before its commit, when its place was drawn. */
-    static String voted(Dialect words, String tx) {
-        return "INSERT INTO nemcon_news (number, behind) VALUES (-" + tx + ", " + words.mine() + ");";
+    static String voted(Dialect dialect, String tx) {
+        return "INSERT INTO nemcon_news (number, behind) VALUES (-" + tx + ", " + dialect.mine() + ");";
     }
 
     /** A branch in such a row. */
@@ -60,12 +60,12 @@ final class EndNotifications {
      * Commits, and tells of it. Somebody who looked at the very moment may be in the way of one row, but not of the
      * next; so the session should wait for a lock some seconds at most.
      */
-    static String commitAndTell(Dialect words, String ended) {
+    static String commitAndTell(Dialect dialect, String ended) {
         return SqlTemplate.of("guards.sql", "commitAndNotify")
                 .with("ended", ended)
-                .with("drawNumber", words.draw())
-                .with("nextNumber", words.next())
-                .with("notify", words.tell())
+                .with("drawNumber", dialect.draw())
+                .with("nextNumber", dialect.next())
+                .with("notify", dialect.tell())
                 .text();
     }
 
@@ -75,10 +75,10 @@ final class EndNotifications {
     }
 
     /** What became of that branch, as the rows have it that were not looked at yet, the newest first: V if nothing. */
-    static String look(Dialect words) {
+    static String look(Dialect dialect) {
         return SqlTemplate.of("guards.sql", "lookUpState")
                 .with("underWayMax", UNDER_WAY_MAX)
-                .with("readNewest", words.readTold())
+                .with("readNewest", dialect.readTold())
                 .text();
     }
 
@@ -86,33 +86,33 @@ final class EndNotifications {
      * Removes what no writer needs any more. Whoever begins to wait for a branch that has been undecided for long need
      * not look through all that was told since.
      */
-    static String clean(Dialect words) {
+    static String clean(Dialect dialect) {
         return SqlTemplate.of("cleaning.sql", "cleanNotifications")
                 .with(
                         "forEachEnded",
-                        words.each(
+                        dialect.each(
                                 "ended",
                                 List.of("tx"),
                                 "SELECT v.tx FROM (SELECT -number AS tx FROM nemcon_news WHERE number < 0 ORDER BY number DESC LIMIT branches_max) v LEFT JOIN nemcon_branch b ON b.tx = v.tx\n"
                                         + "    WHERE b.tx IS NULL OR b.state NOT IN ('V', 'U') AND b.since < now_ms - "
                                         + KEPT_MS))
-                .with("endedTx", words.of("ended", "tx"))
-                .with("endEnded", words.endEach("ended"))
-                .with("drawNewest", words.drawTold())
-                .with("nextNewest", words.nextTold())
+                .with("endedTx", dialect.of("ended", "tx"))
+                .with("endEnded", dialect.endEach("ended"))
+                .with("drawNewest", dialect.drawTold())
+                .with("nextNewest", dialect.nextTold())
                 .with("underWayMax", UNDER_WAY_MAX)
                 .with(
                         "forEachUndecided",
-                        words.each(
+                        dialect.each(
                                 "undecided",
                                 List.of("tx"),
                                 "SELECT b.tx FROM nemcon_branch b JOIN nemcon_news v ON v.number = -b.tx WHERE b.state IN ('V', 'U') AND v.behind < settled_behind LIMIT branches_max"))
                 .with(
                         "advanceVote",
-                        words.impatient("UPDATE nemcon_news SET behind = settled_behind WHERE number = -"
-                                + words.of("undecided", "tx") + ";"))
-                .with("endUndecided", words.endEach("undecided"))
-                .with("cleanDialect", words.cleanOwn())
+                        dialect.impatient("UPDATE nemcon_news SET behind = settled_behind WHERE number = -"
+                                + dialect.of("undecided", "tx") + ";"))
+                .with("endUndecided", dialect.endEach("undecided"))
+                .with("cleanDialect", dialect.cleanOwn())
                 .text();
     }
 }

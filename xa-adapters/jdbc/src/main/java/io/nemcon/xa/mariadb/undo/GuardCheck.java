@@ -27,7 +27,7 @@ final class GuardCheck {
     /**
      * Returns the statement by which a trigger makes the check.
      *
-     * @param what an expression that says in words what belongs to the other: {@code row id=5 of accounts}
+     * @param what an expression that says as text what belongs to the other: {@code row id=5 of accounts}
      */
     static String call(String what) {
         return "CALL nemcon_await(" + what + ");";
@@ -37,30 +37,30 @@ final class GuardCheck {
      * The check is a procedure because the server parses a table's triggers for each open instance of that table, and
      * a procedure only once for each session.
      *
-     * <p>The first read of the branch's state may be as old as the transaction, and is skipped under SERIALIZABLE, where
-     * it would lock. A branch without news never voted, or ended long ago.
+     * <p>The first read of the branch's state may be as old as the transaction, and is skipped under SERIALIZABLE,
+     * where it would lock. A branch without notifications never voted, or ended long ago.
      *
-     * @param words the server's SQL
+     * @param dialect the server's SQL
      * @param isolation the server's variable that tells the isolation level
      */
-    static Step procedure(Dialect words, String isolation) {
+    static Step procedure(Dialect dialect, String isolation) {
         return new Step(
                 "waits until the branch @nemcon_guard is committed, or fails",
                 "CREATE OR REPLACE PROCEDURE nemcon_await (IN what TEXT CHARACTER SET utf8mb4) MODIFIES SQL DATA SQL SECURITY DEFINER\nBEGIN\n"
-                        + SqlPieces.indented(2, body(words, isolation)) + "\nEND");
+                        + SqlPieces.indented(2, body(dialect, isolation)) + "\nEND");
     }
 
-    private static String body(Dialect words, String isolation) {
+    private static String body(Dialect dialect, String isolation) {
         return SqlTemplate.of("guards.sql", "waitForBranch")
                 .with("isolation", isolation)
                 .with("waitForEver", WAIT_FOR_EVER_S)
                 .with("waitByDefault", WAIT_DEFAULT_S)
-                .with("message", words.refusal("what"))
+                .with("message", dialect.refusal("what"))
                 .with("sqlState", STATE)
                 .with("errorCode", ERROR)
-                .with("lookUpState", SqlPieces.indented(4, EndNotifications.look(words)))
+                .with("lookUpState", SqlPieces.indented(4, EndNotifications.look(dialect)))
                 .with("findVote", EndNotifications.begin())
-                .with("pause", words.pause())
+                .with("pause", dialect.pause())
                 .lines();
     }
 }

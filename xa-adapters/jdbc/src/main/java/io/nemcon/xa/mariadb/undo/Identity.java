@@ -21,8 +21,8 @@ public final class Identity {
      * Numbers begin at ten times the microseconds since 1970: above those of an undo log that was there before, and
      * above the times that two-phase commit leaves as witnesses. The group must not take either for lost transactions.
      */
-    static List<Step> steps(Dialect words) {
-        return words instanceof MySqlDialect
+    static List<Step> steps(Dialect dialect) {
+        return dialect instanceof MySqlDialect
                 ? List.of()
                 : List.of(
                         new Step(

@@ -15,31 +15,32 @@ final class KeptWork {
 
     private KeptWork() {}
 
-    static List<Step> steps(Dialect words, List<WatchedTable> tables) {
+    static List<Step> steps(Dialect dialect, List<WatchedTable> tables) {
         List<Step> steps = new ArrayList<>();
         steps.add(Base.MODE);
-        steps.addAll(Base.tables(words));
+        steps.addAll(Base.tables(dialect));
         for (WatchedTable table : tables) {
             steps.add(new TableParts(table).images());
-            steps.addAll(words.triggers(table, triggers(words, table, tables)));
+            steps.addAll(dialect.triggers(table, triggers(dialect, table, tables)));
         }
         steps.add(Base.VIEW);
         steps.add(Undoing.images(tables));
-        steps.add(new Step("a branch begins", """
+        steps.add(
+                new Step("a branch begins", """
                 CREATE OR REPLACE PROCEDURE nemcon_keep_begin () MODIFIES SQL DATA SQL SECURITY DEFINER
-                  SET @nemcon_keeps = %s, @nemcon_kept = NULL""".formatted(words.redoNumbers().unique())));
+                  SET @nemcon_keeps = %s, @nemcon_kept = NULL""".formatted(dialect.redoNumbers().unique())));
         steps.add(new Step(
                 "whose these images are",
                 SqlTemplate.of("branches.sql", "keepForRedo")
-                        .with("drawPlace", words.redoNumbers().drawPlace())
-                        .with("place", words.redoNumbers().place())
+                        .with("drawPlace", dialect.redoNumbers().drawPlace())
+                        .with("place", dialect.redoNumbers().place())
                         .text()));
-        steps.add(Cleaning.procedure(words, tables, false));
-        steps.add(Manifest.function(words));
+        steps.add(Cleaning.procedure(dialect, tables, false));
+        steps.add(Manifest.function(dialect));
         return steps;
     }
 
-    static List<Step> triggers(Dialect words, WatchedTable table, List<WatchedTable> tables) {
-        return new TableTriggers(words, table, tables).imagesAlone();
+    static List<Step> triggers(Dialect dialect, WatchedTable table, List<WatchedTable> tables) {
+        return new TableTriggers(dialect, table, tables).imagesAlone();
     }
 }

@@ -18,8 +18,8 @@ final class KeyGuards {
     static final String ME = "@nemcon_me";
 
     /** A number that its session alone can tell, and only until its vote. */
-    static String setMe(Dialect words) {
-        return "SET " + ME + " = IF(@nemcon_capture IS NULL, NULL, " + words.mine() + ");\n";
+    static String setMe(Dialect dialect) {
+        return "SET " + ME + " = IF(@nemcon_capture IS NULL, NULL, " + dialect.mine() + ");\n";
     }
 
     /** The same, or zero for whoever is no branch. */

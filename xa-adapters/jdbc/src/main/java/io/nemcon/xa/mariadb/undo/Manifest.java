@@ -29,30 +29,32 @@ final class Manifest {
     private Manifest() {}
 
     /** The name has the character set of the catalog. With another one the server reads the names of all tables. */
-    static Step function(Dialect words) {
+    static Step function(Dialect dialect) {
         return new Step(
                 "columns, keys and triggers of a table, as a hash",
                 SqlTemplate.of("checks.sql", "manifest")
                         .with(
                                 "hashColumns",
-                                words.hash(
+                                dialect.hash(
                                         "GROUP_CONCAT(COLUMN_NAME, ' ', COLUMN_TYPE, ' ', IFNULL(COLLATION_NAME, ''), ' ', IS_NULLABLE, "
-                                                + words.generated() + " ORDER BY ORDINAL_POSITION)"))
+                                                + dialect.generated() + " ORDER BY ORDINAL_POSITION)"))
                         .with(
                                 "hashKeys",
-                                words.hash(
+                                dialect.hash(
                                         "GROUP_CONCAT(INDEX_NAME, ' ', COLUMN_NAME, ' ', IFNULL(SUB_PART, 0) ORDER BY INDEX_NAME, SEQ_IN_INDEX)"))
                         .with(
                                 "hashParents",
-                                words.hash(
+                                dialect.hash(
                                         "GROUP_CONCAT(CONSTRAINT_NAME, ' ', REFERENCED_TABLE_NAME, ' ', UPDATE_RULE, DELETE_RULE ORDER BY CONSTRAINT_NAME)"))
                         .with(
                                 "hashTriggers",
-                                words.hash(
+                                dialect.hash(
                                         "GROUP_CONCAT(TRIGGER_NAME, ' ', ACTION_TIMING, EVENT_MANIPULATION, ACTION_ORDER, IF(TRIGGER_NAME LIKE 'nemcon\\\\_%', ACTION_STATEMENT, "
                                                 + WITHOUT_COMMENTS + ")\n"
                                                 + "      ORDER BY ACTION_TIMING, EVENT_MANIPULATION, ACTION_ORDER)"))
-                        .with("hashAll", words.hash("CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now)"))
+                        .with(
+                                "hashAll",
+                                dialect.hash("CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now)"))
                         .text());
     }
 

@@ -244,13 +244,13 @@ public final class MariaDbUndoSchema implements UndoSchema {
     public List<Difference> verify(Connection connection) throws SQLException {
         Catalog catalog = new Catalog(connection);
         if (catalog.watched().isEmpty() && Manifest.installedRelease(catalog) == null) {
-            return List.of(new Difference("", "there is no undo log in this database", Differences.MEND));
+            return List.of(new Difference("", "there is no undo log in this database", Differences.FIX));
         }
         if (!Manifest.isInstalled(catalog)) {
             return List.of(new Difference(
                     "",
                     "the routines of the undo log are missing, as after a dump without --routines",
-                    Differences.MEND));
+                    Differences.FIX));
         }
         List<String> changed = catalog.query(
                 "SELECT name FROM nemcon_guarded_table WHERE manifest <> nemcon_manifest(name) ORDER BY name",
@@ -262,7 +262,7 @@ public final class MariaDbUndoSchema implements UndoSchema {
         if (!kept) {
             catalog.query(LeftOut.UNKNOWN, row -> row.getString(1))
                     .forEach(name -> differences.add(new Difference(
-                            name, "is new, and what a branch writes there could not be undone", Differences.MEND)));
+                            name, "is new, and what a branch writes there could not be undone", Differences.FIX)));
         }
         for (WatchedTable table : tables) {
             if (changed.contains(table.name())) {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 final class MySqlDialect implements Dialect {
 
-    /** How far each row of news raises the counter: by more than waiting writers do meanwhile. */
+    /** How far each row of notifications raises the counter: by more than waiting writers do meanwhile. */
     private static final int STEP = 1 << 24;
 
     private static final String LOOK = "INSERT INTO nemcon_told () VALUES ()";
@@ -267,12 +267,12 @@ final class MySqlDialect implements Dialect {
 
     private static String withShortMessages(String sql) {
         String cut = MESSAGE.matcher(sql).replaceAll(text -> {
-            String words = text.group(1).replace("''", "'");
+            String message = text.group(1).replace("''", "'");
             return Matcher.quoteReplacement("MESSAGE_TEXT = "
                     + SqlPieces.text(
-                            words.length() <= SqlPieces.MESSAGE_MAX
-                                    ? words
-                                    : words.substring(0, SqlPieces.MESSAGE_MAX)));
+                            message.length() <= SqlPieces.MESSAGE_MAX
+                                    ? message
+                                    : message.substring(0, SqlPieces.MESSAGE_MAX)));
         });
         return MESSAGE_IN_VARIABLE.matcher(cut).replaceAll("SET $2 = LEFT($2, " + SqlPieces.MESSAGE_MAX + "); $1$2");
     }

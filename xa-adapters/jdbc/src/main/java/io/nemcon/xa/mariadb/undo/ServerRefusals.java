@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Servers on which the undo log can't be installed as they are, and the statement that mends it. */
+/** Servers on which the undo log can't be installed as they are, and the statement that fixes it. */
 final class ServerRefusals {
 
     private static final Pattern VERSION = Pattern.compile("^([0-9]+)\\.([0-9]+)\\.");

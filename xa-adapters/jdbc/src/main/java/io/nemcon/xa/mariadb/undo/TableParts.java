@@ -22,10 +22,10 @@ final class TableParts {
         this.table = table;
     }
 
-    /** @param words the server's SQL */
-    List<Step> steps(Dialect words) {
+    /** @param dialect the server's SQL */
+    List<Step> steps(Dialect dialect) {
         List<Step> steps = new ArrayList<>();
-        steps.addAll(words.mark(table));
+        steps.addAll(dialect.mark(table));
         steps.add(images());
         for (UniqueKey key : table.keys()) {
             steps.add(new Step(
@@ -61,7 +61,7 @@ final class TableParts {
                                     ", ",
                                     part -> part.column().quoted() + " "
                                             + part.column().bareType())
-                            + (words.mayDemandKeys() ? ", PRIMARY KEY (" + names + ")" : "")
+                            + (dialect.mayDemandKeys() ? ", PRIMARY KEY (" + names + ")" : "")
                             + ", FOREIGN KEY (" + names + ") REFERENCES " + table.quoted()
                             + " (" + names
                             + ")) ENGINE=InnoDB"));

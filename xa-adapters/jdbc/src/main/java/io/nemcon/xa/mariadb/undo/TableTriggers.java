@@ -33,11 +33,11 @@ final class TableTriggers {
     private final List<WatchedTable> all;
     private final KeyGuards keys;
     private final Cascades cascades;
-    private final Dialect words;
+    private final Dialect dialect;
 
-    /** @param words the server's SQL */
-    TableTriggers(Dialect words, WatchedTable table, List<WatchedTable> all) {
-        this.words = words;
+    /** @param dialect the server's SQL */
+    TableTriggers(Dialect dialect, WatchedTable table, List<WatchedTable> all) {
+        this.dialect = dialect;
         this.table = table;
         this.all = all;
         this.keys = new KeyGuards(table, all);
@@ -97,7 +97,7 @@ final class TableTriggers {
     // ---- before
 
     private String beforeInsert() {
-        return KeyGuards.setMe(words) + "SET NEW." + Names.MARK + " = IF(@nemcon_capture = 1, -" + KeyGuards.ME
+        return KeyGuards.setMe(dialect) + "SET NEW." + Names.MARK + " = IF(@nemcon_capture = 1, -" + KeyGuards.ME
                 + ", NULL);\n"
                 + asItWas("INSERT");
     }
@@ -133,7 +133,7 @@ final class TableTriggers {
 
     /** Whether the image of an update has to be written after the change. */
     private boolean hasLateImage() {
-        return (words.stampsLate() && isStamped())
+        return (dialect.stampsLate() && isStamped())
                 || table.triggersOn("UPDATE").stream()
                         .anyMatch(one -> one.timing().equals("AFTER"));
     }
@@ -146,7 +146,7 @@ final class TableTriggers {
         return table.keys().stream()
                 .flatMap(key -> key.parts().stream())
                 .map(UniqueKey.Part::column)
-                .anyMatch(column -> column.generated() || column.stamped() && words.stampsLate());
+                .anyMatch(column -> column.generated() || column.stamped() && dialect.stampsLate());
     }
 
     /**
@@ -166,9 +166,9 @@ final class TableTriggers {
                                 SqlPieces.join(
                                         table.written(),
                                         ", ",
-                                        column -> "NEW." + column.quoted() + " = " + words.image(column.oldName())))
-                        .with("declareImage", words.declareImage(table))
-                        .with("selectImage", words.selectImage(table))
+                                        column -> "NEW." + column.quoted() + " = " + dialect.image(column.oldName())))
+                        .with("declareImage", dialect.declareImage(table))
+                        .with("selectImage", dialect.selectImage(table))
                         .lines();
     }
 
@@ -181,7 +181,7 @@ final class TableTriggers {
      * already. The assignment makes it write what the image says.
      */
     private String keepStamps() {
-        return words.stampsLate() || !isStamped()
+        return dialect.stampsLate() || !isStamped()
                 ? ""
                 : "IF @nemcon_capture = 1 THEN SET "
                         + SqlPieces.join(
@@ -220,7 +220,7 @@ final class TableTriggers {
 
     /** Refuses an update whose only change is a timestamp that the server set after the row could have been marked. */
     private String refuseLateStamp() {
-        if (!words.stampsLate() || !isStamped()) {
+        if (!dialect.stampsLate() || !isStamped()) {
             return "";
         }
         return """
@@ -250,7 +250,8 @@ final class TableTriggers {
 
     /** Few rows bear a mark, and it is looked into only where it is not this branch's own. */
     private String guardRow() {
-        return KeyGuards.setMe(words) + "IF OLD." + Names.MARK + " IS NOT NULL AND NOT ABS(OLD." + Names.MARK + ") <=> "
+        return KeyGuards.setMe(dialect) + "IF OLD." + Names.MARK + " IS NOT NULL AND NOT ABS(OLD." + Names.MARK
+                + ") <=> "
                 + KeyGuards.ME + " THEN\n  SET @nemcon_guard = ABS(OLD." + Names.MARK + ");\n"
                 + SqlPieces.indented(
                         2,

@@ -18,12 +18,12 @@ final class TableUndo {
     private static final String TRANSIENT_ERRORS =
             "1020, 1205, 1213, 1021, 1030, 1037, 1038, 1041, 1114, 1197, 1206, 1047, 1290, 1836, 1053, 1317, 1927, 1969";
 
-    private final Dialect words;
+    private final Dialect dialect;
     private final WatchedTable table;
 
-    /** @param words the server's SQL */
-    TableUndo(Dialect words, WatchedTable table) {
-        this.words = words;
+    /** @param dialect the server's SQL */
+    TableUndo(Dialect dialect, WatchedTable table) {
+        this.dialect = dialect;
         this.table = table;
     }
 
@@ -36,12 +36,12 @@ final class TableUndo {
                 "",
                 SqlTemplate.of("undo.sql", "undoChange")
                         .with("procedure", procedure(table))
-                        .with("declareImage", words.declareImage(table))
-                        .with("selectImage", words.selectImage(table))
+                        .with("declareImage", dialect.declareImage(table))
+                        .with("selectImage", dialect.selectImage(table))
                         .with("imageTable", Names.image(table))
                         .with("transientErrors", TRANSIENT_ERRORS)
                         .with("checkBefore", SqlPieces.indented(4, checkBefore()))
-                        .with("op", words.image("op"))
+                        .with("op", dialect.image("op"))
                         .with("tableNumber", table.number())
                         .with("restoreAndCheck", SqlPieces.indented(6, restoreAndCheck()))
                         .with("notRestored", Restoring.NOT_RESTORED)
@@ -65,7 +65,7 @@ final class TableUndo {
                 + ", ', the branch had left ', " + shown(column, young(column)) + ", ' and found ', "
                 + shown(column, old(column)) + "))");
         return SqlTemplate.of("undo.sql", "checkBefore")
-                .with("op", words.image("op"))
+                .with("op", dialect.image("op"))
                 .with("differences", differences)
                 .with("table", table.quoted())
                 .with("hasNewKey", hasKey(this::young))
@@ -87,7 +87,7 @@ final class TableUndo {
         String differences = described(column -> "IF(" + Column.same(column, current(column), old(column))
                 + ", NULL, CONCAT(" + is(column) + ", ' instead of ', " + shown(column, old(column)) + "))");
         return SqlTemplate.of("undo.sql", "restoreAndCheck")
-                .with("op", words.image("op"))
+                .with("op", dialect.image("op"))
                 .with("table", table.quoted())
                 .with("hasNewKey", hasKey(this::young))
                 .with("assignments", SqlPieces.join(written, ", ", column -> column.quoted() + " = " + old(column)))
@@ -100,7 +100,7 @@ final class TableUndo {
 
     /** Names the application's triggers that the undo of this change fires: an error rarely says where it arose. */
     private String triggersThatRan() {
-        return "CASE " + words.image("op") + " WHEN 'I' THEN " + triggersOn("DELETE") + " WHEN 'U' THEN "
+        return "CASE " + dialect.image("op") + " WHEN 'I' THEN " + triggersOn("DELETE") + " WHEN 'U' THEN "
                 + triggersOn("UPDATE") + " ELSE " + triggersOn("INSERT") + " END";
     }
 
@@ -111,12 +111,12 @@ final class TableUndo {
 
     /** The variable with a column's value before the change. */
     private String old(Column column) {
-        return words.image(column.oldName());
+        return dialect.image(column.oldName());
     }
 
     /** The variable with a column's value after the change. */
     private String young(Column column) {
-        return words.image(column.newName());
+        return dialect.image(column.newName());
     }
 
     private String current(Column column) {

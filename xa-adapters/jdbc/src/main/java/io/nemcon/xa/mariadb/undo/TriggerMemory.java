@@ -25,10 +25,10 @@ final class TriggerMemory {
     private TriggerMemory() {}
 
     /** Returns a warning about the table whose writes take the most memory; empty if all of them take little. */
-    static Optional<String> warning(Dialect words, List<WatchedTable> tables) {
+    static Optional<String> warning(Dialect dialect, List<WatchedTable> tables) {
         Map<String, Long> characters = new HashMap<>();
         for (WatchedTable table : tables) {
-            List<Step> triggers = new TableTriggers(words, table, tables).steps();
+            List<Step> triggers = new TableTriggers(dialect, table, tables).steps();
             characters.put(
                     table.name(),
                     triggers.stream().mapToLong(step -> step.sql().length()).sum());

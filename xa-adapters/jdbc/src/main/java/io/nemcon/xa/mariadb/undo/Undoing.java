@@ -28,7 +28,7 @@ final class Undoing {
                                                 + Names.image(table))));
     }
 
-    static Step procedure(Dialect words, List<WatchedTable> tables) {
+    static Step procedure(Dialect dialect, List<WatchedTable> tables) {
         return new Step(
                 "takes a branch back, or keeps it from voting",
                 SqlTemplate.of("undo.sql", "undo")
@@ -40,9 +40,9 @@ final class Undoing {
                                 SqlPieces.indented(
                                         4,
                                         EndNotifications.commitAndTell(
-                                                words, "CONCAT(" + EndNotifications.entry("of_tx", "U") + ")")))
-                        .with("drawNumber", words.draw())
-                        .with("nextNumber", words.next())
+                                                dialect, "CONCAT(" + EndNotifications.entry("of_tx", "U") + ")")))
+                        .with("drawNumber", dialect.draw())
+                        .with("nextNumber", dialect.next())
                         .text());
     }
 

@@ -120,7 +120,7 @@ final class RedoFileWriter implements AutoCloseable {
         try (bytes) {
             bytes.setLength(forced);
         } catch (IOException e) {
-            failed.addSuppressed(e); // then it is found when the file is mended
+            failed.addSuppressed(e); // then it is found when the file is fixed
         }
     }
 

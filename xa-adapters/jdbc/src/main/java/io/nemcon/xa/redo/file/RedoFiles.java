@@ -63,10 +63,10 @@ public final class RedoFiles {
         }
         if (resources.isEmpty()) {
             throw new IOException("no redo files" + (resource == null ? "" : " of resource " + resource) + " are in "
-                    + words(folders));
+                    + message(folders));
         }
         if (resources.size() > 1) {
-            throw new IOException(words(folders) + " has redo files of " + String.join(", ", resources)
+            throw new IOException(message(folders) + " has redo files of " + String.join(", ", resources)
                     + ": choose one with --resource");
         }
         files.sort(Comparator.comparingLong((Begun one) -> one.about().begunMs())
@@ -74,7 +74,7 @@ public final class RedoFiles {
         return new RedoFiles(resources.first(), files);
     }
 
-    private static String words(List<Path> folders) {
+    private static String message(List<Path> folders) {
         return String.join(", ", folders.stream().map(Path::toString).toList());
     }
 

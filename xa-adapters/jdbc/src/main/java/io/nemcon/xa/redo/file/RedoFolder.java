@@ -25,7 +25,7 @@ public final class RedoFolder implements AutoCloseable {
 
     /** The database that the changes come from. */
     public interface Source<X extends Exception> {
-        /** Describes the database in words; may be empty. */
+        /** Describes the database; may be empty. */
         String database() throws X;
 
         /** Returns the database's time, in milliseconds since 1970. */

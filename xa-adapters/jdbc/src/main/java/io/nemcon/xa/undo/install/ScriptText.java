@@ -42,8 +42,8 @@ public final class ScriptText {
         return text + format.frame(statements.toString());
     }
 
-    private static void comment(StringBuilder text, String words) {
-        words.lines().forEach(line -> text.append("-- ").append(line).append('\n'));
+    private static void comment(StringBuilder text, String message) {
+        message.lines().forEach(line -> text.append("-- ").append(line).append('\n'));
     }
 
     private static void statement(StringBuilder text, String sql, boolean delimited) {

@@ -11,8 +11,8 @@ public final class UndoCommandLine {
     private UndoCommandLine() {}
 
     /** Adds the database's URL, with passwords masked, to each {@link #INSTALL} in the text. */
-    public static String addressed(String words, String url) {
-        return words.replace(INSTALL, INSTALL + " --url " + quoted(JdbcPasswords.masked(url)));
+    public static String addressed(String message, String url) {
+        return message.replace(INSTALL, INSTALL + " --url " + quoted(JdbcPasswords.masked(url)));
     }
 
     private static String quoted(String text) {

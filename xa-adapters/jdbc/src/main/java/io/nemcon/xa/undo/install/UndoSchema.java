@@ -110,7 +110,7 @@ public interface UndoSchema {
      * Something about a table, or about the installation, that is not as it has to be.
      *
      * @param table empty if it is about the installation
-     * @param mend the remedy, as a command or a statement if there is one
+     * @param fix the remedy, as a command or a statement if there is one
      */
     record Difference(String table, String words, String mend) {
         public String sentence() {

@@ -257,15 +257,15 @@ class UndoWithClientTest {
     }
 
     private static AdapterSettings settings(String url) {
-        Duration patience = Duration.ofSeconds(5);
+        Duration timeout = Duration.ofSeconds(5);
         return new AdapterSettings(
                 new ResourceName("orders"),
                 url,
                 "sa",
                 "",
                 Map.of(Mode.PROPERTY, Mode.UNDO.label()),
-                patience,
-                patience,
+                timeout,
+                timeout,
                 false);
     }
 

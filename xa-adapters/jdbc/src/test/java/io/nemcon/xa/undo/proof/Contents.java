@@ -92,14 +92,14 @@ record Contents(Map<String, List<String>> tables) {
 
     /** How this differs from what it should be, row by row; empty if it does not. */
     String unlike(Contents expected) {
-        StringBuilder words = new StringBuilder();
-        tell(words, "  missing from ", expected.without(this));
-        tell(words, "  too much in ", without(expected));
-        return words.toString();
+        StringBuilder message = new StringBuilder();
+        tell(message, "  missing from ", expected.without(this));
+        tell(message, "  too much in ", without(expected));
+        return message.toString();
     }
 
-    private static void tell(StringBuilder words, String what, Contents rows) {
-        rows.tables.forEach((table, some) -> some.forEach(row -> words.append(what)
+    private static void tell(StringBuilder message, String what, Contents rows) {
+        rows.tables.forEach((table, some) -> some.forEach(row -> message.append(what)
                 .append(table)
                 .append(": ")
                 .append(row, 0, Math.min(row.length(), SHOWN_MAX))

@@ -12,10 +12,10 @@ import java.util.List;
 /** Something that an application does on its connection, and that can be done again on another. Prints as SQL. */
 interface Deed {
 
-    /** What the application sees of it, in words. */
+    /** What the application sees of it, as text. */
     String on(Connection connection) throws SQLException;
 
-    /** The same, with a refusal in words. */
+    /** The same, with a refusal as text. */
     default String tried(Connection connection) {
         try {
             return on(connection);

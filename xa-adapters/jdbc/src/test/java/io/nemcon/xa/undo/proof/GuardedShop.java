@@ -95,20 +95,20 @@ final class GuardedShop implements AutoCloseable {
     String refusalOf(String... statements) throws Exception {
         Contents before = contents();
         application.begin();
-        String words = "";
+        String message = "";
         try (Connection connection = application.connection()) {
             for (String sql : statements) {
                 TestServer.run(connection, sql);
             }
         } catch (SQLException e) {
-            words = e.getMessage();
+            message = e.getMessage();
         }
         PrepareAnswer answer = application.vote();
         boolean voted = answer.vote() == Vote.YES;
         application.undo();
-        assertThat(contents().unlike(before)).as("after a refusal: " + words).isEmpty();
-        assertThat(!voted || !words.isEmpty()).as("it was refused").isTrue();
-        return words.isEmpty() ? answer.why() : words;
+        assertThat(contents().unlike(before)).as("after a refusal: " + message).isEmpty();
+        assertThat(!voted || !message.isEmpty()).as("it was refused").isTrue();
+        return message.isEmpty() ? answer.why() : message;
     }
 
     /** Closes its connections; the database stays until another of the same name is made. */

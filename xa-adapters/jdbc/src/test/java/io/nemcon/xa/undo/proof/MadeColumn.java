@@ -19,8 +19,8 @@ record MadeColumn(String name, Kind kind, boolean nullable, String more, boolean
         return new MadeColumn(name, kind, false, more, given, steady);
     }
 
-    MadeColumn with(String words) {
-        return new MadeColumn(name, kind, nullable, words, given, steady);
+    MadeColumn with(String message) {
+        return new MadeColumn(name, kind, nullable, message, given, steady);
     }
 
     MadeColumn notGiven() {

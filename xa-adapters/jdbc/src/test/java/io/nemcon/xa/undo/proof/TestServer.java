@@ -55,7 +55,7 @@ interface TestServer {
     /** What takes the triggers of a table away, as a DBA would. */
     List<String> withoutTriggers(String database, String table) throws SQLException;
 
-    /** Somebody writes where no trigger is, and then the installation is mended. */
+    /** Somebody writes where no trigger is, and then the installation is fixed. */
     default void writePastTriggers(String database, String table, String sql) throws SQLException {
         List<String> statements = new ArrayList<>(withoutTriggers(database, table));
         statements.add(sql);

@@ -35,7 +35,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @Tag("long")
 class KilledWhileOrderingTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int KILLS = 2;
     private static final int ORDERS_BEFORE = 25;
     private static final int APART = 1_000_000;
@@ -137,7 +137,7 @@ class KilledWhileOrderingTest {
         Path said = folder.resolve("application-" + number + ".log");
         Process application = application(said, "--first=" + number * APART);
         await(said.toString())
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> !application.isAlive()
                         || preparedInDatabase() + preparedInBroker() > 0
@@ -148,7 +148,7 @@ class KilledWhileOrderingTest {
     }
 
     private void seeThatEachOrderIsInBothOrInNone() throws Exception {
-        await().atMost(PATIENCE).until(() -> preparedInDatabase() == 0 && preparedInBroker() == 0);
+        await().atMost(TIMEOUT).until(() -> preparedInDatabase() == 0 && preparedInBroker() == 0);
         List<Integer> rows = database.queryForList("SELECT number FROM ordered", Integer.class);
         assertThat(rows).containsAll(told);
         assertThat(messages()).containsExactlyInAnyOrderElementsOf(rows);
@@ -169,7 +169,7 @@ class KilledWhileOrderingTest {
     void whatAKilledInstanceLeftIsFinishedByAnotherOneOnTheSameMachine() throws Exception {
         Path other = folder.resolve("other.log");
         application(other);
-        await().atMost(PATIENCE).until(() -> Files.readString(other).contains(OrderingProgram.READY));
+        await().atMost(TIMEOUT).until(() -> Files.readString(other).contains(OrderingProgram.READY));
 
         killWhileOrdering(1);
 

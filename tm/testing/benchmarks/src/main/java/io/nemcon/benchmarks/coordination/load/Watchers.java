@@ -26,7 +26,7 @@ final class Watchers implements AutoCloseable {
     private final RegistrySession registrar;
     private final List<RegistrySession> sessions = Collections.synchronizedList(new ArrayList<>());
     private int registered;
-    private volatile @Nullable News news;
+    private volatile @Nullable News events;
 
     private Watchers(CoordinationPlan plan) throws Exception {
         this.plan = plan;
@@ -63,7 +63,7 @@ final class Watchers implements AutoCloseable {
     }
 
     private void appeared(BenchInstance instance) {
-        News latest = news;
+        News latest = events;
         if (latest != null) {
             latest.reached(instance);
         }
@@ -90,7 +90,7 @@ final class Watchers implements AutoCloseable {
         BenchInstance instance = BenchInstance.number(SERVICE, registered++);
         CountDownLatch missing = new CountDownLatch(sessions.size());
         long began = System.nanoTime();
-        news = new News(instance, began, latencies, missing);
+        events = new News(instance, began, latencies, missing);
         registrar.register(instance);
         if (!missing.await(SEEN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new IOException(missing.getCount() + " of " + sessions.size()

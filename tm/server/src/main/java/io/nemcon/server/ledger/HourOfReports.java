@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Reports about one resource in the last hour, as the highest numbers of each minute. Not thread-safe. */
-final class ToldHour {
+final class HourOfReports {
 
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);

@@ -11,8 +11,10 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
 
-/** Passes on news from a ledger in the same process, and reports those about locks as if they were on a wire. */
-record TappedNews(GroupNews news, Machine machine, Wiretap tap) implements InvocationHandler {
+/**
+ * Passes on notifications from a ledger in the same process, and reports those about locks as if they were on a wire.
+ */
+record TappedNotifications(GroupNews listener, Machine machine, Wiretap tap) implements InvocationHandler {
 
     GroupNews tapped() {
         return (GroupNews)
@@ -24,6 +26,6 @@ record TappedNews(GroupNews news, Machine machine, Wiretap tap) implements Invoc
         if (arguments != null && arguments[0] instanceof LockNews told) {
             tap.pushed(machine, LedgerProtocol.LOCK_NEWS, LedgerProtocol.encodeLockNews(told));
         }
-        return FailingPort.call(news, method, arguments);
+        return FailingPort.call(listener, method, arguments);
     }
 }

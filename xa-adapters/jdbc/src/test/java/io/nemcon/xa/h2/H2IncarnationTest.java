@@ -8,9 +8,9 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 
 /** Cases in which the group has to be asked again whether a database was set back. */
-class H2LifeTest {
+class H2IncarnationTest {
 
-    private final H2Incarnation life = new H2Incarnation();
+    private final H2Incarnation incarnation = new H2Incarnation();
 
     private static Connection connect() throws SQLException {
         return DriverManager.getConnection("jdbc:h2:mem:life", "sa", "");
@@ -21,17 +21,17 @@ class H2LifeTest {
     void aDatabaseIsTheSameUntilItIsClosed() throws SQLException {
         String first;
         try (Connection oldest = connect()) {
-            first = life.of(oldest);
+            first = incarnation.of(oldest);
             try (Connection next = connect()) {
-                assertThat(life.of(next)).isEqualTo(first);
+                assertThat(incarnation.of(next)).isEqualTo(first);
                 oldest.close();
                 try (Connection last = connect()) {
-                    assertThat(life.of(last)).isEqualTo(first);
+                    assertThat(incarnation.of(last)).isEqualTo(first);
                 }
             }
         }
         try (Connection reopened = connect()) {
-            assertThat(life.of(reopened)).isNotEqualTo(first);
+            assertThat(incarnation.of(reopened)).isNotEqualTo(first);
         }
     }
 }

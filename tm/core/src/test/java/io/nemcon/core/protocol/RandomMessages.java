@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Any command, result, query or answer, with values from the edges too, by a seed. */
-final class RandomWords {
+final class RandomMessages {
 
     private static final EndReason[] END_REASONS = {
         EndReason.CLOSED, EndReason.EXPIRED, EndReason.RESTARTED, EndReason.OPERATOR
@@ -25,7 +25,7 @@ final class RandomWords {
 
     private final Random random;
 
-    RandomWords(long seed) {
+    RandomMessages(long seed) {
         random = new Random(seed);
     }
 

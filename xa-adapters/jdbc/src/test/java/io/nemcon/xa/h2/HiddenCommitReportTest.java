@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A commit that a statement hid, as an application with a transaction manager hears of it, and a person after it. */
-class HiddenCommitToldTest {
+class HiddenCommitReportTest {
 
     private static final String HIDDEN = "EXECUTE IMMEDIATE 'COMMIT'";
 

@@ -10,9 +10,9 @@ import org.slf4j.LoggerFactory;
  * Tells the group's leader how a resource is, every few seconds and one report at a time. Nothing depends on it but
  * what people are shown, so a report that gets lost is not repeated. Used by the agent's thread alone.
  */
-final class ToldLeader {
+final class ResourceReporter {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ToldLeader.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ResourceReporter.class);
 
     /** Shorter than the time between two rounds, so that each round of an idle agent is told. */
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
@@ -21,7 +21,7 @@ final class ToldLeader {
     private CompletableFuture<Void> told = CompletableFuture.completedFuture(null);
     private long toldNanos;
 
-    ToldLeader(AgentPort port) {
+    ResourceReporter(AgentPort port) {
         this.port = port;
         this.toldNanos = port.host().nanoTime() - INTERVAL_NANOS;
     }

@@ -20,12 +20,12 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /** The choice of commands that may wait to share an entry. */
-class PatienceTest {
+class DeferrableCommandsTest {
 
     private static final LockName WANTED = new LockName("wanted");
     private static final LockName FREE = new LockName("free");
 
-    private final Patience patience = new Patience();
+    private final DeferrableCommands patience = new DeferrableCommands();
 
     private BooleanSupplier of(SessionCommand body) {
         return patience.of(new Command.FromSession(new RequestHeader(new SessionId(7), 1, 1, 1), body));
@@ -64,12 +64,12 @@ class PatienceTest {
         Gtrid others = new Gtrid(new GroupId(1), 0, new SessionId(8), 1);
         FinishedBranch branch = new FinishedBranch(new BranchId(others, 0, 0));
 
-        assertThat(of(new SessionCommand.Finished(List.of(branch)))).isSameAs(Patience.NONE);
+        assertThat(of(new SessionCommand.Finished(List.of(branch)))).isSameAs(DeferrableCommands.NONE);
     }
 
     @Test
     void nothingElseHasIt() {
-        assertThat(of(new LockCommand.AskBack(FREE))).isSameAs(Patience.NONE);
-        assertThat(patience.of(new Command.LeaderStarted())).isSameAs(Patience.NONE);
+        assertThat(of(new LockCommand.AskBack(FREE))).isSameAs(DeferrableCommands.NONE);
+        assertThat(patience.of(new Command.LeaderStarted())).isSameAs(DeferrableCommands.NONE);
     }
 }

@@ -7,7 +7,7 @@ import java.util.Map;
  * Remembers the last answer to each command, so that repeated ones are not logged: a branch that can't be finished is
  * tried again five times a second. Agent thread only.
  */
-final class ToldAnswers {
+final class LoggedAnswers {
 
     private static final int REMEMBERED_MAX = 10_000;
 
@@ -21,7 +21,7 @@ final class ToldAnswers {
     };
 
     /** Whether this answer differs from the last one to the same command. */
-    boolean isNew(String command, String words) {
-        return !words.equals(lastWords.put(command, words));
+    boolean isNew(String command, String message) {
+        return !message.equals(lastWords.put(command, message));
     }
 }

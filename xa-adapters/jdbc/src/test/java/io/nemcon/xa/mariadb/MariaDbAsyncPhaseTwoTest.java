@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 
 /** Work that begins before phase two meets nothing of it. */
-class MariaDbLateCommitsTest extends MariaDbUndoBank {
+class MariaDbAsyncPhaseTwoTest extends MariaDbUndoBank {
 
     private static final int TIMES = 20;
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Incidents that an agent has reported lately. The ledger keeps them, so they are not reported in every round. Not
  * thread-safe.
  */
-final class IncidentsTold {
+final class ReportedIncidents {
 
     /** Time after which an incident is reported again, so that a person who closed it too early hears of it. */
     private static final long REPEAT_MS = 600_000;
@@ -26,7 +26,7 @@ final class IncidentsTold {
     /** Keys of those reported in this round: they may not have arrived yet. */
     private final List<String> ofRound = new ArrayList<>();
 
-    IncidentsTold(ResourceName resource) {
+    ReportedIncidents(ResourceName resource) {
         this.resource = resource;
     }
 

@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration that one life of an app gets at its start. Immutable.
+ * The configuration that one incarnation of an app gets at its start. Immutable.
  *
- * @param name of this life: the app's name, a dot, and the life's number
+ * @param name of this incarnation: the app's name, a dot, and the incarnation's number
  * @param endpoints of the TM nodes, {@code host:port}, comma-separated
  * @param ownDataSource name of the database for which it gives Nemcon a pool of its own; empty for none
  * @param fencedIn index of the database that has the {@link FencedStore}
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstElement the first number that it appends; no other life uses numbers near it
  * @param history file that it creates for its history
  */
-public record LifeConfig(
+public record IncarnationConfig(
         String name,
         String endpoints,
         BankLogin first,

@@ -11,8 +11,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One {@link EntryLog} through many lives on one disk, and a simple model of what must be in it. */
-final class EntryLives {
+/** One {@link EntryLog} through many incarnations on one disk, and a simple model of what must be in it. */
+final class RestartedEntryLog {
 
     static final int SEGMENT_BYTES = 4096;
 
@@ -26,7 +26,7 @@ final class EntryLives {
     private int named;
     private int opened;
 
-    EntryLives(Random random) {
+    RestartedEntryLog(Random random) {
         this.random = random;
     }
 

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * One log through many lives on one disk, and what must be in it: everything that was acknowledged or read back, in
- * order, then perhaps a prefix of what was proposed after that.
+ * One log through many incarnations on one disk, and what must be in it: everything that was acknowledged or read back,
+ * in order, then perhaps a prefix of what was proposed after that.
  */
-final class Lives {
+final class RestartedLog {
 
     static final LocalLogConfig SMALL = new LocalLogConfig(Path.of("simulated"), 4096, 600, 100, 6000);
 
@@ -25,7 +25,7 @@ final class Lives {
     private int named;
     private int opened;
 
-    Lives(Random random) {
+    RestartedLog(Random random) {
         this.random = random;
     }
 
@@ -39,8 +39,8 @@ final class Lives {
 
     /** Opens, checks what was read back, and proposes for some rounds or until the log stops. */
     void live(int rounds) {
-        try (OpenedLog life = OpenedLog.on(SMALL, disk.process())) {
-            work(life, rounds);
+        try (OpenedLog openedLog = OpenedLog.on(SMALL, disk.process())) {
+            work(openedLog, rounds);
         } catch (LogException e) {
             assertThat(e).hasMessageContaining("cannot be used"); // the disk failed it; never: "is damaged"
         }
@@ -50,8 +50,8 @@ final class Lives {
     void liveUntilStep(int step, int rounds) {
         SimulatedDisk.SimulatedFiles files = disk.process();
         disk.crashAtStep(step, random);
-        try (OpenedLog life = OpenedLog.on(SMALL, files)) {
-            work(life, rounds);
+        try (OpenedLog openedLog = OpenedLog.on(SMALL, files)) {
+            work(openedLog, rounds);
         } catch (LogException e) {
             assertThat(e).hasMessageContaining("cannot be used");
         }
@@ -61,12 +61,12 @@ final class Lives {
         disk.cutPower(random);
     }
 
-    private void work(OpenedLog life, int rounds) {
-        life.settle();
-        check(life.list.entries);
+    private void work(OpenedLog openedLog, int rounds) {
+        openedLog.settle();
+        check(openedLog.list.entries);
         for (int round = 0; round < rounds; round++) {
             List<String> texts = texts();
-            List<Answer> answers = life.proposeTogether(texts);
+            List<Answer> answers = openedLog.proposeTogether(texts);
             if (answers.isEmpty()) {
                 return;
             }
@@ -74,7 +74,7 @@ final class Lives {
                 note(texts.get(i), answers.get(i));
             }
             if (random.nextInt(6) == 0) {
-                life.log.snapshot();
+                openedLog.log.snapshot();
             }
         }
     }

@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
  * The processes of one database server, which can be shut down, killed, and started again with its first command. Used
  * by one thread at a time.
  */
-public final class ServerLives implements AutoCloseable {
+public final class RestartableServer implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ServerLives.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RestartableServer.class);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final String name;
@@ -34,7 +34,8 @@ public final class ServerLives implements AutoCloseable {
      * @param ending signal that shuts it down in order, without waiting for clients
      * @param server its first process, which is running
      */
-    ServerLives(String name, List<String> command, Signals ending, Path log, ProcessHandle server) throws IOException {
+    RestartableServer(String name, List<String> command, Signals ending, Path log, ProcessHandle server)
+            throws IOException {
         this.name = name;
         this.command = List.copyOf(command);
         this.ending = ending;
@@ -44,8 +45,8 @@ public final class ServerLives implements AutoCloseable {
     }
 
     /** Starts the first process of a server. It accepts connections a little later. */
-    static ServerLives start(String name, List<String> command, Signals ending, Path log) throws IOException {
-        return new ServerLives(name, command, ending, log, launch(command, log));
+    static RestartableServer start(String name, List<String> command, Signals ending, Path log) throws IOException {
+        return new RestartableServer(name, command, ending, log, launch(command, log));
     }
 
     private static ProcessHandle launch(List<String> command, Path log) throws IOException {

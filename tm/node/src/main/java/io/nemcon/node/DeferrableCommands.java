@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
  * one lock after the other costs the group one entry a lock, and one that gets in line again costs it none. Written on
  * the apply thread, read by any.
  */
-final class Patience {
+final class DeferrableCommands {
 
     /** The answer for all other commands, which may not wait. */
     static final BooleanSupplier NONE = () -> false;

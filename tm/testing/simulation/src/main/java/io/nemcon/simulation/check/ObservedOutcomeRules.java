@@ -9,14 +9,14 @@ import io.nemcon.simulation.check.Fates.Known;
 import io.nemcon.simulation.check.Fates.Transaction;
 import io.nemcon.simulation.check.Invariants.Told;
 import io.nemcon.simulation.database.Gids;
-import io.nemcon.simulation.network.Words;
+import io.nemcon.simulation.network.TraceFormat;
 import jakarta.transaction.Status;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
 /** Checks P3: what applications were told of their transactions' ends, against the log and the databases. */
-final class ToldRules {
+final class ObservedOutcomeRules {
 
     private final LoggedDecisions decisions;
     private final Fates fates;
@@ -24,7 +24,7 @@ final class ToldRules {
     private final Map<Gtrid, Told> told = new LinkedHashMap<>();
     private long committed;
 
-    ToldRules(LoggedDecisions decisions, Fates fates, BiConsumer<Rule, String> violated) {
+    ObservedOutcomeRules(LoggedDecisions decisions, Fates fates, BiConsumer<Rule, String> violated) {
         this.decisions = decisions;
         this.fates = fates;
         this.violated = violated;
@@ -52,7 +52,7 @@ final class ToldRules {
         if (transaction.disturbed) {
             return;
         }
-        String hears = app + " is told that " + Words.of(gtrid);
+        String hears = app + " is told that " + TraceFormat.of(gtrid);
         if (end == Told.ROLLED_BACK && (transaction.has(Fate.COMMITTED) || isCommitDecided(gtrid))) {
             violated(hears + " is rolled back, and it is not");
         }
@@ -63,7 +63,7 @@ final class ToldRules {
             violated(hears + " is committed, and nobody decided that");
         }
         if (end == Told.HEURISTIC) {
-            violated(app + " is told of a heuristic end of " + Words.of(gtrid) + ", and nobody interfered");
+            violated(app + " is told of a heuristic end of " + TraceFormat.of(gtrid) + ", and nobody interfered");
         }
     }
 
@@ -73,8 +73,8 @@ final class ToldRules {
         boolean wrong = status == Status.STATUS_COMMITTED && truth != Outcome.COMMITTED
                 || status == Status.STATUS_ROLLEDBACK && truth != Outcome.ABORTED;
         if (wrong) {
-            violated(app + ", which joined " + Words.of(gtrid) + ", is told status " + status + ", and the log says "
-                    + truth);
+            violated(app + ", which joined " + TraceFormat.of(gtrid) + ", is told status " + status
+                    + ", and the log says " + truth);
         }
     }
 
@@ -92,7 +92,7 @@ final class ToldRules {
             boolean broken = end == Told.COMMITTED && branch.fate != Fate.COMMITTED
                     || end == Told.ROLLED_BACK && branch.fate == Fate.COMMITTED;
             if (broken) {
-                violated("the application was told " + end + ", and " + Gids.words(branch.id) + " is " + branch.fate
+                violated("the application was told " + end + ", and " + Gids.message(branch.id) + " is " + branch.fate
                         + " in " + branch.database);
             }
         }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Committed work goes back into a PostgreSQL that lost it, where the rows are as it had found them. */
 @Tag("long")
-class PostgresPutBackTest {
+class PostgresRedoReplayTest {
 
     private static final ChangedTable ACCOUNT =
             new ChangedTable("public", "account", List.of("id", "owner", "balance", "about"));

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Formats messages of the ledger's service for a line of a trace. */
-public final class Words {
+public final class TraceFormat {
 
-    private Words() {}
+    private TraceFormat() {}
 
     /** Formats session and sequence only, since a simulation has one group. */
     public static String of(Gtrid gtrid) {
@@ -25,7 +25,7 @@ public final class Words {
     }
 
     public static String of(List<Gtrid> gtrids) {
-        return gtrids.stream().map(Words::of).collect(Collectors.joining(" "));
+        return gtrids.stream().map(TraceFormat::of).collect(Collectors.joining(" "));
     }
 
     public static String of(Command command) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Branches that somebody else's vote commits. */
-class LateCommitsOnPostgresTest extends PostgresUndoTest {
+class PostgresAsyncPhaseTwoTest extends PostgresUndoTest {
 
     private final Map<Branch, BranchEnd> ended = new ConcurrentHashMap<>();
 

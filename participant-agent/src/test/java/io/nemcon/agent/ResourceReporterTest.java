@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Times at which an agent tells the leader how its database is. */
-class ToldLeaderTest {
+class ResourceReporterTest {
 
     private static final VitalSigns ACTIVE = signs(true);
 
@@ -25,7 +25,7 @@ class ToldLeaderTest {
     private final List<AgentReport> told = new ArrayList<>();
 
     private final Host host = made(Host.class, (proxy, method, none) -> TimeUnit.MILLISECONDS.toNanos(nowMs));
-    private final ToldLeader leader = new ToldLeader(made(AgentPort.class, (proxy, method, arguments) -> {
+    private final ResourceReporter leader = new ResourceReporter(made(AgentPort.class, (proxy, method, arguments) -> {
         if (method.getName().equals("host")) {
             return host;
         }
