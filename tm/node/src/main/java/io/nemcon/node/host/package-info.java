@@ -7,7 +7,6 @@
  * <pre>
  * nemcon-apply           owns the state of a node; in an application nemcon-log
  * nemcon-tick            wakes it every 50 ms, and less often while it is idle
- * nemcon-raft-work-*     sends entries to other nodes
  * nemcon-members         changes the group's members
  * nemcon-watches         tells watchers of changes
  * nemcon-wire-*          serves sockets, and never blocks

@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,9 +14,6 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe. Raft's state machine thread calls {@link #feed}, which blocks while too much is waiting. All others
  * call {@link #submit}, which never blocks. The apply thread itself waits for nobody, so {@code feed} always comes to
  * an end.
- *
- * <p>While the apply thread is idle, Raft's thread runs the steps itself: waking a thread for each entry takes longer
- * than applying it.
  */
 final class ApplyThread {
 
@@ -35,12 +31,6 @@ final class ApplyThread {
     private ArrayDeque<Step> waiting = new ArrayDeque<>();
     private long bytesWaiting;
     private int actionsWaiting;
-
-    /** Whether the thread waits for work. */
-    private boolean idle;
-
-    /** The thread that runs a step in place of the apply thread; null if none does. */
-    private volatile @Nullable Thread standIn;
 
     private boolean closing;
     private boolean ended;
@@ -104,22 +94,14 @@ final class ApplyThread {
     }
 
     boolean isCurrent() {
-        return Thread.currentThread() == thread || Thread.currentThread() == standIn;
+        return Thread.currentThread() == thread;
     }
 
     /**
-     * Queues a step, or runs it if the apply thread is idle. Blocks while {@code bytesWaitingMax} are queued. For one
-     * thread only. Returns false if the apply thread has ended; then the step was abandoned.
+     * Queues a step. Blocks while {@code bytesWaitingMax} are queued. For one thread only. Returns false if the apply
+     * thread has ended; then the step was abandoned.
      */
     boolean feed(Step step) {
-        if (standIn()) {
-            try {
-                take(step);
-            } finally {
-                standBack();
-            }
-            return true;
-        }
         lock.lock();
         try {
             while (bytesWaiting >= bytesWaitingMax && !ended) {
@@ -133,31 +115,6 @@ final class ApplyThread {
         }
         step.abandon();
         return false;
-    }
-
-    private boolean standIn() {
-        lock.lock();
-        try {
-            if (!idle || !waiting.isEmpty() || closing) {
-                return false;
-            }
-            standIn = Thread.currentThread();
-            return true;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void standBack() {
-        lock.lock();
-        try {
-            standIn = null;
-            if (!waiting.isEmpty() || closing) {
-                work.signal();
-            }
-        } finally {
-            lock.unlock();
-        }
     }
 
     /**
@@ -206,9 +163,7 @@ final class ApplyThread {
         }
         waiting.add(step);
         bytesWaiting += step.bytes();
-        if (standIn == null) {
-            work.signal();
-        }
+        work.signal();
         return true;
     }
 
@@ -261,11 +216,9 @@ final class ApplyThread {
     private ArrayDeque<Step> exchange(ArrayDeque<Step> empty) {
         lock.lock();
         try {
-            idle = true;
-            while (standIn != null || waiting.isEmpty() && !closing) {
+            while (waiting.isEmpty() && !closing) {
                 work.awaitUninterruptibly();
             }
-            idle = false;
             if (waiting.isEmpty()) {
                 ended = true;
                 room.signalAll();

@@ -77,7 +77,6 @@ final class Engine {
 
     /** Opens the files, restores the snapshot and begins to take part in the group. */
     void start(RaftTransport transport, StateMachine fsm, JRaftServiceFactory storages) throws LogException {
-        GroupTasks.prepare(groupName(config.group()));
         NodeManager.getInstance().addAddress(self.getEndpoint());
         boolean started;
         try {

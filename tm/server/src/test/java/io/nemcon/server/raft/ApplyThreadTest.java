@@ -70,28 +70,6 @@ final class ApplyThreadTest {
 
     /** To wake a thread for each entry takes longer than to apply it. */
     @Test
-    void whoFeedsItWhileItIsIdleRunsTheStepAndWhatComesMeanwhileRunsLater() {
-        List<Thread> threads = new ArrayList<>();
-        ApplyThread.Step step = new ApplyThread.Step() {
-            @Override
-            void run() {
-                threads.add(Thread.currentThread());
-                assertThat(apply.isCurrent()).isTrue();
-                apply.submit(() -> ran.add("answer"));
-                ran.add("entry");
-            }
-        };
-        await().until(() -> {
-            apply.feed(step);
-            return threads.contains(Thread.currentThread()); // once the thread has started and waits
-        });
-        assertThat(apply.isCurrent()).isFalse();
-        apply.close();
-
-        assertThat(ran).startsWith("entry").endsWith("answer").hasSize(2 * threads.size());
-    }
-
-    @Test
     void theFeederWaitsWhileTooManyBytesWait() {
         hold();
         apply.feed(step("first", BYTES_MAX));
