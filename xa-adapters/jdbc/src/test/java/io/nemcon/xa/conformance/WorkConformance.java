@@ -31,6 +31,19 @@ public abstract class WorkConformance extends Conformance {
         super(database);
     }
 
+    /** Otherwise an application that first takes a lock and then reads would read what was there before the lock. */
+    @Test
+    void theSnapshotIsTakenByTheApplicationsFirstRead() throws SQLException {
+        NemconDataSource orders = open("orders");
+        transactions.begin();
+        orders.getConnection().close();
+
+        execute("update account set balance = 7 where id = 1");
+
+        assertThat(query(orders, "select balance from account where id = 1")).isEqualTo("7");
+        transactions.rollback();
+    }
+
     // ---- more than one statement
 
     @Test

@@ -14,6 +14,18 @@ import org.junit.jupiter.api.Test;
 class MariaDbUndoTest extends MariaDbUndoBank {
 
     @Test
+    void theSnapshotIsTakenByTheApplicationsFirstRead() throws Exception {
+        NemconDataSource orders = watched();
+        transactions.begin();
+        orders.getConnection().close();
+
+        execute("update account set balance = 7 where id = 1");
+
+        assertThat(query(orders, "select balance from account where id = 1")).isEqualTo("7");
+        transactions.rollback();
+    }
+
+    @Test
     void workIsSeenOnceItHasVotedAndStaysWhenItIsCommitted() throws Exception {
         NemconDataSource orders = watched();
         Branch branch = ending(withdrawTen(orders));

@@ -100,6 +100,20 @@ public enum OutboxTable {
                     + " AND TABLE_NAME = 'nemcon_outbox'";
         }
 
+        /** On MySQL a look at the catalog takes the transaction's snapshot, after which it can't use a newer table. */
+        @Override
+        boolean isKnownToBeMissing(Connection connection) throws SQLException {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute("SELECT 1 FROM " + table() + " LIMIT 0");
+                return false;
+            } catch (SQLException failed) {
+                if (isMissing(failed) || "42000".equals(failed.getSQLState())) { // the latter: no right to read it
+                    return isMissing(failed);
+                }
+                throw failed;
+            }
+        }
+
         @Override
         String settledState() {
             return "SELECT 1 FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE()"
@@ -173,6 +187,11 @@ public enum OutboxTable {
      * the connection works in undo mode, and could not take back what it writes there. No row without the table.
      */
     abstract String state();
+
+    /** Whether the table is missing, as far as that can be found out without {@link #state}. */
+    boolean isKnownToBeMissing(Connection connection) throws SQLException {
+        return false;
+    }
 
     /** Query that returns a row if there is the {@link #settledView}. */
     abstract String settledState();

@@ -57,7 +57,7 @@ public final class Outboxes {
             return known;
         }
         OutboxTable table = OutboxTable.of(connection);
-        if (!table.isThere(connection)) {
+        if (table.isKnownToBeMissing(connection) || !table.isThere(connection)) {
             make(table, dataSource);
             requireSeen(table, connection);
         }
