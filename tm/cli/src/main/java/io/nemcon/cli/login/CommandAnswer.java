@@ -34,7 +34,8 @@ public final class CommandAnswer {
 
     /** Prints a message to standard error, apart from the output that programs read. */
     public static void say(@Nullable CommandSpec command, String message) {
-        CommandSpec spec = Objects.requireNonNull(command);
+        // The command may be a mixin, which has no name of its own.
+        CommandSpec spec = Objects.requireNonNull(command).commandLine().getCommandSpec();
         PrintWriter err = spec.commandLine().getErr();
         err.println(spec.qualifiedName() + ": " + message);
         err.flush();

@@ -174,7 +174,8 @@ final class MariaDbRedo implements RedoDialect {
                 }
                 if (!names.isEmpty()) {
                     throw new UnfitTableException("trigger " + String.join(" and trigger ", names)
-                            + " would do its work a second time: drop it, and make it again when all is back");
+                            + " would do its work a second time: drop it, and make it again when all is back"
+                            + ", followed by nemcon undo install");
                 }
             }
         }

@@ -292,6 +292,13 @@ final class MariaDbUndoLog implements UndoLog {
         return damage(connection, false);
     }
 
+    /** Returns the remedy for a log that no longer fits its tables. MySQL drops the rights on replaced procedures. */
+    private String reinstall(Connection connection) throws SQLException {
+        return "MySQL".equals(connection.getMetaData().getDatabaseProductName())
+                ? FIX + " (with --grant-to " + user + ", unless that user owns the tables)"
+                : FIX;
+    }
+
     /**
      * @param toBegin whether a branch is to begin: then new tables count too, unless the statements that could write
      *     there can be told from the others
@@ -305,7 +312,7 @@ final class MariaDbUndoLog implements UndoLog {
             String unknown = row.getString(2);
             triggersCount = row.getMetaData().getColumnCount() > 2 && row.getBoolean(3);
             if (changed != null) {
-                return "not as they were when the undo log was installed: " + changed + "; " + FIX
+                return "not as they were when the undo log was installed: " + changed + "; " + reinstall(connection)
                         + ", and nemcon undo verify says what is different";
             }
             if (tables != null) {
@@ -321,7 +328,8 @@ final class MariaDbUndoLog implements UndoLog {
                 return "";
             }
             return toBegin
-                    ? "new, and nobody has said whether the undo log is to guard them: " + unknown + "; " + FIX
+                    ? "new, and nobody has said whether the undo log is to guard them: " + unknown + "; "
+                            + reinstall(connection)
                     : "";
         } catch (SQLException e) {
             if (MariaDbErrors.is(e, MariaDbErrors.NO_SUCH_ROUTINE)) {

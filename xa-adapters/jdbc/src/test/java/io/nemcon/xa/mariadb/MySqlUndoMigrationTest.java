@@ -1,11 +1,14 @@
 package io.nemcon.xa.mariadb;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.testkit.MySqlLike;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** {@link MariaDbUndoMigrationTest} with the SQL for MySQL. */
 @Tag("long")
@@ -24,5 +27,14 @@ class MySqlUndoMigrationTest extends MariaDbUndoMigrationTest {
     @Override
     protected NemconDataSourceBuilder builder(String name) {
         return super.builder(name).url(MySqlLike.url(url));
+    }
+
+    @Test
+    void aChangedTableLeadsToAdviceThatKeepsTheApplicationsRights() throws Exception {
+        install();
+        execute("alter table account add column note int");
+
+        assertThatThrownBy(() -> open("orders")).hasMessageContaining(" (with --grant-to ");
+        assertThat(install().notes()).anyMatch(note -> note.contains("again with --grant-to"));
     }
 }

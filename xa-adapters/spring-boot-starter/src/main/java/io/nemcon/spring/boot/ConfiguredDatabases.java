@@ -87,7 +87,7 @@ final class ConfiguredDatabases {
             GuardedTables tables = new GuardedTables(plain, wanted.getUndoTables());
             migrations.run(resource, wanted, plain, tables::makeWay);
             if (bootMigrates) {
-                tables.installBase();
+                installBase(tables);
                 bootMigrations.guard(
                         resource, prefix, () -> migrationPool(resource, prefix, wanted), wanted.getUndoTables());
             } else {
@@ -96,6 +96,18 @@ final class ConfiguredDatabases {
             return create(resource, prefix, wanted, pool -> configure(pool, prefix, wanted));
         } catch (SQLException refused) {
             throw new DatabaseRefusedException(resource, prefix, refused);
+        }
+    }
+
+    private static void installBase(GuardedTables tables) throws SQLException {
+        try {
+            tables.installBase();
+        } catch (SQLException refused) {
+            throw new SQLException(
+                    refused.getMessage() + ". Spring Boot's own migrations need this data source, so they have not run:"
+                            + " if one of them corrects this, start the application once with nemcon.enabled=false",
+                    refused.getSQLState(),
+                    refused);
         }
     }
 

@@ -116,6 +116,11 @@ interface Dialect {
     /** Users who lose their rights on routines by that, as far as the catalog shows them. */
     List<String> deprived(Catalog catalog) throws SQLException;
 
+    /** Whether {@link #replacing} takes rights from users whom {@link #deprived} may not know. */
+    default boolean losesGrants() {
+        return false;
+    }
+
     // ---- the catalog
 
     /** Expression for a hash of 32 letters. */

@@ -90,6 +90,10 @@ public final class MariaDbUndoSchema implements UndoSchema {
         List<Step> steps = new ArrayList<>(steps(catalog, tables, choice));
         steps.addAll(0, outdated);
         notes.addAll(Notes.of(catalog, tables));
+        if (!before.isEmpty() && choice.roles().isEmpty() && catalog.dialect().losesGrants()) {
+            notes.add("MySQL has dropped the rights on the procedures that were replaced: if an application's user does"
+                    + " not own the tables, run nemcon undo install again with --grant-to and that user");
+        }
         if (!kept) {
             TriggerMemory.warning(catalog.dialect(), tables).ifPresent(notes::add);
         }

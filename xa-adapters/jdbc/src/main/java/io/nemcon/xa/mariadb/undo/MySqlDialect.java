@@ -286,6 +286,11 @@ final class MySqlDialect implements Dialect {
                 row -> row.getString(1));
     }
 
+    @Override
+    public boolean losesGrants() {
+        return true;
+    }
+
     // ---- the catalog
 
     /** From 9.6 on there is no MD5. */

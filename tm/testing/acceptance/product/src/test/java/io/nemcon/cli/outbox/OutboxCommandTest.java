@@ -6,6 +6,9 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -15,6 +18,7 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Effects, output and exit codes of {@code nemcon outbox}. */
@@ -55,6 +59,18 @@ class OutboxCommandTest {
             statement.execute(
                     "UPDATE PUBLIC.NEMCON_OUTBOX SET failures = 3, failure = 'no room', retry_at = 7 WHERE " + which);
         }
+    }
+
+    @Test
+    void aWarningAboutThePasswordFileNamesTheCommand(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("password"), "wrong");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+
+        run("list", "--password-file", file.toString());
+
+        assertThat(err.toString().lines().findFirst().orElseThrow())
+                .startsWith("outbox list: ")
+                .contains(file.toString());
     }
 
     @Test

@@ -61,6 +61,29 @@ class UndoMigrationsTest {
                 .containsExactly(Map.of("id", 1, "junk", 0));
     }
 
+    @Test
+    void aRefusalThatKeepsTheCorrectingMigrationFromRunningNamesAWayOut() {
+        String url = Applications.newDatabase("refused_migration");
+        String first = "flyway.locations=classpath:db/undo/first";
+        String broken = first + ",classpath:db/undo/broken";
+        String repaired = broken + ",classpath:db/undo/repaired";
+        rowsOfPrimary(url, "item", "flyway", first);
+        assertThatThrownBy(() -> rowsOfPrimary(url, "item", "flyway", broken)).hasStackTraceContaining("primary key");
+
+        assertThatThrownBy(() -> rowsOfPrimary(url, "item", "flyway", repaired))
+                .hasStackTraceContaining("start the application once with nemcon.enabled=false");
+        Applications.start(
+                        JdbcTransactionsTest.Shop.class,
+                        false,
+                        Applications.WITHOUT_JPA,
+                        "spring.datasource.url=" + url,
+                        "spring.flyway.enabled=true",
+                        "spring." + repaired)
+                .close();
+
+        assertThat(rowsOfPrimary(url, "item", "flyway", repaired)).containsExactly(Map.of("id", 1, "junk", 0));
+    }
+
     private static List<Map<String, Object>> rowsOfPrimary(String url, String tables, String tool, String migrations) {
         return rollBack(
                 "dataSource",

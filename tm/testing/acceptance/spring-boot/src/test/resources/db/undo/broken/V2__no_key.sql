@@ -1,0 +1,1 @@
+alter table item drop constraint item_pkey;
