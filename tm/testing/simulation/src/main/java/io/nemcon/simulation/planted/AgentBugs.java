@@ -28,7 +28,7 @@ public final class AgentBugs {
                 new Planting(PROTOCOL, "preparedListed", 1, OnListed.class),
                 new Planting("io.nemcon.agent.ResourceAgent", "roundOrRest", 0, OnRound.class),
                 new Planting(DATABASE + "SimRecovery", "hasWitness", 0, OnHasWitness.class),
-                new Planting(DATABASE + "SimDatabase", "life", 0, OnIncarnation.class),
+                new Planting(DATABASE + "SimDatabase", "incarnation", 0, OnIncarnation.class),
                 new Planting(ENGINE + "InDoubtResolver", "resolve", 2, OnResolve.class),
                 new Planting(ENGINE + "BranchStateMachine", "prepare", 1, OnPrepare.class));
     }
