@@ -29,7 +29,7 @@ module io.nemcon.xa {
             com.h2database;
 
     uses io.nemcon.xa.spi.DatabaseAdapter;
-    uses io.nemcon.xa.undo.install.ScriptFormat;
+    uses io.nemcon.xa.undo.install.internal.ScriptFormat;
 
     provides io.nemcon.agent.ResourceAdapter with
             io.nemcon.xa.DatabaseResourceAdapter;
@@ -38,7 +38,7 @@ module io.nemcon.xa {
             io.nemcon.xa.h2.H2Adapter,
             io.nemcon.xa.mariadb.MariaDbAdapter,
             io.nemcon.xa.mysql.MySqlAdapter;
-    provides io.nemcon.xa.undo.install.ScriptFormat with
+    provides io.nemcon.xa.undo.install.internal.ScriptFormat with
             io.nemcon.xa.postgresql.PostgresAdapter,
             io.nemcon.xa.mariadb.MariaDbAdapter,
             io.nemcon.xa.mysql.MySqlAdapter;

@@ -11,8 +11,8 @@ import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.UndoExaminee;
-import io.nemcon.xa.undo.install.ScriptFormat;
 import io.nemcon.xa.undo.install.UndoSchema;
+import io.nemcon.xa.undo.install.internal.ScriptFormat;
 import java.sql.Connection;
 import java.sql.SQLException;
 

@@ -3,6 +3,7 @@ package io.nemcon.xa.undo.install;
 import io.nemcon.xa.undo.install.UndoSchema.Difference;
 import io.nemcon.xa.undo.install.UndoSchema.Script;
 import io.nemcon.xa.undo.install.UndoSchema.Step;
+import io.nemcon.xa.undo.install.internal.ScriptFormat;
 import java.util.List;
 import java.util.ServiceLoader;
 

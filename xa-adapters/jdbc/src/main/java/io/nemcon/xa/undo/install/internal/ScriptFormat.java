@@ -1,4 +1,4 @@
-package io.nemcon.xa.undo.install;
+package io.nemcon.xa.undo.install.internal;
 
 /** What the command-line client of one kind of database needs in a script. Found by {@link java.util.ServiceLoader}. */
 public interface ScriptFormat {
