@@ -11,7 +11,7 @@
   </parent>
   <artifactId>nemcon-frameworks</artifactId>
   <name>Nemcon: frameworks</name>
-  <description>Spring, Hibernate, jOOQ, MyBatis, plain JDBC, Flyway and Liquibase with Nemcon: set-ups to copy, tested on PostgreSQL. Ships nowhere.</description>
+  <description>Spring, Hibernate, jOOQ, MyBatis, plain JDBC, Tomcat, CDI, Flyway and Liquibase with Nemcon: set-ups to copy, tested on PostgreSQL. Ships nowhere.</description>
   <properties>
     <test.forks>1</test.forks>
     <module.name>io.nemcon.frameworks</module.name>
@@ -23,6 +23,8 @@
     <mybatis.version>3.5.19</mybatis.version>
     <flyway.version>11.14.0</flyway.version>
     <liquibase.version>4.33.0</liquibase.version>
+    <tomcat.version>11.0.29</tomcat.version>
+    <weld.version>6.0.4.Final</weld.version>
     <camel.version>4.17.0</camel.version>
   </properties>
 
@@ -51,6 +53,8 @@
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>${flyway.version}</version></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${flyway.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.liquibase</groupId><artifactId>liquibase-core</artifactId><version>${liquibase.version}</version></dependency>
+    <dependency><groupId>org.apache.tomcat.embed</groupId><artifactId>tomcat-embed-core</artifactId><version>${tomcat.version}</version></dependency>
+    <dependency><groupId>org.jboss.weld.se</groupId><artifactId>weld-se-core</artifactId><version>${weld.version}</version></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency><groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-server</artifactId><version>${artemis.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.apache.camel</groupId><artifactId>camel-jms</artifactId><version>${camel.version}</version><scope>test</scope></dependency>

@@ -1,0 +1,2 @@
+CREATE TABLE IF NOT EXISTS item (name text PRIMARY KEY, pieces int NOT NULL CHECK (pieces >= 0));
+INSERT INTO item VALUES ('tea', 10) ON CONFLICT DO NOTHING;
