@@ -38,6 +38,7 @@ class DocsTest {
     private static final Pattern FIGURE = Pattern.compile("\\d[\\d,.]*\\d");
     private static final Pattern METHOD = Pattern.compile("^    void (\\w+)\\(");
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]*))?\\)");
+    private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\"></a>");
     private static final Pattern CLASS_AND_METHOD = Pattern.compile("`([A-Z][a-z]\\w*)\\.\\w+`");
     private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w*)(?:\\.\\w+)?`");
 
@@ -114,7 +115,7 @@ class DocsTest {
             }
         }
 
-        assertThat(tested).containsOnlyKeys("adapters.md", "correctness.md", "jta.md");
+        assertThat(tested).containsOnlyKeys("databases.md", "correctness.md", "jta.md");
         tested.forEach((name, words) -> assertThat(words)
                 .filteredOn(some -> !some.equals("and"))
                 .allSatisfy(some -> assertThat(text(DOCS.resolve(name)).replaceAll("\\s+", " "))
@@ -157,6 +158,7 @@ class DocsTest {
         }
         List<String> examples = pages.stream()
                 .filter(page -> page.path().startsWith(DOCS))
+                .filter(page -> !page.path().endsWith("tutorial.md")) // NewcomerTest runs that page itself
                 .flatMap(page -> JAVA.matcher(text(page.path())).results())
                 .map(block -> squeezed(block.group(1)))
                 .toList();
@@ -198,14 +200,15 @@ class DocsTest {
         assertThat(dead).isEmpty();
     }
 
-    /** The headings of a page, as links name them. */
+    /** The headings of a page, as links name them, and the anchors that keep older links working. */
     private static Set<String> anchors(Content page) {
-        return page.lines().stream()
+        Stream<String> headings = page.lines().stream()
                 .filter(line -> line.matches("#+ .*"))
                 .map(line -> line.replaceFirst("#+ ", "")
                         .toLowerCase(Locale.ROOT)
                         .replaceAll("[^\\w\\- ]", "")
-                        .replace(' ', '-'))
+                        .replace(' ', '-'));
+        return Stream.concat(headings, found(ANCHOR, page.lines()).map(anchor -> anchor.group(1)))
                 .collect(Collectors.toSet());
     }
 
