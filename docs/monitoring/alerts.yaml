@@ -110,7 +110,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: No standing agent works for database {{ $labels.resource }}
+          summary: No standalone agent works for database {{ $labels.resource }}
       - alert: NemconPreparedLong
         expr: max by (resource) (nemcon_prepared_age_seconds) > 60
         labels: {severity: critical}

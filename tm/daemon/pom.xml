@@ -11,7 +11,7 @@
   </parent>
   <artifactId>nemcon-daemon</artifactId>
   <name>Nemcon: daemon</name>
-  <description>The processes of a node and of a standing agent, with their HTTP port, API, console and metrics.</description>
+  <description>The processes of a node and of a standalone agent, with their HTTP port, API, console and metrics.</description>
   <properties>
     <module.name>io.nemcon.daemon</module.name>
   </properties>

@@ -185,7 +185,7 @@ final class AskedDecisions implements UnreportedCommits.Group {
     private void cannotTell(Gtrid gtrid, String why, boolean setBack)
             throws GroupUnreachableException, InterruptedException {
         if (setBack) {
-            leaveOpen(gtrid, "it was set back to an older state, and an operator has to close that incident first");
+            leaveOpen(gtrid, "it was restored to an earlier state, and an operator has to close that incident first");
             return;
         }
         failure = why; // another agent may look into another schema
@@ -230,7 +230,7 @@ final class AskedDecisions implements UnreportedCommits.Group {
                 }
             }
         } catch (ResourceUnreachableException silent) {
-            LOG.debug("resource {}: was not looked through for branches", resource.name(), silent);
+            LOG.debug("resource {}: the scan for prepared branches failed", resource.name(), silent);
             return;
         }
         List<Gtrid> gone = missing.stream().filter(missedBefore::contains).toList();

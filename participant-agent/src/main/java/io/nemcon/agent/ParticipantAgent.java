@@ -120,7 +120,7 @@ public final class ParticipantAgent implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return "resource " + resource
-                    + ": the thread was interrupted before the group said whether the database was set back";
+                    + ": the thread was interrupted before the group said whether the database was restored to an earlier state";
         }
     }
 

@@ -212,7 +212,9 @@ final class RecoveryRound {
                 result = group.request(new DeciderCommand.Settle(resource.name(), gtrids));
             }
             if (!(result instanceof Result.Outcomes part) || part.outcomes().size() != to - from) {
-                throw new GroupUnreachableException("the group was to have databases asked, and answered " + result);
+                throw new GroupUnreachableException(
+                        "the agent asked the group to query the last resources, and got an unexpected answer: "
+                                + result);
             }
             outcomes.addAll(part.outcomes());
         }

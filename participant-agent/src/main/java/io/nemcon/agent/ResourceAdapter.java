@@ -1,8 +1,8 @@
 package io.nemcon.agent;
 
 /**
- * Opens resources of one kind by their address, for a standing agent. Loaded by {@link java.util.ServiceLoader}, so it
- * needs a public constructor without arguments. Thread-safe.
+ * Opens resources of one kind by their address, for a standalone agent. Loaded by {@link java.util.ServiceLoader}, so
+ * it needs a public constructor without arguments. Thread-safe.
  */
 public interface ResourceAdapter {
 

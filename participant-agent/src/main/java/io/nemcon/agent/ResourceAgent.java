@@ -34,8 +34,8 @@ final class ResourceAgent implements AutoCloseable {
 
     /**
      * How often an agent asks the ledger whether it is the active one. The ledger notifies a new active agent, but that
-     * message may get lost. The active one asks too: if it is inside an application, it yields to a standing agent that
-     * came later.
+     * message may get lost. The active one asks too: if it is inside an application, it yields to a standalone agent
+     * that came later.
      */
     private static final long STANDBY_INTERVAL_MS = 10_000;
 
@@ -235,7 +235,7 @@ final class ResourceAgent implements AutoCloseable {
             if (registered.active() && !wasActive && port.isStandalone()) {
                 LOG.info("active agent of resource {}", resource.name());
             } else if (wasActive && !registered.active()) {
-                LOG.info("resource {} is left to a standing agent", resource.name());
+                LOG.info("resource {} is left to a standalone agent", resource.name());
             }
             return registered.active();
         }
@@ -294,7 +294,7 @@ final class ResourceAgent implements AutoCloseable {
                 round(suspended);
             }
         } catch (ResourceUnreachableException silent) {
-            LOG.debug("resource {} was not looked through beside its active agent", resource.name(), silent);
+            LOG.debug("resource {} could not be scanned by this standby agent", resource.name(), silent);
         } finally {
             resource.close();
             if (aside.isEmpty()) {

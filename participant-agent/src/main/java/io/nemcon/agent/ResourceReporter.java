@@ -34,7 +34,10 @@ final class ResourceReporter {
             try {
                 told = port.report(signs.report());
             } catch (RuntimeException fault) {
-                LOG.debug("resource {}: the leader is not told how it is", signs.resource(), fault); // recovery goes on
+                LOG.debug(
+                        "resource {}: its status could not be reported to the leader",
+                        signs.resource(),
+                        fault); // recovery goes on
             }
         }
     }

@@ -237,11 +237,11 @@ final class SetBack {
         String way = ledgerFolder.isEmpty()
                 ? "it takes no new transactions until an operator closes the incident (nemcon incident show " + incident
                         + ")"
-                : "it takes no new transactions until you have put back what is missing. Stop this application,"
+                : "it takes no new transactions until you have replayed the missing transactions. Stop this application,"
                         + " end what it has left prepared in its databases, correct the data, and then move away the"
                         + " folder of its ledger, "
                         + ledgerFolder;
         return "resource " + resource + " is suspended by incident " + incident
-                + ": its database was set back to an older state, for example by a restored backup; " + way;
+                + ": its database was restored to an earlier state, for example from a backup; " + way;
     }
 }

@@ -378,7 +378,7 @@ class DecidedInDatabasesTest {
         assertThat(orders.commands).containsExactly("commit " + committed);
     }
 
-    /** As a standing agent whose user has no right to the table of decisions. */
+    /** As a standalone agent whose user has no right to the table of decisions. */
     @Test
     @Tag("long")
     void whatTheActiveAgentCannotTellAnotherOneTells() throws Exception {

@@ -209,7 +209,7 @@ class LeftToOthersTest {
         mistaken.close();
     }
 
-    /** As with a standing agent whose role may not end what the applications' role has prepared. */
+    /** As with a standalone agent whose role may not end what the applications' role has prepared. */
     @Test
     void anAgentThatMayNotFinishBranchesLeavesThemToOneThatMay() throws Exception {
         BranchId branch = BranchId.of(shop.gtrid(1), right.name(), 0);

@@ -23,7 +23,7 @@ final class DemoWithoutServers implements IDefaultValueProvider, IExecutionStrat
     private static final String SERVERS = "io/zonky/test/db/postgres/embedded/EmbeddedPostgres.class";
 
     private static final String WHY =
-            "PostgreSQL's and MariaDB's programs are in a checkout alone, where ./nemcon demo runs them";
+            "this installation has no PostgreSQL or MariaDB server; run ./nemcon demo in a source checkout to use those";
 
     private DemoWithoutServers() {}
 

@@ -3,7 +3,7 @@ package io.nemcon.agent.outbox;
 import java.util.Map;
 
 /**
- * Opens targets by their settings, for a standing agent. Loaded by {@link java.util.ServiceLoader}, so it needs a
+ * Opens targets by their settings, for a standalone agent. Loaded by {@link java.util.ServiceLoader}, so it needs a
  * public constructor without arguments.
  */
 public interface TargetProvider {

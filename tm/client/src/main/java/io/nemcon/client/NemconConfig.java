@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * NemconConfig.group("tm1:7650,tm2:7650,tm3:7650").name("orders-app").transactionTimeout(Duration.ofSeconds(20))
  * }</pre>
  *
- * @param kind an application, or a standing agent. Agents inside applications leave their resources to a standing one
+ * @param kind an application, or a standalone agent. Agents inside applications leave their resources to a standing one
  * @param name name of this process in listings and incidents, 1 to 128 characters; default {@code app}
  * @param endpoints {@code host:port} of TM nodes; empty for an embedded ledger
  * @param readFrom {@code host:port} of nodes that are preferred for reads that need not be linearizable, in this order,
@@ -211,7 +211,7 @@ public record NemconConfig(
         return with(draft -> draft.readFrom = List.of(nodes.trim().split("\\s*,\\s*")));
     }
 
-    /** Makes this process a standing agent: it recovers resources and begins no transactions. */
+    /** Makes this process a standalone agent: it recovers resources and begins no transactions. */
     public NemconConfig standingAgent() {
         return with(draft -> draft.kind = SessionKind.AGENT);
     }

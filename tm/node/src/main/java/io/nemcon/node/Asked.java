@@ -37,8 +37,8 @@ final class Asked {
             action.run();
         } catch (RuntimeException | VirtualMachineError | LinkageError failure) {
             log(failure);
-            answer.completeExceptionally(
-                    new GroupException(knowledge, "this node failed at this request alone: " + failure, failure));
+            answer.completeExceptionally(new GroupException(
+                    knowledge, "the node could not process this request, but continues to run: " + failure, failure));
         }
     }
 

@@ -215,7 +215,7 @@ public final class LedgerProtocol {
         ByteReader in = new ByteReader(bytes);
         LockNews event = new LockNews(
                 new SessionId(in.readVar()), in.readVar(), Enums.read(in, LockNews.Kind.values()), in.readVar());
-        in.requireEnd("news of a lock");
+        in.requireEnd("a lock notification");
         return event;
     }
 

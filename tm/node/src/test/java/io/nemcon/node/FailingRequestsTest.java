@@ -92,8 +92,8 @@ class FailingRequestsTest {
 
     @Test
     void aQuestionThatFailsIsRefusedInWords() throws Exception {
-        assertRefused(channel.query(UNANSWERABLE), "this node failed at this request alone");
-        assertRefused(channel.read(UNANSWERABLE, ReadLevel.any()), "this node failed at this request alone");
+        assertRefused(channel.query(UNANSWERABLE), "the node could not process this request");
+        assertRefused(channel.read(UNANSWERABLE, ReadLevel.any()), "the node could not process this request");
         assertHealthy();
     }
 
@@ -104,7 +104,7 @@ class FailingRequestsTest {
 
         open(channel, 1);
 
-        assertRefused(read, "this node failed at this request alone");
+        assertRefused(read, "the node could not process this request");
         assertHealthy();
     }
 

@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import javax.sql.XADataSource;
 
-/** Lets a standing agent recover every kind of database that has an adapter. */
+/** Lets a standalone agent recover every kind of database that has an adapter. */
 public final class DatabaseResourceAdapter implements ResourceAdapter {
 
     @Override

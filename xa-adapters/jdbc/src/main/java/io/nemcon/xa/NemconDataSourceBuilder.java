@@ -141,7 +141,7 @@ public final class NemconDataSourceBuilder {
     }
 
     /**
-     * Sets the maximum number of connections; a transaction holds one until it has ended. Default: {@value #POOL_SIZE}.
+     * Sets the maximum number of connections; a transaction holds one until it has ended. Default: 10.
      *
      * @throws IllegalArgumentException if it is less than 1
      */
@@ -350,7 +350,7 @@ public final class NemconDataSourceBuilder {
     }
 
     /**
-     * Checks whether the database was set back to an older state, before anything else takes a transaction number
+     * Checks whether the database was restored to an earlier state, before anything else takes a transaction number
      * there. A suspended database is accepted with a warning: its agent has work to do, and each use is refused with
      * the reason.
      */

@@ -121,7 +121,7 @@ public final class CarriedTransaction {
         try {
             transaction.setRollbackOnly();
             LOG.warn(
-                    "{} has failed in tx {}, which can only roll back now, for that work may be done or not: {}",
+                    "{} has failed in tx {}, which can only roll back now, because it is unknown whether that work was done: {}",
                     call,
                     context.gtrid(),
                     why);

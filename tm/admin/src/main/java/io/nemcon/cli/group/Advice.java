@@ -33,7 +33,7 @@ public final class Advice {
             case RESOURCE_NOT_SCANNED ->
                 "no agent has scanned it for a long time, so the group keeps old outcomes for it";
             case RESOURCE_SET_BACK ->
-                "its database was set back to an older state, for example by a restored backup: later commits are"
+                "its database was restored to an earlier state, for example from a backup: later commits are"
                         + " missing";
         };
     }

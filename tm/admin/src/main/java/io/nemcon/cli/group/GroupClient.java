@@ -128,7 +128,7 @@ public final class GroupClient implements AutoCloseable {
                     ? failed
                     : new AskFailedException(
                             ExitCodes.UNKNOWN_OUTCOME,
-                            done + ", but what came of it can't be told now: " + failed.getMessage()
+                            done + ", but its result cannot be looked up now: " + failed.getMessage()
                                     + ". The command can safely be repeated");
         }
     }

@@ -79,7 +79,7 @@ final class TimeLine {
             case TOLD -> "COMMIT decided by a database, as " + by + " reported";
             case FINISHED ->
                 (info.outcome() == Outcome.COMMITTED ? "committed in " : "rolled back in ") + there + " by " + by;
-            case SESSION_ENDED -> by + " ended before it was over";
+            case SESSION_ENDED -> by + " exited before this transaction finished";
         };
     }
 

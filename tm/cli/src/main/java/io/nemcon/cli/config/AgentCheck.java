@@ -8,7 +8,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Finds what would keep a standing agent from its work, as far as that shows without its databases. */
+/** Finds what would keep a standalone agent from its work, as far as that shows without its databases. */
 record AgentCheck(AgentConfig config, LocalMachine machine, ConfigFindings findings) {
 
     private static final String REDO = "nemcon.redo.folder";

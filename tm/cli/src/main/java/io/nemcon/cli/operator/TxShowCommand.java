@@ -52,11 +52,11 @@ final class TxShowCommand extends GroupTask {
         String resources = names(deciders.resources());
         if (!deciders.silent().isEmpty()) {
             String which = deciders.resources().size() == 1 ? resources : "one of " + resources;
-            return which + ", by its own commit; no answer yet from " + names(deciders.silent());
+            return which + " as the last resource; no answer yet from " + names(deciders.silent());
         }
         return info.ownerAlive()
-                ? "the group, or by its own commit one of: " + resources
-                : "the group was not told whether it committed; look in the database of: " + resources;
+                ? "the group, or the local commit of a last resource: " + resources
+                : "the application exited without reporting the outcome; look for its changes in: " + resources;
     }
 
     private static String names(List<ResourceName> resources) {

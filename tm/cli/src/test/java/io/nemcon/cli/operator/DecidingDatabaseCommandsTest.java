@@ -31,7 +31,7 @@ class DecidingDatabaseCommandsTest {
             assertThat(terminal.type(node.endpoint(), "tx", "show", tx)).isZero();
             assertThat(terminal.out)
                     .contains("outcome     UNKNOWN: no commit was reported to the group")
-                    .contains("the group was not told whether it committed; look in the database of: stock")
+                    .contains("the application exited without reporting the outcome; look for its changes in: stock")
                     .contains("none left that the group knows");
             assertThat(terminal.type(node.endpoint(), "tx", "resolve", tx, "rollback", "--reason", "it is late"))
                     .isOne();
@@ -58,7 +58,7 @@ class DecidingDatabaseCommandsTest {
                     .isZero();
             assertThat(terminal.out)
                     .contains("outcome     UNKNOWN until a database answers")
-                    .contains("decided by  stock, by its own commit; no answer yet from stock")
+                    .contains("decided by  stock as the last resource; no answer yet from stock")
                     .contains("\nasked  ", "not reported finished:\n            orders\n");
             assertThat(terminal.type(node.endpoint(), "resource", "show", "orders", "--output", "json"))
                     .isZero();

@@ -295,7 +295,7 @@ class OperatorCommandsTest {
         assertThat(out).contains(node.gtrid(node.app, 3).toString());
         assertThat(err).isEmpty();
         assertThat(run("tx", "list", "--limit", "1001")).isEqualTo(2);
-        assertThat(err).contains("pageRowsMax is 1000");
+        assertThat(err).contains("must be between 1 and 1000");
     }
 
     /** What others named their branches is shown without what would move the terminal's cursor. */

@@ -213,10 +213,11 @@ public final class RemoteGroup implements GroupChannel {
                 case LedgerProtocol.LOCK_NEWS -> listener.lockNews(LedgerProtocol.decodeLockNews(payload));
                 case LedgerProtocol.WATCH_TOLD -> watches.told(WatchCodec.decodeTold(payload));
                 case LedgerProtocol.WATCH_LOST -> watches.lost(WatchCodec.decodeLost(payload));
-                default -> LOG.debug("news {} of a later version are ignored", method);
+                default ->
+                    LOG.debug("ignoring a notification of type {}, which only a later release understands", method);
             }
         } catch (MalformedBytesException bad) {
-            LOG.warn("news {} can't be read: {}", method, bad.getMessage());
+            LOG.warn("a notification of type {} from the group can't be read: {}", method, bad.getMessage());
         }
     }
 

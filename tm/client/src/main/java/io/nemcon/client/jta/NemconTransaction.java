@@ -111,7 +111,7 @@ public class NemconTransaction implements Transaction {
      */
     TransactionContext propagate() {
         propagated = true; // before the check: the thread that ends it reads this once the end has begun
-        requireBeforeEnd("its context can't be handed out");
+        requireBeforeEnd("it can't be propagated to another service");
         return new TransactionContext(gtrid, Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline.nanosLeft())));
     }
 

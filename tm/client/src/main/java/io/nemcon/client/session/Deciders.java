@@ -207,7 +207,7 @@ public final class Deciders {
 
     private String refusalOf(ClientSession session, @Nullable Result result, @Nullable Throwable failure) {
         if (failure != null) {
-            return "the group could not be told that this database decides: "
+            return "this database could not be registered with the group as a last resource: "
                     + Sessions.knowledgeOf(failure).getMessage();
         } else if (result instanceof Result.Refused refusal) {
             return refusal.why();
@@ -281,7 +281,10 @@ public final class Deciders {
         propose(session.header(), new DeciderCommand.Settle(branch, List.of(gtrid), List.of(decider)))
                 .whenComplete((result, failure) -> {
                     if (failure != null) {
-                        LOG.debug("tx {}: the group was not told who could have decided it", gtrid, failure);
+                        LOG.debug(
+                                "tx {}: its possible last resources could not be reported to the group",
+                                gtrid,
+                                failure);
                     }
                 });
     }
@@ -295,7 +298,7 @@ public final class Deciders {
             throw new IllegalStateException("that can't fail", impossible);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            return "interrupted while the group was told that this database decides";
+            return "interrupted while registering this database with the group as a last resource";
         }
     }
 
@@ -391,7 +394,7 @@ public final class Deciders {
     private void answered(Result result) {
         if (result instanceof Result.Suspended suspended) {
             LOG.warn(
-                    "resource {} was set back to an older state: the group decides its transactions again",
+                    "resource {} was restored to an earlier state: the group decides its transactions again",
                     suspended.resource());
             sessions.succession().all().forEach(session -> session.deciders().suspend(suspended.resource()));
         }

@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * Configuration of a process's session. Immutable.
  *
- * @param kind an application or a standing agent
+ * @param kind an application or a standalone agent
  * @param name name of the process in listings
  * @param ttl how long the group keeps the session of a silent process
  * @param requestTimeout how long a caller waits for a session to be opened

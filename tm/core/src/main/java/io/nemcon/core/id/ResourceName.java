@@ -3,6 +3,7 @@ package io.nemcon.core.id;
 /** The name by which a group knows a database or queue: 1 to 64 of {@code a-z A-Z 0-9 . _ -}. Immutable. */
 public final class ResourceName implements Comparable<ResourceName> {
 
+    /** Characters in the name of a resource. */
     public static final int LENGTH_MAX = 64;
 
     private final String value;

@@ -3,6 +3,7 @@ package io.nemcon.core.id;
 /** The name of a service: 1 to 200 characters, no control character, no blank at either end. */
 public record ServiceName(String value) implements Comparable<ServiceName> {
 
+    /** Characters in the name of a service. */
     public static final int LENGTH_MAX = FreeName.LENGTH_MAX;
 
     public ServiceName {

@@ -113,7 +113,7 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
 
     static String suspended(String what, ResourceName resource, IncidentInfo setBack) {
         return what + ": resource " + resource + " is suspended by incident " + setBack.incident()
-                + ", for its database was set back; a person must close that";
+                + ", because its database was restored to an earlier state; an operator must close the incident";
     }
 
     private void record(Session owner, SessionCommand.Decide command) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The resources that agents have registered, with their agents and the progress of their scans. The first agent in the
- * list is the active one. Standing agents come before those inside applications, because they are there for nothing
+ * list is the active one. Standalone agents come before those inside applications, because they are there for nothing
  * else, and agents of the first release last, because they leave some branches alone; otherwise the order is that of
  * registration.
  */

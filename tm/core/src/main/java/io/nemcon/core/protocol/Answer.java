@@ -172,6 +172,7 @@ public sealed interface Answer
             int unfinished,
             List<ResourceName> resources) {
 
+        /** Resources that a listing shows for one transaction. */
         public static final int RESOURCES_SHOWN_MAX = 8;
 
         public TransactionInfo {
@@ -200,6 +201,7 @@ public sealed interface Answer
             List<IncidentInfo> incidents)
             implements Answer {
 
+        /** Incidents that are shown for one transaction. */
         public static final int INCIDENTS_SHOWN_MAX = 100;
 
         public TransactionDetail {
@@ -241,6 +243,7 @@ public sealed interface Answer
             long oldestDecidedMs,
             int incidentsOpen) {
 
+        /** Agents that a listing shows for one resource. */
         public static final int AGENTS_SHOWN_MAX = 16;
 
         public ResourceRow {

@@ -15,7 +15,7 @@ import java.util.function.Function;
 /** Encodes answers for the wire. */
 public final class AnswerCodec {
 
-    /** Most rows in one answer: the ledger answers with the oldest ones. */
+    /** Rows in one answer of the ledger, which returns the oldest ones. */
     public static final int ROWS_MAX = 100_000;
 
     private static final int OUTCOMES = 1;

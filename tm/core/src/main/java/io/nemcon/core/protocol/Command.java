@@ -41,6 +41,7 @@ public sealed interface Command {
      */
     record OpenSession(long keyHigh, long keyLow, SessionKind kind, String name, int ttlMs) implements Command {
 
+        /** Characters in the name of a client. */
         public static final int NAME_LENGTH_MAX = 128;
 
         public OpenSession {
@@ -97,7 +98,9 @@ public sealed interface Command {
      */
     record FromOperator(String who, String why, OperatorCommand body) implements Command {
 
+        /** Characters in the name of an operator. */
         public static final int WHO_LENGTH_MAX = 100;
+        /** Characters in the reason that an operator gives. */
         public static final int WHY_LENGTH_MAX = 500;
 
         /** Stands for the person where a client of the first releases changed the members: it gives no name. */

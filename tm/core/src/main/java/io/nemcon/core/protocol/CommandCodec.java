@@ -21,18 +21,16 @@ import java.util.List;
  */
 public final class CommandCodec {
 
-    /**
-     * Prepared branches that one decision may name. Commands beyond this and the limits below are refused before they
-     * reach the log.
-     */
+    /** Prepared branches of one transaction, in all its processes together. */
     public static final int BRANCHES_MAX = 256;
 
+    /** Finished branches in one report. */
     public static final int FINISHED_MAX = 4_096;
 
     /** Sessions that may join one transaction. */
     public static final int JOINS_MAX = 64;
 
-    /** Claims on locks that one transaction may rely on. */
+    /** Lock requests that one transaction may depend on. */
     public static final int TOKENS_MAX = 1_000;
 
     private static final int FORM_GROUP = 1;

@@ -81,7 +81,7 @@ final class DeciderCodec {
             case COMMITTED -> new DeciderCommand.Committed(readCommitted(in), CommandCodec.readDecidedBranches(in));
             case KEEPS_LOCKS -> new DeciderCommand.KeepsLocks(readResources(in));
             case LOOKED_THROUGH -> new DeciderCommand.LookedThrough(new ResourceName(in.readString()), readGtrids(in));
-            default -> throw new MalformedBytesException("tag " + tag + " is no word on deciding databases");
+            default -> throw new MalformedBytesException("tag " + tag + " is not a known command about last resources");
         };
     }
 

@@ -31,7 +31,9 @@ public sealed interface DeciderCommand extends SessionCommand {
      */
     record DecidesIn(List<ResourceName> resources, long sequence) implements DeciderCommand {
 
-        /** Resources in one command; before version 7 of the ledger also the limit for a whole session. */
+        /**
+         * Last resources that one command registers. Before ledger version 7 it is also the limit for a whole session.
+         */
         public static final int RESOURCES_MAX = 64;
 
         public DecidesIn {
@@ -120,6 +122,7 @@ public sealed interface DeciderCommand extends SessionCommand {
      */
     record Settle(ResourceName resource, List<Gtrid> gtrids, List<DeciderTag> deciders) implements DeciderCommand {
 
+        /** Transactions in one question to the last resources. */
         public static final int GTRIDS_MAX = 100;
 
         public Settle {
@@ -174,6 +177,7 @@ public sealed interface DeciderCommand extends SessionCommand {
      */
     record Committed(List<CommittedThere> transactions, List<DecidedBranch> marks) implements DeciderCommand {
 
+        /** Last resource commits in one report. */
         public static final int TRANSACTIONS_MAX = 4_096;
 
         public Committed {

@@ -11,7 +11,7 @@ public final class EntryCodec {
 
     public static final int FORMAT_VERSION = 1;
 
-    /** Most commands in one entry. */
+    /** Commands in one log entry. */
     public static final int COMMANDS_MAX = 4_096;
 
     private EntryCodec() {}

@@ -31,19 +31,26 @@ public record Instance(
         Life life,
         int ttlMs) {
 
-    /** Limit of characters of the address. */
+    /** Characters in the address of a service instance. */
     public static final int ADDRESS_LENGTH_MAX = 300;
 
+    /** Weight of a service instance. */
     public static final int WEIGHT_MAX = 10_000;
+    /** Characters in the name of a zone. */
     public static final int ZONE_LENGTH_MAX = 100;
+    /** Tags of a service instance. */
     public static final int TAGS_MAX = 32;
+    /** Characters in a tag. */
     public static final int TAG_LENGTH_MAX = 100;
+    /** Metadata entries of a service instance. */
     public static final int METADATA_ENTRIES_MAX = 64;
 
-    /** Characters of all keys and values together. */
+    /** Characters in all metadata keys and values of a service instance. */
     public static final int METADATA_LENGTH_MAX = 4_096;
 
+    /** Shortest time to live of a service instance, in milliseconds. */
     public static final int TTL_MS_MIN = 1_000;
+    /** Longest time to live of a service instance, in milliseconds. */
     public static final int TTL_MS_MAX = 86_400_000;
 
     public Instance {

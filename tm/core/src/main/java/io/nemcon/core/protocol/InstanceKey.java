@@ -12,6 +12,7 @@ import java.util.Comparator;
  */
 public record InstanceKey(ServiceName service, String id) implements Comparable<InstanceKey> {
 
+    /** Characters in the id of a service instance. */
     public static final int ID_LENGTH_MAX = 200;
 
     private static final Comparator<InstanceKey> ORDER =

@@ -16,6 +16,7 @@ import java.util.List;
  */
 public record JoinedVote(SessionId session, Gtrid gtrid, Vote vote, List<DecidedBranch> branches, String why) {
 
+    /** Characters in the reason for which a joined service votes no. */
     public static final int WHY_LENGTH_MAX = 500;
 
     public JoinedVote {

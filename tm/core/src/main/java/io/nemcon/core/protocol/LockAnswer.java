@@ -59,6 +59,7 @@ public sealed interface LockAnswer extends Answer {
             int waiterCount,
             List<Claimant> waiters) {
 
+        /** Holders or waiters that a listing shows for one lock. */
         public static final int CLAIMS_SHOWN_MAX = 16;
 
         public LockInfo {

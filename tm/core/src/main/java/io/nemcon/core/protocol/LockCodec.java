@@ -116,7 +116,7 @@ public final class LockCodec {
             case AnswerCodec.LOCKS ->
                 new LockAnswer.Locks(AnswerCodec.readList(in, LockCodec::readLock), in.readBoolean());
             case AnswerCodec.CLAIMS -> new LockAnswer.Claims(AnswerCodec.readList(in, LockCodec::readClaim));
-            default -> throw new MalformedBytesException("answer tag " + tag + " is no answer about locks");
+            default -> throw new MalformedBytesException("answer tag " + tag + " is not a known answer about locks");
         };
     }
 }

@@ -30,10 +30,12 @@ public sealed interface LockCommand extends SessionCommand {
     record Acquire(long thread, long sequence, List<LockWant> wants, boolean waits, int delayMs, String note)
             implements LockCommand {
 
-        /** Most locks in one claim. */
+        /** Locks in one request. */
         public static final int LOCKS_MAX = 64;
 
+        /** Characters in the note of a lock request. */
         public static final int NOTE_LENGTH_MAX = 1_000;
+        /** Time for which a lock stays blocked after the death of its holder, in milliseconds. */
         public static final int DELAY_MS_MAX = 3_600_000;
 
         public Acquire {
@@ -60,6 +62,7 @@ public sealed interface LockCommand extends SessionCommand {
     /** Gives up claims, held or waiting. Unknown ones are ignored. */
     record Release(List<Long> claims) implements LockCommand {
 
+        /** Lock requests that one command releases. */
         public static final int CLAIMS_MAX = 1_000;
 
         public Release {

@@ -67,8 +67,11 @@ public sealed interface OperatorCommand {
      */
     record Note(String what, String subject, boolean done, String outcome) implements OperatorCommand {
 
+        /** Characters in the action of an audit record. */
         public static final int WHAT_LENGTH_MAX = 50;
+        /** Characters in the subject of an audit record. */
         public static final int SUBJECT_LENGTH_MAX = 300;
+        /** Characters in the result of an audit record. */
         public static final int OUTCOME_LENGTH_MAX = 500;
 
         public Note {
@@ -78,7 +81,7 @@ public sealed interface OperatorCommand {
             if (what.length() > WHAT_LENGTH_MAX
                     || subject.length() > SUBJECT_LENGTH_MAX
                     || outcome.length() > OUTCOME_LENGTH_MAX) {
-                throw new IllegalArgumentException("a note for the audit is too long: deed " + what.length() + " of "
+                throw new IllegalArgumentException("a note for the audit is too long: action " + what.length() + " of "
                         + WHAT_LENGTH_MAX + ", subject " + subject.length() + " of " + SUBJECT_LENGTH_MAX
                         + ", outcome " + outcome.length() + " of " + OUTCOME_LENGTH_MAX + " characters");
             }

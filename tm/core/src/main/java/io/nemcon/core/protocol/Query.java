@@ -32,7 +32,7 @@ public sealed interface Query
     static void requirePage(int limit) {
         if (limit < 1 || limit > PAGE_ROWS_MAX) {
             throw new IllegalArgumentException(
-                    "a page of " + limit + " rows: limit pageRowsMax is " + PAGE_ROWS_MAX + ", and one is the least");
+                    "limit must be between 1 and " + PAGE_ROWS_MAX + " (pageRowsMax), but is " + limit);
         }
     }
 
@@ -125,7 +125,7 @@ public sealed interface Query
     record Rehearse(Command.FromOperator command) implements Query {}
 
     /**
-     * Asks for what shows that a resource's database was set back to an older state. Answered with
+     * Asks for what shows that a resource's database was restored to an earlier state. Answered with
      * {@link Answer.Standing}.
      */
     record Standing(ResourceName resource) implements Query {}

@@ -12,7 +12,7 @@ import java.util.List;
 /** Encodes queries for the wire. */
 public final class QueryCodec {
 
-    /** Most gtrids in one query; longer lists are asked for in parts. */
+    /** Transaction ids in one query. Longer lists are sent in parts. */
     public static final int GTRIDS_MAX = 10_000;
 
     private static final int OUTCOMES = 1;
@@ -167,7 +167,9 @@ public final class QueryCodec {
             case LOCKS -> new LockQuery.Locks(in.readString(), in.readString(), readLimit(in));
             case AWAITED -> new LockQuery.Awaited(in.readString(), in.readString(), readLimit(in));
             case CLAIMS -> new LockQuery.Claims(new SessionId(in.readVar()), LockCodec.readNumbers(in, GTRIDS_MAX));
-            default -> throw new MalformedBytesException("query tag " + tag + " is unknown to this version");
+            default ->
+                throw new MalformedBytesException(
+                        "this release does not know queries of type " + tag + "; upgrade this node");
         };
     }
 

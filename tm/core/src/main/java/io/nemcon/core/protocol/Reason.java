@@ -6,30 +6,30 @@ public enum Reason {
     NONE,
     /** The application rolled it back. */
     APPLICATION,
-    /** A branch voted no. */
+    /** A database refused to prepare, for example because of a deferred constraint. */
     VOTED_NO,
-    /** A prepare was not answered, so nobody may wait for that branch's vote. */
+    /** A database did not answer its prepare. */
     PREPARE_UNANSWERED,
-    /** Its deadline passed. */
+    /** It reached its timeout. */
     TIMEOUT,
     /** The session that began it had ended before a decision. */
     SESSION_ENDED,
-    /** Its owner was asked, and does not know it. */
+    /** An agent found a prepared branch, and the application no longer knew the transaction. */
     OWNER_UNKNOWN,
-    /** Its client had told the group that it would never commit it. */
+    /** The application had already reported to the group that it would not commit this transaction. */
     BELOW_WATERMARK,
-    /** An operator decided. */
+    /** An operator rolled it back. */
     OPERATOR,
     /** A limit of the group did not let it commit; the exception's message names the limit. */
     LIMIT_REACHED,
     /** An error in its own process, such as too little memory, ended the commit before the decision. */
     OWNER_FAILED,
-    /** A branch of a process that joined it voted no. */
+    /** A service that joined it refused to prepare. */
     JOINED_VOTED_NO,
-    /** A process that joined it did not vote in time. */
+    /** A service that joined it did not prepare in time. */
     JOINED_UNANSWERED,
     /** The session of a process that joined it ended before the decision. */
     JOINED_SESSION_ENDED,
-    /** A lock that it relied on was lost. */
+    /** A lock that it depended on was lost. */
     LOCK_LOST
 }

@@ -26,13 +26,13 @@ public sealed interface RegistryQuery extends Query {
      */
     record Instances(ServiceName service, String after, int limit) implements RegistryQuery {
 
-        /** Most instances of one page. Most services fit into one, and so are seen as they were at one moment. */
+        /** Service instances on one page. Most services fit on one, and so are read consistently. */
         public static final int ROWS_MAX = 10_000;
 
         public Instances {
             if (limit < 1 || limit > ROWS_MAX) {
                 throw new IllegalArgumentException(
-                        "a page of " + limit + " instances: limit is " + ROWS_MAX + ", and one is the least");
+                        "limit must be between 1 and " + ROWS_MAX + " instances, but is " + limit);
             }
             Query.requireWhole(after);
         }

@@ -132,6 +132,7 @@ public sealed interface SessionCommand
     record OpenIncident(IncidentKind kind, ResourceName resource, String branch, String evidence)
             implements SessionCommand {
 
+        /** Characters in the evidence of an incident. */
         public static final int EVIDENCE_LENGTH_MAX = 1_000;
 
         public OpenIncident {
@@ -158,6 +159,7 @@ public sealed interface SessionCommand
      */
     record Recognize(ResourceName resource, String database, String before) implements SessionCommand {
 
+        /** Characters in the identity of a database. */
         public static final int DATABASE_LENGTH_MAX = 200;
 
         public Recognize {

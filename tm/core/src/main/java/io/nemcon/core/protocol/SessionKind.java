@@ -4,6 +4,6 @@ package io.nemcon.core.protocol;
 public enum SessionKind {
     /** An application's process, with an agent inside. */
     CLIENT,
-    /** A standing agent beside a database. */
+    /** A standalone agent beside a database. */
     AGENT
 }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Topics(String text, boolean isPrefix) {
 
+    /** Characters in the topic of a watch. */
     public static final int LENGTH_MAX = 300;
 
     /** Prefix of the topics of services. */

@@ -16,7 +16,7 @@ public record Witness(String evidence) {
     /** Prefix of {@link #UNDO} followed by the number of the branch's local transaction. */
     private static final String UNDO_NUMBERED = "undo ";
 
-    /** Most characters; longer evidence is refused before it reaches the log. */
+    /** Characters in a commit marker. */
     public static final int LENGTH_MAX = 128;
 
     public Witness {

@@ -191,7 +191,7 @@ class LimitsTest {
         assertThat(rest.incidents()).hasSize(1);
         assertThat(rest.more()).isFalse();
         assertThatThrownBy(() -> new Query.Incidents(0, Query.PAGE_ROWS_MAX + 1, false))
-                .hasMessageContaining("pageRowsMax is 1000");
+                .hasMessageContaining("must be between 1 and 1000");
     }
 
     @Test

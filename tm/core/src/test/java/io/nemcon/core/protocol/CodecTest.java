@@ -169,7 +169,8 @@ class CodecTest {
                 .isInstanceOf(MalformedBytesException.class)
                 .hasMessageContaining("command tag 99 is unknown to this version; upgrade this node");
         assertThatThrownBy(() -> ResultCodec.decode(new byte[] {77})).hasMessageContaining("result tag 77 is unknown");
-        assertThatThrownBy(() -> QueryCodec.decode(new byte[] {77})).hasMessageContaining("query tag 77 is unknown");
+        assertThatThrownBy(() -> QueryCodec.decode(new byte[] {77}))
+                .hasMessageContaining("does not know queries of type 77");
         assertThatThrownBy(() -> AnswerCodec.decode(new byte[] {77})).hasMessageContaining("answer tag 77 is unknown");
         assertThatThrownBy(() -> ResultCodec.decode(new byte[] {5, 9, 0}))
                 .isInstanceOf(MalformedBytesException.class)

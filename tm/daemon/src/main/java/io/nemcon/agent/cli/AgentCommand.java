@@ -22,14 +22,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code nemcon agent}: runs a standing agent until it is told to stop. */
+/** {@code nemcon agent}: runs a standalone agent until it is told to stop. */
 @Command(
         name = "agent",
         mixinStandardHelpOptions = true,
         description = {
-            "Runs a standing agent, which finishes the transactions of crashed applications.",
+            "Runs a standalone agent, which finishes the transactions of crashed applications.",
             "",
-            "Every application has such an agent inside. A standing agent also works when no application runs, and"
+            "Every application has such an agent inside. A standalone agent also works when no application runs, and"
                     + " then only its database user needs the rights for recovery. Run two for each database: one is"
                     + " active, the other takes over when it fails. Stop it with SIGTERM."
         },

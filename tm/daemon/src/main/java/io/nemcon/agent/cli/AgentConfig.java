@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The validated configuration of a standing agent. Immutable.
+ * The validated configuration of a standalone agent. Immutable.
  *
  * @param client its connection to the group
  * @param resources the databases to recover; at least one

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A standing agent and its resources, as {@link JsonText} writes them. */
+/** A standalone agent and its resources, as {@link JsonText} writes them. */
 public record AgentJson(
         @Doc("Its name.") String agent,
         @Doc("Whether none of them has a fault.") boolean healthy,

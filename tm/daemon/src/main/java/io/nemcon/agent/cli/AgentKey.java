@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Configuration keys of a standing agent. Those of its resources are {@link ResourceKey}s. */
+/** Configuration keys of a standalone agent. Those of its resources are {@link ResourceKey}s. */
 enum AgentKey implements Setting {
     AGENT_NAME("agent.name", "agent", "name of this agent in listings and incidents"),
     GROUP_NODES(
@@ -34,7 +34,7 @@ enum AgentKey implements Setting {
     HTTP_PROBES(
             "http.probes",
             "",
-            "address and port for /livez and /readyz alone, without TLS and password (default: none)"),
+            "address and port for /livez and /readyz only, without TLS and password (default: none)"),
     HEALTH_PORT("health.port", "", "port of the health check, GET /health (default: none)"),
     HEALTH_ADDRESS("health.address", "127.0.0.1", "address that the health check listens on, without a password"),
     HEALTH_PREPARED_WARNING(

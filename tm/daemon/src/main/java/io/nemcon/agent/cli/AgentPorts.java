@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The ports of a standing agent. They are open before the group answers it. The one of {@code health.port} has the
+ * The ports of a standalone agent. They are open before the group answers it. The one of {@code health.port} has the
  * health check alone, for everybody.
  */
 final class AgentPorts implements AutoCloseable {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Paths of a standing agent's HTTP port. */
+/** Paths of a standalone agent's HTTP port. */
 final class AgentRoutes {
 
     private AgentRoutes() {}

@@ -1,5 +1,5 @@
 /**
- * The standing agent: {@code nemcon agent}, a process that does nothing but recover databases.
+ * The standalone agent: {@code nemcon agent}, a process that does nothing but recover databases.
  *
  * <p>May import: {@code core}, {@code node}, {@code client}, {@code agent}, {@code wire}, {@code
  * server.config}, {@code cli.http} and what answers there, {@code cli.group} for

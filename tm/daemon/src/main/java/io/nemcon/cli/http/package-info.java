@@ -1,5 +1,5 @@
 /**
- * The HTTP port of a node or a standing agent: who may connect, and which part of the program answers.
+ * The HTTP port of a node or a standalone agent: who may connect, and which part of the program answers.
  *
  * <p>May import: {@code core}, {@code wire}, {@code server.config}; nothing of the command line. Start reading at
  * {@link io.nemcon.cli.http.HttpPort}.

@@ -20,7 +20,7 @@ import java.util.Map;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shows and changes the log levels of a process that has no port but that for HTTP: a standing agent. A change is a
+ * Shows and changes the log levels of a process that has no port but that for HTTP: a standalone agent. A change is a
  * POST of {@code {"level":"debug","for":"15m"}}, with {@code logger} and {@code who} if they are not the usual ones.
  */
 public final class LogLevelRoute implements HttpRoute, AutoCloseable {

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The meters of a standing agent: what it knows of each of its databases, and has done there. Thread-safe. */
+/** The meters of a standalone agent: what it knows of each of its databases, and has done there. Thread-safe. */
 public final class AgentMeters {
 
     private static final double SECOND_MS = 1_000;

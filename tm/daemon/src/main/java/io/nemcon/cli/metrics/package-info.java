@@ -1,5 +1,5 @@
 /**
- * Metrics of nodes and standing agents for Prometheus, by Micrometer. What is counted is counted as it happens; how
+ * Metrics of nodes and standalone agents for Prometheus, by Micrometer. What is counted is counted as it happens; how
  * things are is found out when somebody reads the page.
  *
  * <p>May import: {@code cli.http}, the server, the agent, Micrometer. Start reading at

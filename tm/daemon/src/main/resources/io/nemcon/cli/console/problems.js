@@ -183,7 +183,7 @@ function databases(rows, now) {
                     : "If an application dies now, its rows there stay locked until an agent is back.",
                 since: row.oldestUnfinishedSince,
                 whose: `database ${row.resource}`,
-                steps: [{ text: "Start an application that uses it, or a standing agent", href }],
+                steps: [{ text: "Start an application that uses it, or a standalone agent", href }],
             }];
         }
         if (!late) {

@@ -250,7 +250,7 @@ class ApiRouteTest {
         assertThat((String) ApiJson.at(caller.get("/transactions?state=x"), "error"))
                 .contains("FORGOTTEN", "not 'x'");
         assertThat((String) ApiJson.at(caller.get("/locks?limit=5000"), "error"))
-                .contains("pageRowsMax is 1000");
+                .contains("must be between 1 and 1000");
         assertThat((String) ApiJson.at(caller.get("/transactions/17"), "error")).contains("not a transaction id");
         assertThat(caller.status).isEqualTo(400);
         for (String body : List.of("", "[]", "{", "{'why':1}", "{'why':{}}", "{'why':'a','why':'b'}", "{} {}")) {

@@ -10,7 +10,7 @@ import io.nemcon.core.id.ResourceName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Metrics of a standing agent, as Prometheus reads them. */
+/** Metrics of a standalone agent, as Prometheus reads them. */
 class AgentMetersTest {
 
     private static final ResourceName STOCK = new ResourceName("stock");

@@ -79,12 +79,12 @@ public final class WatchCodec {
     }
 
     public static Told decodeTold(byte[] bytes) {
-        return read(bytes, "news of a watch", in -> {
+        return read(bytes, "a watch notification", in -> {
             long watch = in.readVar();
             long part = in.readVar();
             int flags = in.readByte();
             if ((flags & ~(FRESH | COMPLETE)) != 0) {
-                throw new MalformedBytesException("news of a watch with flags " + flags);
+                throw new MalformedBytesException("a watch notification with flags " + flags);
             }
             WatchPoint point = readPoint(in);
             List<Change> changes = new ArrayList<>();

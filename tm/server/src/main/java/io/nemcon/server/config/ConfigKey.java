@@ -42,7 +42,7 @@ public enum ConfigKey implements Setting {
     HTTP_PROBES(
             "http.probes",
             "",
-            "address and port for /livez and /readyz alone, without TLS and password (default: none)"),
+            "address and port for /livez and /readyz only, without TLS and password (default: none)"),
     RAFT_ELECTION_TIMEOUT(
             "raft.electionTimeout",
             "750ms",

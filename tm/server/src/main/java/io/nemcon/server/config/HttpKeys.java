@@ -18,7 +18,7 @@ public final class HttpKeys {
 
     /** Without a login the port would let in whom the group refuses. */
     private static final String UNGUARDED =
-            "it needs a password, for the group asks for certificates and has no secret: set http.passwordFile";
+            "it needs a password, because the group requires client certificates and has no secret: set http.passwordFile";
 
     private HttpKeys() {}
 

@@ -60,7 +60,7 @@ class AgentReportsTest {
     void nobodyGetsMoreThanAPageAtOnce() {
         assertThatThrownBy(() -> reports.of(Collections.nCopies(1_001, ORDERS)))
                 .isInstanceOf(GroupException.class)
-                .hasMessageContaining("pageRowsMax is 1000");
+                .hasMessageContaining("must be between 1 and 1000");
     }
 
     @Test

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         name = "recovery",
         mixinStandardHelpOptions = true,
         description = {
-            "Measures how long a standing agent takes to resolve the in-doubt branches of a killed application.",
+            "Measures how long a standalone agent takes to resolve the in-doubt branches of a killed application.",
             "",
             "The application has its branches in two PostgreSQL servers, half of them decided to commit, and stays"
                     + " dead. The group has three nodes. Takes about two minutes with the defaults."

@@ -17,7 +17,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A standing agent's process is asked how it is while a real server's prepared transactions run short. */
+/** A standalone agent's process is asked how it is while a real server's prepared transactions run short. */
 @Tag("long")
 class AgentHealthTest extends EndToEnd {
 

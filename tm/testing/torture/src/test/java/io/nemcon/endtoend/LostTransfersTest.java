@@ -77,7 +77,7 @@ class LostTransfersTest extends EndToEnd {
         banks = new OneByOne(nemcon, bankA, bankB);
     }
 
-    /** As a standing agent does with its configuration. */
+    /** As a standalone agent does with its configuration. */
     private void copies(Nemcon agent, String resource, BankLogin database, Map<String, String> more) throws Exception {
         Map<String, String> properties = new HashMap<>(more);
         properties.put("nemcon.redo.folder", folder.resolve("redo").toString());

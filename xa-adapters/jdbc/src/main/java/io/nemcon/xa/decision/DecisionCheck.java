@@ -52,7 +52,7 @@ public final class DecisionCheck {
             return mustDecide
                     ? Finding.note(
                             DECIDED_BY,
-                            "nobody, so it can only be alone in a transaction: it can't prepare, and this user can't"
+                            "no database, so it must be the only one in its transactions: it can't prepare, and this user can't"
                                     + " write " + table.name(),
                             "")
                     : byGroup("this user can't write or create " + table.name());

@@ -29,7 +29,10 @@ public final class WorkGate {
     /** How long a row may take that another thread is reading. One that takes longer is like a running statement. */
     private static final long ROW_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /** SQLSTATEs of a statement that was cancelled: of the standard, and of MariaDB, ODBC and Derby. Some drivers give none. */
+    /**
+     * SQLSTATEs of a statement that was cancelled: of the standard, and of MariaDB, ODBC and Derby. Some drivers give
+     * none.
+     */
     private static final Set<String> CANCELLED = Set.of("57014", "70100", "HY008", "XCL52");
 
     /** The first word of a single statement that does not end the transaction; empty for any other text. */
@@ -169,7 +172,7 @@ public final class WorkGate {
             SqlText.requireNoEnd(sql, at);
         } catch (SQLException refusal) {
             if (SqlText.undoes(word)) {
-                setRollbackOnly("it was told to roll back by SQL", refusal);
+                setRollbackOnly("the application sent ROLLBACK as an SQL statement", refusal);
             }
             throw refusal;
         }

@@ -328,7 +328,7 @@ final class MariaDbUndoLog implements UndoLog {
                 return "";
             }
             return toBegin
-                    ? "new, and nobody has said whether the undo log is to guard them: " + unknown + "; "
+                    ? "these tables were created after the undo log was installed: " + unknown + "; "
                             + reinstall(connection)
                     : "";
         } catch (SQLException e) {

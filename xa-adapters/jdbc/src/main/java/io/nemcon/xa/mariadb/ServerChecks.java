@@ -140,7 +140,7 @@ final class ServerChecks {
             problem(
                     "direct connection",
                     "a proxy sits between this process and the server (connection " + seen + " calls itself " + told
-                            + "), so a lost connection could not be told from a slow one",
+                            + "), so Nemcon could not distinguish a lost connection from a slow one",
                     "name the server itself in the URL, in place of MaxScale, ProxySQL or whatever answers there");
         }
     }

@@ -63,7 +63,7 @@ final class WitnessTableCheck {
             Finding unmade = Finding.note(
                     CHECK,
                     table.name() + " is not there, and this user may not make it (" + MariaDbErrors.message(e)
-                            + "): enough for a standing agent, and no transaction can be prepared",
+                            + "): enough for a standalone agent, and no transaction can be prepared",
                     table.create());
             hindrance = unmade.sentence();
             return unmade;

@@ -52,7 +52,7 @@ final class PostgresFacts {
         return of(settings, false);
     }
 
-    /** Also checks whether this user could do for others what a standing agent does. */
+    /** Also checks whether this user could do for others what a standalone agent does. */
     static Facts examined(AdapterSettings settings) {
         return of(settings, true);
     }
@@ -160,7 +160,7 @@ final class PostgresFacts {
                         : Finding.problem(
                                 POOLER,
                                 "the server is reached through a pooler or proxy and does not show which backend runs a"
-                                        + " transaction, so a lost connection could not be told from a slow one",
+                                        + " transaction, so Nemcon could not distinguish a lost connection from a slow one",
                                 "set track_activities = on and use org.postgresql:postgresql 42.7.2 or newer, or connect"
                                         + " to the server itself"));
     }
@@ -188,7 +188,7 @@ final class PostgresFacts {
         long old = number("select count(*) from pg_prepared_xacts where prepared < clock_timestamp() - interval '"
                 + OLD_SECONDS + " s'");
         String message = used + " of " + limit + " in use on the server"
-                + (old == 0 ? "" : ", " + old + " of them for more than " + OLD_SECONDS / 60 + " minutes");
+                + (old == 0 ? "" : ", " + old + " of them for more than " + OLD_SECONDS / 60 + " min");
         if (used * 100 >= limit * IN_USE_PERCENT_MAX) {
             findings.add(Finding.note("max_prepared_transactions", message, PostgresErrors.RAISE_PREPARED));
         } else if (old > 0) {

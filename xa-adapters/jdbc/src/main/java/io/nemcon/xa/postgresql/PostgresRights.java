@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks whether a user could end branches that other roles prepared, the way an agent does. A standing agent has to;
+ * Checks whether a user could end branches that other roles prepared, the way an agent does. A standalone agent has to;
  * an application with an agent of its own need not, so only an examination reports it.
  */
 final class PostgresRights {
@@ -21,7 +21,7 @@ final class PostgresRights {
 
     /**
      * Roles that log in and may change rows of some table. Superusers are left out: they end their own branches. So are
-     * members of this user's role, such as its standing agent, because the server refuses a GRANT in both directions.
+     * members of this user's role, such as its standalone agent, because the server refuses a GRANT in both directions.
      */
     private static final String WRITERS =
             "select r.rolname::text as role from pg_roles r where r.rolcanlogin and not r.rolsuper and"
@@ -55,7 +55,7 @@ final class PostgresRights {
             return Finding.note(
                     CHECK,
                     "what " + named(writers) + " would prepare here, " + user
-                            + " could not end: enough for an application," + " not for a standing agent",
+                            + " could not end: enough for an application," + " not for a standalone agent",
                     grants(writers));
         }
         return Finding.ok(CHECK, user + " may end what is prepared here, whoever did it");

@@ -55,7 +55,7 @@ public final class RedoShipping {
                     || NO_RIGHT_CODES.contains(e.getErrorCode())) {
                 throw new SQLException(
                         "resource " + settings.name() + ": redo.folder is set, but this user may not copy the changes: "
-                                + e.getMessage() + "; grant it the rights in docs/redo.md, or have a standing agent"
+                                + e.getMessage() + "; grant it the rights in docs/redo.md, or have a standalone agent"
                                 + " keep the redo log",
                         e.getSQLState(),
                         e);

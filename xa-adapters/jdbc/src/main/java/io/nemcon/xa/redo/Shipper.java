@@ -92,7 +92,7 @@ final class Shipper implements Shipping {
         } catch (IOException e) {
             throw new ResourceUnreachableException(
                     "changes of resource " + settings.name() + " can't be copied to " + redo.folder()
-                            + ", so they wait in the database; if the database loses them now, they can't be put back",
+                            + ", so they wait in the database; if the database loses them now, they can't be replayed",
                     e);
         }
     }

@@ -72,7 +72,7 @@ public record TargetTable(String name, List<Column> columns) {
             columns.add(known);
         }
         if (columns.stream().noneMatch(Column::key)) {
-            throw new UnfitTableException("it has no primary key, so its rows can't be told apart");
+            throw new UnfitTableException("it has no primary key, so its rows can't be identified");
         }
         return new TargetTable(name, columns);
     }

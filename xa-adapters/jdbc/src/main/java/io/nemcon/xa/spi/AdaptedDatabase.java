@@ -43,7 +43,7 @@ public interface AdaptedDatabase {
 
     /**
      * Identifies the run of the server, from one start to the next, that this connection belongs to. Null if the
-     * database has neither transaction numbers, which would show whether it was set back to an older state, nor an
+     * database has neither transaction numbers, which would show whether it was restored to an earlier state, nor an
      * identity. The connection is unused, and is left as it was.
      */
     default @Nullable String lifeOf(Connection connection) throws SQLException {

@@ -70,7 +70,7 @@ class MariaDbPlaceTest {
         assertThat(place(COPY).succeeds(shop.words())).as("it was moved").isTrue();
     }
 
-    /** A standing agent may have fewer rights than the application. */
+    /** A standalone agent may have fewer rights than the application. */
     @Test
     void aUserWhoMayNotWriteTheTableReadsItsNumber() throws SQLException {
         String url = TestMariaDb.url(SHOP, TestMariaDb.port());

@@ -5,7 +5,7 @@ import io.nemcon.agent.outbox.TargetProvider;
 import io.nemcon.kafka.KafkaTarget;
 import java.util.Map;
 
-/** Lets a standing agent deliver to Kafka, with the producer's own settings. */
+/** Lets a standalone agent deliver to Kafka, with the producer's own settings. */
 public final class KafkaTargetProvider implements TargetProvider {
 
     @Override

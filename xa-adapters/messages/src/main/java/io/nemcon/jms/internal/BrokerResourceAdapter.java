@@ -6,7 +6,7 @@ import io.nemcon.agent.ResourceAddress;
 import io.nemcon.agent.internal.DriverObjects;
 import jakarta.jms.XAConnectionFactory;
 
-/** Lets a standing agent recover any broker whose XAConnectionFactory is on its class path. */
+/** Lets a standalone agent recover any broker whose XAConnectionFactory is on its class path. */
 public final class BrokerResourceAdapter implements ResourceAdapter {
 
     /** Accepts none: a broker's URL does not say which class connects to it. */

@@ -89,7 +89,7 @@ export const database = {
         section("Agents", row.activeAgent
             ? h("ul", { class: "agents" }, agent(row.activeAgent, "active"), row.standbyAgents.map((one) => agent(one, "stands by")))
             : h("p", {}, "None: what is left prepared there keeps its locks until an application that uses the database,"
-                + " or a standing agent, is started.")),
+                + " or a standalone agent, is started.")),
         h("div", { class: "buttons" }, button("It is gone for good…", () => act(remove(row)))),
     ],
 };
@@ -144,7 +144,7 @@ function use(said) {
 
 function agent({ session, name, kind }, does) {
     return h("li", { key: session }, h("b", {}, name), ` ${does}`, h("small", {},
-        ` ${kind === "AGENT" ? "standing agent" : "application"}, session ${session}`));
+        ` ${kind === "AGENT" ? "standalone agent" : "application"}, session ${session}`));
 }
 
 function remove({ resource }) {

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A standing agent, started as an operator would: {@code nemcon agent --config FILE}. */
+/** A standalone agent, started as an operator would: {@code nemcon agent --config FILE}. */
 public record AgentProcess(String name, Path log, ChildProcess process) implements AutoCloseable {
 
     private static final long ASK_AGAIN_MS = 20;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
 
-/** The doctor and standing agents reach a broker by its class and URL. */
+/** The doctor and standalone agents reach a broker by its class and URL. */
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
 @Tag("long")
 class BrokerFromOutsideTest extends EndToEnd {

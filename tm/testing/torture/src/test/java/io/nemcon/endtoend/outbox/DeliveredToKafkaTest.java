@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A standing agent delivers to Kafka by its configuration alone. */
+/** A standalone agent delivers to Kafka by its configuration alone. */
 @Tag("long")
 class DeliveredToKafkaTest {
 

@@ -32,7 +32,7 @@ final class Differences {
     /** @param triggers as they would be made now */
     List<Difference> find(Supplier<List<Step>> triggers) throws SQLException {
         if (table.columns().isEmpty()) {
-            note("is gone", "nemcon undo uninstall, and install anew");
+            note("is gone", "nemcon undo uninstall, and install it again");
             return found;
         }
         boolean same = columns();

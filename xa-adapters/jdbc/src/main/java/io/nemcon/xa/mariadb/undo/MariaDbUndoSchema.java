@@ -34,8 +34,8 @@ public final class MariaDbUndoSchema implements UndoSchema {
             refusals.add(new Difference(
                     "",
                     kept
-                            ? "this database has an undo log, which keeps images too; both are not possible"
-                            : "this database has images for a redo log alone; both are not possible",
+                            ? "this database has an undo log, which already captures changes and can't be combined with --capture redo"
+                            : "this database captures changes for a redo log only, which can't be combined with undo mode",
                     kept ? "use it in undo mode" : "nemcon undo uninstall first, or give --capture redo"));
         }
         Map<String, Integer> numbers = new LinkedHashMap<>(before);

@@ -111,7 +111,7 @@ final class Refusals {
                     reference.child(),
                     "its foreign key " + reference.name() + " has " + reference.rules()
                             + ", and the server fires no trigger for what a cascade does",
-                    "make it anew without that, and let the application change the children first"));
+                    "create it again without that, and let the application change the children first"));
         }
         if (names == null) {
             return;

@@ -121,7 +121,7 @@ abstract class SetBackConformance {
                 .isInstanceOfSatisfying(SQLException.class, refused -> assertThat(refused.getSQLState())
                         .isEqualTo("57000"))
                 .hasMessageContaining("resource orders is suspended by incident ")
-                .hasMessageContaining("its database was set back to an older state");
+                .hasMessageContaining("its database was restored to an earlier state");
         assertThat(balance("orders")).isEqualTo(99);
     }
 

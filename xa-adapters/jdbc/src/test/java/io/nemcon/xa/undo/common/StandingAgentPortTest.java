@@ -13,7 +13,7 @@ import java.sql.Statement;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A standing agent with {@code resource.NAME.mode=undo}. */
+/** A standalone agent with {@code resource.NAME.mode=undo}. */
 class StandingAgentPortTest {
 
     private static final String URL = "jdbc:h2:mem:undo_port;DB_CLOSE_DELAY=-1";

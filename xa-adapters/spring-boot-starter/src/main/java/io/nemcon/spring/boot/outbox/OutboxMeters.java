@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 
-/** Publishes the application's outboxes under the names that standing agents use, so that the same alerts apply. */
+/** Publishes the application's outboxes under the names that standalone agents use, so that the same alerts apply. */
 final class OutboxMeters implements SmartInitializingSingleton {
 
     private static final double SECOND_MS = 1_000;
