@@ -299,7 +299,8 @@ final class AskedDecisions implements UnreportedCommits.Group {
                 commits.stream().map(DecisionRecords.Committed::gtrid).toList();
         report(
                 new DeciderCommand.Settled(resource.name(), committed, not),
-                "of the transactions that were left open, it committed " + committed + " and did not commit " + not);
+                "asked as the last resource about the transactions of a dead application: it committed " + committed
+                        + " and did not commit " + not);
     }
 
     @Override

@@ -22,8 +22,7 @@ final class NeglectedBranches {
                 .toList();
         if (!neglected.isEmpty() && answers.isNew("neglected", neglected.get(0).text())) {
             LOG.warn(
-                    "resource {}: its active agent has left branches prepared, such as {}, so this one tries; have all"
-                            + " processes with this name the URL of the same database?",
+                    "resource {}: its active agent has left branches prepared, such as {}, so this agent tries to finish them; check that all processes use the same database under this name",
                     resource.name(),
                     neglected.get(0).text());
         }

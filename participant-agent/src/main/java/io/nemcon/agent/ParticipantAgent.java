@@ -114,8 +114,7 @@ public final class ParticipantAgent implements AutoCloseable {
                 return "";
             }
             return "resource " + resource
-                    + ": its server was restarted, and the group can't be asked whether the database was set back to"
-                    + " an older state: "
+                    + ": its server was restarted, and the group can't be asked whether the database was restored to an earlier state: "
                     + unreachable.getMessage();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

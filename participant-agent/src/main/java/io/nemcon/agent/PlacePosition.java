@@ -35,7 +35,8 @@ public final class PlacePosition<X extends Exception> implements Position<X> {
 
     @Override
     public long take() {
-        throw new UnsupportedOperationException("this database has no numbers that tell where it stands");
+        throw new UnsupportedOperationException(
+                "this database has no transaction numbers by which a restore could be detected");
     }
 
     @Override

@@ -11,7 +11,7 @@ record PlainDecisionRecords(RecoverableResource resource) implements DecisionRec
     @Override
     public Answer ask(Gtrid gtrid, boolean mayRuleOut) throws ResourceUnreachableException {
         if (!mayRuleOut) {
-            return new Unknown("it can only be asked in a way that rules a commit out");
+            return new Unknown("it can't be asked about a commit without preventing that commit");
         }
         return resource.decidedToCommit(gtrid) ? new Committed(gtrid, List.of(), Witness.NONE) : new NotCommitted();
     }

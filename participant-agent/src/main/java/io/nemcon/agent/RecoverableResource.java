@@ -156,7 +156,8 @@ public interface RecoverableResource extends AutoCloseable {
      * are of the same kind as those in its witnesses.
      */
     default long position() throws ResourceUnreachableException {
-        throw new UnsupportedOperationException("resource " + name() + " has no numbers that tell where it stands");
+        throw new UnsupportedOperationException(
+                "resource " + name() + " has no transaction numbers by which a restore could be detected");
     }
 
     /** Identifies the run of its server: see {@link Position#run}. */

@@ -63,7 +63,7 @@ final class WitnessSweep {
             }
         }
         if (removed > 0) {
-            LOG.debug("resource {}: removed {} witnesses of finished branches", resource.name(), removed);
+            LOG.debug("resource {}: removed {} commit markers of finished branches", resource.name(), removed);
         }
         return removed;
     }

@@ -172,7 +172,7 @@ public final class XaRecoverableResource implements RecoverableResource {
         ended.remove(branch.text());
         Xid xid = scanned.get(branch.text());
         if (xid == null) {
-            return "it is not in the newest scan";
+            return "the latest XAResource.recover() call did not list it";
         }
         try {
             end.call(resource(), xid);
@@ -216,7 +216,7 @@ public final class XaRecoverableResource implements RecoverableResource {
         Ended known = ended.get(branch.text());
         Xid xid = known == null ? scanned.get(branch.text()) : known.xid();
         if (xid == null) {
-            return "it is not in the newest scan";
+            return "the latest XAResource.recover() call did not list it";
         }
         try {
             resource().forget(xid);

@@ -250,7 +250,7 @@ class DecidedInDatabasesTest {
     void aRestoredDatabaseTakesNoWorkAlthoughOnlyAnotherDatabaseKnowsOfTheLostCommit() throws Exception {
         commitWithoutReport();
 
-        assertThat(ordersAgent.refusal(orders.name(), new Restarted(7))).contains("set back");
+        assertThat(ordersAgent.refusal(orders.name(), new Restarted(7))).contains("restored to an earlier state");
     }
 
     @Test

@@ -22,8 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One run of the demo: starts databases, TM nodes and apps, lets the apps work while {@link Timeline} kills processes,
- * and then counts the money. Used by one thread.
+ * One run of the demo: starts databases, coordinator nodes and apps, lets the apps work while {@link Timeline} kills
+ * processes, and then counts the money. Used by one thread.
  *
  * <p>Everything that it starts is handed to the {@link Teardown}, which outlives it.
  */
@@ -74,7 +74,8 @@ final class Demo {
     }
 
     private DemoGroup startGroup() throws IOException, InterruptedException {
-        screen.say("Starting " + options.nodes() + (options.nodes() == 1 ? " TM node ..." : " TM nodes ..."));
+        screen.say("Starting " + options.nodes()
+                + (options.nodes() == 1 ? " coordinator node ..." : " coordinator nodes ..."));
         return StartedGroup.start(folder, options.nodes());
     }
 
@@ -171,7 +172,7 @@ final class Demo {
             return false;
         }
         if (options.kill().leader() && options.nodes() == 1) {
-            screen.say("The leader is not killed, because it is the only TM node.");
+            screen.say("The leader is not killed, because it is the only coordinator node.");
             return false;
         }
         return options.kill().leader();

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Moves money between two databases, kills the leader and an application, and counts the money.",
             "",
-            "Starts two databases, TM nodes and applications, each as a process of its own. Uses only the loopback"
+            "Starts two databases, coordinator nodes and applications, each as a process of its own. Uses only the loopback"
                     + " address, cleans up at the end, and takes about 15 seconds more than --seconds.",
             "",
             "With --nodes HOST:PORT,... or --context it tests the group that you have: starts and kills no node, and"
@@ -83,7 +83,7 @@ public final class DemoCommand implements Callable<Integer> {
             names = "--nodes",
             paramLabel = "1|3|5|NODES",
             description =
-                    "Number of TM nodes to start (default 3), or the nodes of your group, as host:port,host:port.")
+                    "Number of coordinator nodes to start (default 3), or the nodes of your group, as host:port,host:port.")
     private @Nullable String nodes;
 
     @Mixin

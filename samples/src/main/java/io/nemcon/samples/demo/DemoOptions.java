@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param seconds how long the apps work
  * @param mode how the databases take part
  * @param decidedBy who decides transactions
- * @param nodes number of TM nodes to start
+ * @param nodes number of coordinator nodes to start
  * @param group the group to use instead of starting one; null for none
  * @param threads number of threads of each app
  * @param keep whether to keep the folder with logs, notes and databases

@@ -88,7 +88,7 @@ final class Timeline {
             }
             requireAllAlive();
         }
-        throw new IOException("no TM node said within " + LEADER_TIMEOUT.toSeconds() + " s that it leads");
+        throw new IOException("no coordinator node said within " + LEADER_TIMEOUT.toSeconds() + " s that it leads");
     }
 
     private void killApp(TransferProcess app) throws IOException, SQLException, InterruptedException {

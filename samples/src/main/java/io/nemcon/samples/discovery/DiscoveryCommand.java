@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
         description = {
             "Service discovery: a client finds the instances of a service while they start, drain and fail.",
             "",
-            "Starts TM nodes and three instances of a service, and calls them in turn. One instance drains and stops,"
+            "Starts coordinator nodes and three instances of a service, and calls them in turn. One instance drains and stops,"
                     + " one is killed, and a new one starts; every call is answered. The code:"
                     + " samples/src/main/java/io/nemcon/samples/discovery."
         },
@@ -46,7 +46,7 @@ public final class DiscoveryCommand extends SampleTask {
 
     @Override
     protected boolean play(SampleStage stage) throws IOException, InterruptedException {
-        stage.say("Starting 3 TM nodes ...");
+        stage.say("Starting 3 coordinator nodes ...");
         TmGroup group = stage.teardown().add(TmGroup.start(stage.folder(), 3));
         Nemcon nemcon = stage.teardown()
                 .add(Nemcon.open(

@@ -32,7 +32,7 @@ import picocli.CommandLine.Command;
         description = {
             "Leader election: of three processes one leads, and an old leader can no longer commit.",
             "",
-            "Starts a database, TM nodes and three editors of a newsletter, of whom only the leader may publish. One"
+            "Starts a database, coordinator nodes and three editors of a newsletter, of whom only the leader may publish. One"
                     + " leader is killed. The next one is paused before its commit until another editor leads; then"
                     + " it wakes up, and its commit is refused. The code:"
                     + " samples/src/main/java/io/nemcon/samples/election."
@@ -57,7 +57,7 @@ public final class ElectionSampleCommand extends SampleTask {
 
     @Override
     protected boolean play(SampleStage stage) throws IOException, SQLException, InterruptedException {
-        stage.say("Starting a PostgreSQL server, 3 TM nodes and three editors, Ann, Bob and Cid ...");
+        stage.say("Starting a PostgreSQL server, 3 coordinator nodes and three editors, Ann, Bob and Cid ...");
         BankServer server = stage.teardown().add(DatabaseKind.POSTGRESQL.start("press", stage.folder(), CONNECTIONS));
         Editor.createTable(server.bank().plain());
         TmGroup group = stage.teardown().add(TmGroup.start(stage.folder(), 3));

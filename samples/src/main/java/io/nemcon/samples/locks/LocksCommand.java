@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
         description = {
             "Locks: two processes withdraw from one account, and one that lost its lock can't commit.",
             "",
-            "Starts a database, a TM node and two cashiers. One cashier is paused before its commit until its lock"
+            "Starts a database, a coordinator node and two cashiers. One cashier is paused before its commit until its lock"
                     + " expires, and the other one continues. Then the first wakes up, and its commit is refused. The"
                     + " code: samples/src/main/java/io/nemcon/samples/locks."
         },
@@ -41,7 +41,7 @@ public final class LocksCommand extends SampleTask {
 
     @Override
     protected boolean play(SampleStage stage) throws IOException, SQLException, InterruptedException {
-        stage.say("Starting a PostgreSQL server, a TM node and two cashiers, Ann and Bob ...");
+        stage.say("Starting a PostgreSQL server, a coordinator node and two cashiers, Ann and Bob ...");
         BankServer bank = stage.teardown().add(DatabaseKind.POSTGRESQL.start("bank", stage.folder(), CONNECTIONS));
         Cashier.open(bank.bank().plain(), CashierProcess.ACCOUNT, BALANCE);
         TmGroup group = stage.teardown().add(TmGroup.start(stage.folder(), 1));

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         description = {
             "Services: an order is written by three services in three databases, or in none.",
             "",
-            "Starts databases, TM nodes, an agent, and the services order, stock and payment. Places orders, has one"
+            "Starts databases, coordinator nodes, an agent, and the services order, stock and payment. Places orders, has one"
                     + " refused, kills the payment service while orders run, and counts. The code:"
                     + " samples/src/main/java/io/nemcon/samples/services."
         },
@@ -53,7 +53,7 @@ public final class ServicesCommand extends SampleTask {
     @Override
     protected boolean play(SampleStage stage) throws IOException, SQLException, InterruptedException {
         stage.say("Starting " + DatabaseKind.describe(DatabaseKind.POSTGRESQL, DatabaseKind.POSTGRESQL)
-                + ", a MariaDB server, 3 TM nodes and an agent beside the databases ...");
+                + ", a MariaDB server, 3 coordinator nodes and an agent beside the databases ...");
         ShopProcesses shop =
                 new ShopProcesses(stage.folder(), 2, JvmLaunch.SMALL, ServiceProcess.class.getName(), stage.teardown());
         stage.say("Starting payment, stock and order, each a process with a database of its own ...");

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * All processes of the sample: three databases, a group of three TM nodes, an agent beside the databases, and the
- * services. Used by one thread.
+ * All processes of the sample: three databases, a group of three coordinator nodes, an agent beside the databases, and
+ * the services. Used by one thread.
  *
  * <p>Everything that it starts is handed to the {@link Teardown}, which outlives it.
  */

@@ -9,7 +9,7 @@ import java.time.Duration;
  * The configuration that a process of a sample gets at its start. Immutable.
  *
  * @param name of the process's session
- * @param endpoints of the TM nodes, {@code host:port}, comma-separated
+ * @param endpoints of the coordinator nodes, {@code host:port}, comma-separated
  * @param login for its database
  * @param callees addresses of the services that it calls, comma-separated; empty if it calls none
  */

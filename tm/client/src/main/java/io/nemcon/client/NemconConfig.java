@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind an application, or a standalone agent. Agents inside applications leave their resources to a standing one
  * @param name name of this process in listings and incidents, 1 to 128 characters; default {@code app}
- * @param endpoints {@code host:port} of TM nodes; empty for an embedded ledger
+ * @param endpoints {@code host:port} of coordinator nodes; empty for an embedded ledger
  * @param readFrom {@code host:port} of nodes that are preferred for reads that need not be linearizable, in this order,
  *     such as an observer nearby. Others answer while these can't
  * @param folder folder of the embedded ledger's log; null with a group, and for a ledger in memory
@@ -119,7 +119,7 @@ public record NemconConfig(
             throw new IllegalArgumentException("a client's name has 1 to " + NAME_LENGTH_MAX + " characters");
         }
         if ((certificate == null) != (privateKey == null)) {
-            throw new IllegalArgumentException("a client's certificate and its private key come together");
+            throw new IllegalArgumentException("a client certificate and its private key must both be set");
         }
         aboveZero("transactionTimeout", transactionTimeout);
         aboveZero("requestTimeout", requestTimeout);
@@ -172,8 +172,8 @@ public record NemconConfig(
     }
 
     /**
-     * Uses an embedded ledger: it runs inside this process and needs no TM nodes. Its log is in this folder, which is
-     * created if missing and belongs to one process at a time.
+     * Uses an embedded ledger: it runs inside this process and needs no coordinator nodes. Its log is in this folder,
+     * which is created if missing and belongs to one process at a time.
      */
     public static NemconConfig embedded(Path folder) {
         return DEFAULTS.with(draft -> {
@@ -196,8 +196,8 @@ public record NemconConfig(
     }
 
     /**
-     * Uses the group with these TM nodes, comma-separated {@code host:port}. Some of the nodes are enough; the client
-     * learns of the others.
+     * Uses the group with these coordinator nodes, comma-separated {@code host:port}. Some of the nodes are enough; the
+     * client learns of the others.
      */
     public static NemconConfig group(String endpoints) {
         return DEFAULTS.with(draft -> draft.endpoints = List.of(endpoints.trim().split("\\s*,\\s*")));

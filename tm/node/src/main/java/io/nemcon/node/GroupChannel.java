@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /**
  * Sends the requests of a client or agent to its group. Implemented by a ledger in the same process, and by connections
- * to TM nodes.
+ * to coordinator nodes.
  *
  * <p>Thread-safe. A future fails with a {@link GroupException}, which says whether the request may have been carried
  * out. Futures complete on the channel's own threads, so their callbacks must not block.

@@ -124,7 +124,8 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         if (branch instanceof WorkBranch work) {
             return work.newHandle();
         }
-        throw new SQLException("resource " + name + " was enlisted in this transaction without this data source: "
+        throw new SQLException("resource " + name
+                + " is already enlisted in this transaction by another data source or XAResource; give each of them a name of its own: "
                 + branch.describe());
     }
 

@@ -55,8 +55,8 @@ final class ListenerSession {
         if (last == null || last.completed) {
             begin(transaction);
         } else if (!last.transaction.equals(transaction)) {
-            throw new TransactionInProgressException(
-                    "resource " + name + ": this session still works for another transaction, " + last.transaction);
+            throw new TransactionInProgressException("resource " + name
+                    + ": this JMS session is still part of another transaction, " + last.transaction);
         }
     }
 

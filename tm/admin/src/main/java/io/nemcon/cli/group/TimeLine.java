@@ -126,7 +126,7 @@ final class TimeLine {
             case VOTED_NO -> ": a branch could not be prepared";
             case PREPARE_UNANSWERED -> ": a database did not answer when it was to prepare";
             case TIMEOUT -> ": its deadline had passed";
-            case SESSION_ENDED -> ": the application that began it had ended";
+            case SESSION_ENDED -> ": the session of the application that began it had ended";
             case OWNER_UNKNOWN -> ": the application that began it does not know it";
             case BELOW_WATERMARK -> ": the application that began it had given it up";
             case OPERATOR -> ": an operator decided";

@@ -191,7 +191,7 @@ final class BrokerTrial {
             }
         }
         if (branches == 1) {
-            found.add(Finding.ok(PREPARE, "a branch with a message was prepared"));
+            found.add(Finding.ok(PREPARE, "the broker has prepared a test transaction that sends a message"));
         }
         return id;
     }

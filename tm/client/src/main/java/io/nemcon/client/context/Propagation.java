@@ -37,7 +37,8 @@ public interface Propagation {
     default TransactionContext require() {
         TransactionContext context = current();
         if (context == null) {
-            throw new IllegalStateException("the thread has no transaction to hand to another process");
+            throw new IllegalStateException(
+                    "the thread has no transaction that could be propagated to another process");
         }
         return context;
     }

@@ -39,9 +39,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TM nodes of a group, over a connection to each known one. Sends requests to the believed leader, and looks for
- * another node when that one does not lead or does not answer. Reads at a level go to the node that {@link Readers}
- * chooses. Thread-safe; futures complete on event loops.
+ * The coordinator nodes of a group, over a connection to each known one. Sends requests to the believed leader, and
+ * looks for another node when that one does not lead or does not answer. Reads at a level go to the node that {@link
+ * Readers} chooses. Thread-safe; futures complete on event loops.
  */
 public final class RemoteGroup implements GroupChannel {
 

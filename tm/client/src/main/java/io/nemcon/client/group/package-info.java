@@ -1,5 +1,5 @@
 /**
- * The group as the client talks to it, in two forms: a ledger in this process, and TM nodes over connections.
+ * The group as the client talks to it, in two forms: a ledger in this process, and coordinator nodes over connections.
  *
  * <p>May import: {@code core}, {@code node}, {@code wire}. Start reading at {@link io.nemcon.client.group.RemoteGroup}
  * and {@link io.nemcon.client.group.EmbeddedGroup}.

@@ -123,7 +123,9 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
             return null;
         } catch (TimeoutException unanswered) {
             throw new JoinRefusedException(
-                    Kind.UNREACHABLE, notJoined + "another thread waits for the group's answer", unanswered);
+                    Kind.UNREACHABLE,
+                    notJoined + "another thread is joining the same transaction, and the group has not answered it yet",
+                    unanswered);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new JoinRefusedException(Kind.UNREACHABLE, notJoined + "the thread was interrupted", interrupted);
@@ -137,7 +139,7 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
     private JoinedCommitDriver join(TransactionContext context) {
         Gtrid gtrid = context.gtrid();
         if (context.millisLeft() == 0) {
-            throw new JoinRefusedException(Kind.OVER, "tx " + gtrid + " had no time left when its context was made");
+            throw new JoinRefusedException(Kind.OVER, "tx " + gtrid + " had already timed out when the caller sent it");
         }
         int partsMax = environment.config().resolvingMax();
         if (parts.size() >= partsMax) {

@@ -201,7 +201,7 @@ final class LastResource {
             if (branches.size() > 1 && !branch.branch().twoPhase() && branch != last) {
                 return Optional.of("branch of " + branch.resource()
                         + " can't be prepared, so its own commit would have to decide the transaction, and it can't: "
-                        + obstacle.orElse("its database is not ready for that"));
+                        + obstacle.orElse("its database can't be used as the last resource at the moment"));
             }
         }
         return Optional.empty();
@@ -215,7 +215,7 @@ final class LastResource {
         Runnable registered = slot.beginDecision(branch.resource());
         if (registered == null) {
             branch.rollback();
-            return OnePhaseEnd.rolledBack("its database was set back"); // its commit is never sent
+            return OnePhaseEnd.rolledBack("its database was restored to an earlier state"); // its commit is never sent
         }
         sentTo = DeciderTag.of(branch.resource());
         OnePhaseEnd end = decideAndVerify(branch, prepared);

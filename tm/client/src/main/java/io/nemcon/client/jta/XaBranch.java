@@ -257,7 +257,8 @@ final class XaBranch implements Branch {
             default -> {
                 return XaCodes.refusedCommit(failed)
                         ? OnePhaseEnd.rolledBack(said, failed)
-                        : OnePhaseEnd.unknown(said + ", and an XAResource has no witness that could tell", failed);
+                        : OnePhaseEnd.unknown(
+                                said + ", and a plain XAResource can't prove whether it committed", failed);
             }
         }
     }
@@ -297,7 +298,8 @@ final class XaBranch implements Branch {
         }
         return refused
                 ? new BranchEnd(Ended.LOST, said + ", and it is not prepared any more")
-                : BranchEnd.unsettled(said + ", it is not prepared any more, and an XAResource has no witness");
+                : BranchEnd.unsettled(said
+                        + ", it is not prepared any more, and a plain XAResource can't prove whether it committed");
     }
 
     /**

@@ -149,7 +149,8 @@ public final class OwnInstance implements AutoCloseable {
             leave();
             throw new GroupException(
                     GroupException.Knowledge.UNKNOWN,
-                    "instance " + key + " was not registered within " + timeout.toMillis() + " ms; it is taken back",
+                    "instance " + key + " was not registered within " + timeout.toMillis()
+                            + " ms, so the registration is cancelled",
                     late);
         } catch (InterruptedException interrupted) {
             leave();

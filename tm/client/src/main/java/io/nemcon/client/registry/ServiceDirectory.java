@@ -60,7 +60,7 @@ public final class ServiceDirectory implements AutoCloseable {
         Balance now = known();
         RegisteredInstance chosen = now.choose(turn.getAndIncrement());
         if (chosen == null) {
-            throw new NoInstanceException("service " + service + " has no instance that takes work: "
+            throw new NoInstanceException("service " + service + " has no instance that accepts requests: "
                     + (now.all().isEmpty()
                             ? "none is registered"
                             : "all " + now.all().size() + " are down or draining"));

@@ -191,7 +191,7 @@ public final class Deciders {
             Consumer<Registration> confirmed) {
         Registration registration = session.deciders().register(resource, optional);
         if (registration == null) {
-            return CompletableFuture.completedFuture("it is being withdrawn from the databases that decide");
+            return CompletableFuture.completedFuture("this client is about to stop using it as a last resource");
         }
         return propose(session.header(), new DeciderCommand.DecidesIn(List.of(resource), sequence))
                 .handle((result, failure) -> {
@@ -293,7 +293,7 @@ public final class Deciders {
         try {
             return sessions.host().await(refusal, untilNanos - sessions.host().nanoTime());
         } catch (TimeoutException late) {
-            return "the group has not confirmed yet that this database decides";
+            return "the group has not yet registered this database as a last resource";
         } catch (ExecutionException impossible) {
             throw new IllegalStateException("that can't fail", impossible);
         } catch (InterruptedException interrupted) {

@@ -301,7 +301,9 @@ public final class Sessions implements AutoCloseable {
         try {
             host.await(last, CLOSE_STEP.toNanos());
         } catch (ExecutionException | TimeoutException lost) {
-            LOG.info("closing without an answer from the group; the lease ends by itself: {}", lost.getMessage());
+            LOG.info(
+                    "closing without an answer from the group; the session will expire by itself ({})",
+                    lost.toString());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** A TM node on a real port, whose ledger is in memory and which misbehaves as told. */
+/** A coordinator node on a real port, whose ledger is in memory and which misbehaves as told. */
 final class FakeNode implements WireService, AutoCloseable {
 
     /** How far every node is, as it says. */

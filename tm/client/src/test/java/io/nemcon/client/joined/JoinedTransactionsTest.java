@@ -464,7 +464,7 @@ class JoinedTransactionsTest {
         Gtrid foreign =
                 new Gtrid(new io.nemcon.core.id.GroupId(5), gtrid.incarnation(), gtrid.session(), gtrid.sequence());
         refused(stock, new TransactionContext(foreign, 1_000), Kind.OVER, "belongs to another group");
-        refused(stock, new TransactionContext(gtrid, 0), Kind.OVER, "no time left");
+        refused(stock, new TransactionContext(gtrid, 0), Kind.OVER, "already timed out");
         assertThatThrownBy(() -> stock.propagation().joinRequired(null))
                 .isInstanceOfSatisfying(JoinRefusedException.class, missing -> assertThat(missing.kind())
                         .isEqualTo(Kind.MISSING));
@@ -513,7 +513,8 @@ class JoinedTransactionsTest {
         assertThatThrownBy(() -> stock.propagation().join(context)).hasMessageContaining("suspend it first");
         stock.transactionManager().rollback();
         app.transactionManager().rollback();
-        assertThatThrownBy(() -> app.propagation().require()).hasMessageContaining("no transaction to hand");
+        assertThatThrownBy(() -> app.propagation().require())
+                .hasMessageContaining("no transaction that could be propagated");
     }
 
     /** Its connection dies, and after the grace period its session. Then it continues, and learns of the rollback. */

@@ -27,11 +27,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code nemcon server}: runs one TM node until it is told to stop. */
+/** {@code nemcon server}: runs one coordinator node until it is told to stop. */
 @Command(
         name = "server",
         mixinStandardHelpOptions = true,
-        description = "Runs one TM node until SIGTERM.",
+        description = "Runs one coordinator node until SIGTERM.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:stopped by SIGTERM",

@@ -91,7 +91,7 @@ final class Torture {
      */
     TortureResult run() throws IOException, SQLException, InterruptedException {
         progress.say("Starting " + describeDatabases()
-                + ", three TM nodes, two apps, an agent, and proxies between them ...");
+                + ", three coordinator nodes, two apps, an agent, and proxies between them ...");
         TortureWorld world = TortureWorld.start(teardown, setting, folder);
         progress.say("Seed " + plan.seed() + ": " + plan.faults().size() + " faults in "
                 + setting.length().toSeconds() + " s.");

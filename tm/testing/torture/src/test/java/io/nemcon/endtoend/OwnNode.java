@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Starts TM nodes in this process. */
+/** Starts coordinator nodes in this process. */
 public final class OwnNode {
 
     private OwnNode() {}

@@ -34,7 +34,7 @@ final class TrialBranches {
         return System.currentTimeMillis() - (branch.gtrid().session().index() >>> RANDOM_BITS);
     }
 
-    /** A transaction that takes work until the examination's time is over. */
+    /** A transaction that accepts requests until the examination's time is over. */
     record Context(TimeLeft timeLeft) implements BranchContext {
 
         @Override

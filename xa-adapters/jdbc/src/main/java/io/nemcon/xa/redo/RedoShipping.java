@@ -54,7 +54,8 @@ public final class RedoShipping {
             if (NO_RIGHT_STATES.contains(String.valueOf(e.getSQLState()))
                     || NO_RIGHT_CODES.contains(e.getErrorCode())) {
                 throw new SQLException(
-                        "resource " + settings.name() + ": redo.folder is set, but this user may not copy the changes: "
+                        "resource " + settings.name()
+                                + ": redo.folder is set, but this user may not read the captured changes for the redo log: "
                                 + e.getMessage() + "; grant it the rights in docs/redo.md, or have a standalone agent"
                                 + " keep the redo log",
                         e.getSQLState(),

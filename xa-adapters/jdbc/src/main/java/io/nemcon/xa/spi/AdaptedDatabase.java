@@ -52,7 +52,8 @@ public interface AdaptedDatabase {
 
     /** Takes a new transaction number: see {@link RecoverableResource#position}. */
     default long positionOf(Connection connection) throws SQLException {
-        throw new SQLFeatureNotSupportedException("this database has no numbers that tell where it stands");
+        throw new SQLFeatureNotSupportedException(
+                "this database has no transaction numbers by which a restore could be detected");
     }
 
     /**

@@ -4,8 +4,8 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 
 /**
- * Identifies the branches of examinations. They belong to a group of their own, which no TM node has, so that no agent
- * touches them. It is the same in every examination, so that the next one finds what an interrupted one left.
+ * Identifies the branches of examinations. They belong to a group of their own, which no coordinator node has, so that
+ * no agent touches them. It is the same in every examination, so that the next one finds what an interrupted one left.
  */
 public final class Trials {
 

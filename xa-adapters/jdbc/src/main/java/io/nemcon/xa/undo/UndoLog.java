@@ -151,7 +151,8 @@ public interface UndoLog {
      * the methods beside it. Only if it {@link #hasPositions}.
      */
     default Position<SQLException> whereabouts(Connection connection) {
-        throw new UnsupportedOperationException("this database has no numbers that tell where it stands");
+        throw new UnsupportedOperationException(
+                "this database has no transaction numbers by which a restore could be detected");
     }
 
     /**

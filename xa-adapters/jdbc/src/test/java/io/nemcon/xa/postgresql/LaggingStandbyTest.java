@@ -74,7 +74,7 @@ class LaggingStandbyTest {
 
                 if (lags) {
                     await().atMost(TIMEOUT).untilAsserted(() -> assertThatThrownBy(() -> execute(orders, "select 1"))
-                            .hasMessageContaining("was set back"));
+                            .hasMessageContaining("restored to an earlier state"));
                     assertThat(setBack(nemcon)).singleElement().asString().contains("write-ahead log");
                 } else {
                     await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> execute(orders, "select 1"));
@@ -111,7 +111,8 @@ class LaggingStandbyTest {
             servers.stopPrimary();
 
             try (NemconDataSource other = open(nemcon, "two-phase", servers)) {
-                assertThatThrownBy(() -> execute(other, "select 1")).hasMessageContaining("was set back");
+                assertThatThrownBy(() -> execute(other, "select 1"))
+                        .hasMessageContaining("restored to an earlier state");
                 assertThat(setBack(nemcon)).singleElement().asString().contains("write-ahead log");
             }
         }
@@ -132,7 +133,7 @@ class LaggingStandbyTest {
                         .get();
 
                 await().atMost(TIMEOUT).untilAsserted(() -> assertThatThrownBy(() -> execute(orders, "select 1"))
-                        .hasMessageContaining("was set back"));
+                        .hasMessageContaining("restored to an earlier state"));
             }
         }
     }

@@ -135,7 +135,7 @@ class MariaDbLostWorkTest extends LostWorkConformance {
                         .url(url().replace("user=root", "user=clerk"))
                         .property(RedoSettings.PREFIX + "folder", folder.toString())
                         .build())
-                .hasMessageContainingAll("redo.folder is set", "may not copy", "nemcon_branch");
+                .hasMessageContainingAll("redo.folder is set", "may not read the captured changes", "nemcon_branch");
     }
 
     @Test

@@ -10,9 +10,8 @@ final class DatabaseRefusedAnalyzer extends AbstractFailureAnalyzer<DatabaseRefu
     protected FailureAnalysis analyze(Throwable rootFailure, DatabaseRefusedException refused) {
         return new FailureAnalysis(
                 String.valueOf(refused.getMessage()),
-                "See the properties " + refused.prefix()
-                        + ".url, .username and .password. If the database can't take part in transactions, the"
-                        + " message above has the statement that fixes it; 'nemcon doctor --url ...' tells more.",
+                "If the message above names a remedy, apply it. Otherwise check the properties " + refused.prefix()
+                        + ".url, .username and .password, and run 'nemcon doctor --url ...' to test the database.",
                 refused);
     }
 }

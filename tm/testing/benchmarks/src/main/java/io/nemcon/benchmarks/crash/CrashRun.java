@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One case, with databases and TM nodes of its own. Used by one thread.
+ * One case, with databases and coordinator nodes of its own. Used by one thread.
  *
  * @param threads of the application that is killed
  * @param seconds that it works before

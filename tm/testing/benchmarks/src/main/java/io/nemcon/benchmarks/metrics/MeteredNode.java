@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A TM node with the meters of {@code nemcon server}. Lines on its standard input say whether they measure, and on
- * which port their page is.
+ * A coordinator node with the meters of {@code nemcon server}. Lines on its standard input say whether they measure,
+ * and on which port their page is.
  */
 public final class MeteredNode {
 

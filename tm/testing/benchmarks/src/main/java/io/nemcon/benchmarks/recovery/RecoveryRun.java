@@ -42,7 +42,7 @@ public final class RecoveryRun {
         this.maxWait = maxWait;
         this.folder = folder;
         this.talk = talk;
-        talk.accept("starting two PostgreSQL servers, " + nodes + " TM nodes and a standalone agent");
+        talk.accept("starting two PostgreSQL servers, " + nodes + " coordinator nodes and a standalone agent");
         this.site = teardown.add(Site.start(folder, branchesMax, nodes));
         this.databases = site.databases();
         AgentProcess agent =

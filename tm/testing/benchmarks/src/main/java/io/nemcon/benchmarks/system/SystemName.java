@@ -65,7 +65,7 @@ public enum SystemName {
         return this == NEMCON_UNDO || this == NEMCON_UNDO_GROUP;
     }
 
-    /** Whether TM nodes must run in processes of their own. */
+    /** Whether coordinator nodes must run in processes of their own. */
     public boolean needsGroup() {
         return this == NEMCON_3NODES || this == NEMCON_3NODES_LOCKED || this == NEMCON_3NODES_GROUP;
     }

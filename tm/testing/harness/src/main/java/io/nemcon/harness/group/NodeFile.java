@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes configuration files of TM nodes on this machine. */
+/** Writes configuration files of coordinator nodes on this machine. */
 public final class NodeFile {
 
     private NodeFile() {}

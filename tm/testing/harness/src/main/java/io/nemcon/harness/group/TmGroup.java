@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The TM nodes of the demo. Thread-safe. */
+/** The coordinator nodes of the demo. Thread-safe. */
 public final class TmGroup implements AutoCloseable {
 
     private static final int STARTS_MAX = 3;
@@ -89,12 +89,12 @@ public final class TmGroup implements AutoCloseable {
             }
             for (TmNodeProcess node : nodes) {
                 if (node.process().endedByItself()) {
-                    throw new IOException(
-                            "a TM node did not start: " + node.process().obituary());
+                    throw new IOException("a coordinator node did not start: "
+                            + node.process().obituary());
                 }
             }
             if (System.nanoTime() > deadline) {
-                throw new IOException("no TM node leads after " + START_TIMEOUT.toSeconds() + " s; "
+                throw new IOException("no coordinator node leads after " + START_TIMEOUT.toSeconds() + " s; "
                         + nodes.get(0).process().obituary());
             }
             Thread.sleep(ASK_AGAIN.toMillis());

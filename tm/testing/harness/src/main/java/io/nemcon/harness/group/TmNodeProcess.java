@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A TM node, started as an operator would: {@code nemcon server --config FILE}. Thread-safe. */
+/** A coordinator node, started as an operator would: {@code nemcon server --config FILE}. Thread-safe. */
 public final class TmNodeProcess {
 
     /** Shorter than the defaults, which are meant for a network: here all nodes are on one machine. */

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Addresses of TM nodes on this machine. */
+/** Addresses of coordinator nodes on this machine. */
 public final class WireEndpoints {
 
     private WireEndpoints() {}

@@ -1,5 +1,5 @@
 /**
- * TM nodes and agents as processes of their own, started by the command line as an operator would.
+ * coordinator nodes and agents as processes of their own, started by the command line as an operator would.
  *
  * <p>May import {@code harness.process} and {@code harness.database}. Start reading at
  * {@link io.nemcon.harness.group.TmGroup}.

@@ -9,7 +9,7 @@ import io.nemcon.simulation.machine.Machine;
 import io.nemcon.simulation.machine.SimHost;
 import java.time.Duration;
 
-/** A TM node: the real ledger node and its real service, over a simulated log and network. */
+/** A coordinator node: the real ledger node and its real service, over a simulated log and network. */
 final class NodeProcess extends SimProcess {
 
     NodeProcess(World world, String name) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The configuration that one incarnation of an app gets at its start. Immutable.
  *
  * @param name of this incarnation: the app's name, a dot, and the incarnation's number
- * @param endpoints of the TM nodes, {@code host:port}, comma-separated
+ * @param endpoints of the coordinator nodes, {@code host:port}, comma-separated
  * @param ownDataSource name of the database for which it gives Nemcon a pool of its own; empty for none
  * @param fencedIn index of the database that has the {@link FencedStore}
  * @param decidedBy who decides its transactions

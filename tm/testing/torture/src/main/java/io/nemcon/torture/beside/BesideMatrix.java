@@ -37,7 +37,7 @@ public final class BesideMatrix {
             throws IOException, SQLException, InterruptedException {
         Deque<BesideCell> left = new ArrayDeque<>(cells);
         for (int world = 1; !left.isEmpty(); world++) {
-            progress.accept("Starting PostgreSQL, a TM node, two apps and what is beside: " + beside);
+            progress.accept("Starting PostgreSQL, a coordinator node, two apps and what is beside: " + beside);
             Path own = Files.createDirectory(folder.resolve("world-" + world));
             try (Teardown teardown = new Teardown()) {
                 runInOneWorld(

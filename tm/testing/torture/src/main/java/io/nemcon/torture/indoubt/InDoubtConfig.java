@@ -8,7 +8,7 @@ import java.util.List;
  * The configuration that the app gets at its start. Immutable.
  *
  * @param name name of its session
- * @param endpoints of the TM nodes, {@code host:port}, comma-separated
+ * @param endpoints of the coordinator nodes, {@code host:port}, comma-separated
  * @param branches number of branches in both databases together
  * @param sessionTtl how long the group waits for the app if it is silent and its connection does not break
  */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Two PostgreSQL servers and a group of TM nodes. */
+/** Two PostgreSQL servers and a group of coordinator nodes. */
 public record Site(ServerDatabases databases, TmGroup group) implements AutoCloseable {
 
     private static final int CLIENTS = 20;

@@ -50,8 +50,8 @@ public final class Matrix {
         CellReport report = new CellReport(progress, againCommand, cells.size());
         Deque<Cell> left = new ArrayDeque<>(cells);
         for (int world = 1; !left.isEmpty() && goOn.getAsBoolean(); world++) {
-            progress.accept("Starting three TM nodes, two apps, an agent, and " + DatabaseKind.describe(first, second)
-                    + " ...");
+            progress.accept("Starting three coordinator nodes, two apps, an agent, and "
+                    + DatabaseKind.describe(first, second) + " ...");
             Path own = Files.createDirectory(folder.resolve("world-" + world));
             try (Teardown ofWorld = new Teardown()) {
                 DecidedBy decidedBy = left.element().role().decidedBy();

@@ -5,9 +5,9 @@ import java.util.Locale;
 
 /** The kind of process that passes a crash point. */
 public enum MatrixRole {
-    /** The TM node that leads, or that has just been elected. */
+    /** The coordinator node that leads, or that has just been elected. */
     LEADER,
-    /** A TM node that follows. */
+    /** A coordinator node that follows. */
     FOLLOWER,
     /** The process beside the databases, which has no transactions of its own. */
     AGENT,

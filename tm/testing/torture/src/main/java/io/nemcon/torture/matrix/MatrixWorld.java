@@ -34,8 +34,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The processes of the matrix: two databases, three TM nodes, an agent, an app that runs ordered transactions, and its
- * mate, which also has an agent and joins the app's transactions. Used for one cell after another, by one thread.
+ * The processes of the matrix: two databases, three coordinator nodes, an agent, an app that runs ordered transactions,
+ * and its mate, which also has an agent and joins the app's transactions. Used for one cell after another, by one
+ * thread.
  */
 final class MatrixWorld {
 

@@ -18,8 +18,8 @@ public final class Ways {
     /** A way, or the reason why there is none. */
     private record Found(@Nullable Way way, String whyNot) {}
 
-    private static final String NO_NODE = "it is no TM node";
-    private static final String NO_CLIENT = "a TM node has no client in it";
+    private static final String NO_NODE = "it is no coordinator node";
+    private static final String NO_CLIENT = "a coordinator node has no client in it";
     private static final String FOLLOWS = "a node that follows proposes nothing and has no clients to tell news";
 
     /** Reason at a point that is no different for this role, or that is listed under another role. */

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 
-/** A TM node as {@code nemcon server} runs it, with a wall clock that is set by lines on its standard input. */
+/**
+ * A coordinator node as {@code nemcon server} runs it, with a wall clock that is set by lines on its standard input.
+ */
 public final class TortureNode {
 
     private static final String VERSION = "torture";

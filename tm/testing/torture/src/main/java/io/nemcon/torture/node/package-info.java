@@ -1,5 +1,5 @@
 /**
- * Main class of a TM node in a torture run: the product's own node, on a machine whose clock can be set.
+ * Main class of a coordinator node in a torture run: the product's own node, on a machine whose clock can be set.
  *
  * <p>May import {@code io.nemcon.cli.server}, {@code io.nemcon.server} and {@code torture.clock}. Start reading at
  * {@link io.nemcon.torture.node.TortureNode}.

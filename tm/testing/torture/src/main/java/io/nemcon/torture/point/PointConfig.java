@@ -7,7 +7,7 @@ import java.nio.file.Path;
 /**
  * The configuration of a {@link PointApp}. Immutable.
  *
- * @param endpoints of the TM nodes, {@code host:port}, comma-separated
+ * @param endpoints of the coordinator nodes, {@code host:port}, comma-separated
  * @param hasAgent whether it registers as an agent of the two databases
  * @param joins whether it joins transactions of others
  * @param joinsAt port of the process that does

@@ -12,7 +12,10 @@ import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Main class of a TM node of the matrix: the product's own node, with {@link CrashPoints} that its parent arms. */
+/**
+ * Main class of a coordinator node of the matrix: the product's own node, with {@link CrashPoints} that its parent
+ * arms.
+ */
 public final class PointNode {
 
     /** Command to take a snapshot soon. */

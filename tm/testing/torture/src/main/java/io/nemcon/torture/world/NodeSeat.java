@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A TM node, which everybody else reaches through its proxy. Thread-safe. */
+/** A coordinator node, which everybody else reaches through its proxy. Thread-safe. */
 final class NodeSeat extends ProcessSeat {
 
     private static final int CONNECT_TIMEOUT_MS = 1_000;

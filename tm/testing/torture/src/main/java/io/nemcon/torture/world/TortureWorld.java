@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All processes of a round: the databases, three TM nodes, apps and an agent, with a proxy between any two of them.
- * Faults may strike different processes from several threads, but each process from one thread at a time.
+ * All processes of a round: the databases, three coordinator nodes, apps and an agent, with a proxy between any two of
+ * them. Faults may strike different processes from several threads, but each process from one thread at a time.
  */
 public final class TortureWorld {
 
@@ -97,7 +97,7 @@ public final class TortureWorld {
                     teardown.add(NodeSeat.start(
                             name, own.get(i), proxyOfNode(name), group, http, folder, setting.jvmOptions())));
         }
-        await("a TM node leads", () -> leader().isPresent());
+        await("a coordinator node leads", () -> leader().isPresent());
         operator = teardown.add(new Operator(endpoints(), this::runs));
     }
 

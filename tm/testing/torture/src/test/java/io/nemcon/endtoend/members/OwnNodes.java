@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** TM nodes in this process, each as its configuration says, and clients that know some of them. */
+/** coordinator nodes in this process, each as its configuration says, and clients that know some of them. */
 final class OwnNodes implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofSeconds(90);

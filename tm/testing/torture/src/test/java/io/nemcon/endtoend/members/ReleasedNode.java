@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 
 /**
- * A TM node as some release would have it: one that knows the ledger's first version alone, or a later one, which
- * brought locks.
+ * A coordinator node as some release would have it: one that knows the ledger's first version alone, or a later one,
+ * which brought locks.
  */
 public final class ReleasedNode {
 

@@ -100,7 +100,7 @@ class FailoverAndRestoreTest extends Comparison {
 
             Instance survivor = run.survivor().open(stock);
             assertThatThrownBy(() -> survivor.source(stock.name()).getConnection())
-                    .hasMessageContaining("set back");
+                    .hasMessageContaining("restored to an earlier state");
             survivor.open(orders);
             run.expect(Observation.of("orders[1] stock[]", COMMITTED).withIncidents(SET_BACK + " stock"));
         });
@@ -124,7 +124,7 @@ class FailoverAndRestoreTest extends Comparison {
             survivor.open(stock);
 
             assertThatThrownBy(() -> survivor.source(stock.name()).getConnection())
-                    .hasMessageContaining("set back");
+                    .hasMessageContaining("restored to an earlier state");
             app.kill();
             run.expect(Observation.of("orders[1] stock[]", COMMITTED).withIncidents(SET_BACK + " stock"));
         });
