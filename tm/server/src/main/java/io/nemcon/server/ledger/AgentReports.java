@@ -68,7 +68,8 @@ final class AgentReports {
         if (resources.size() > Query.PAGE_ROWS_MAX) {
             throw new GroupException(
                     GroupException.Knowledge.REFUSED,
-                    "reports of " + resources.size() + " resources at once: pageRowsMax is " + Query.PAGE_ROWS_MAX);
+                    "one request can ask for the reports of at most " + Query.PAGE_ROWS_MAX
+                            + " resources (pageRowsMax), but this one asks for " + resources.size());
         }
         long nowNs = host.nanoTime();
         return resources.stream()

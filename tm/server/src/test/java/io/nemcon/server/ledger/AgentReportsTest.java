@@ -60,7 +60,7 @@ class AgentReportsTest {
     void nobodyGetsMoreThanAPageAtOnce() {
         assertThatThrownBy(() -> reports.of(Collections.nCopies(1_001, ORDERS)))
                 .isInstanceOf(GroupException.class)
-                .hasMessageContaining("must be between 1 and 1000");
+                .hasMessageContaining("at most 1000 resources (pageRowsMax), but this one asks for 1001");
     }
 
     @Test
