@@ -33,7 +33,8 @@ public record AuditPage(boolean kept, Page<Answer.AuditRow> page) {
             throw failed.exitCode() == ExitCodes.FAILED
                     ? new AskFailedException(
                             ExitCodes.FAILED,
-                            "the audit can't be read; nodes of the first release keep none: " + failed.getMessage())
+                            "the audit log can't be read; nodes with ledger version 1 have none: "
+                                    + failed.getMessage())
                     : failed;
         }
         List<Answer.AuditRow> rows = answer.rows();
@@ -58,7 +59,7 @@ public record AuditPage(boolean kept, Page<Answer.AuditRow> page) {
             Instant at,
             Instant lastAt,
 
-            @Doc("How often the same was said from 'at' to 'lastAt'.")
+            @Doc("How often the same action was repeated between 'at' and 'lastAt'.")
             int times,
 
             String who,

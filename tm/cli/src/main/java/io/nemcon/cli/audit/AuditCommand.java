@@ -7,7 +7,7 @@ import picocli.CommandLine.HelpCommand;
 @Command(
         name = "audit",
         mixinStandardHelpOptions = true,
-        description = "Shows what operators did, and what came of it.",
+        description = "Shows the audit log: what operators did, and with what result.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {AuditListCommand.class, HelpCommand.class})
 public final class AuditCommand {}

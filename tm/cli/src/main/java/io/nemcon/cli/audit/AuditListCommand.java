@@ -43,13 +43,16 @@ final class AuditListCommand extends GroupTask {
     @Mixin
     private Paging paging = new Paging();
 
-    @Option(names = "--who", paramLabel = "NAME", description = "Only of persons with this in their name.")
+    @Option(
+            names = "--who",
+            paramLabel = "NAME",
+            description = "Only actions of operators whose name contains this text.")
     private String who = "";
 
     @Option(
             names = "--what",
             paramLabel = "WORDS",
-            description = "Only commands that begin so: member, \"tx resolve\", backup.")
+            description = "Only commands that begin with this text, such as member, \"tx resolve\", backup.")
     private String what = "";
 
     @Option(
@@ -76,8 +79,8 @@ final class AuditListCommand extends GroupTask {
             table(rows).print(out);
         }
         if (!audit.kept()) {
-            say("nothing is kept before version 5 of the ledger is in force: 'nemcon member list' says which node is in"
-                    + " its way");
+            say("nothing is kept before version 5 of the ledger is in force: 'nemcon member list' shows which node has"
+                    + " to be upgraded");
         }
         sayMore(audit.page());
         return ExitCodes.DONE;

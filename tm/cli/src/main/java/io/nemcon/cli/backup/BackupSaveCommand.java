@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         name = "save",
         mixinStandardHelpOptions = true,
         description = {
-            "Saves the state of the running group to a file. Nothing stops meanwhile.",
+            "Saves the state of the running group to a file, without interrupting it.",
             "It holds all that was acknowledged before the command began, and is read back before the file gets its name."
         },
         exitCodeListHeading = "%nExit codes:%n",

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "show",
         mixinStandardHelpOptions = true,
-        description = "Checks a backup to the last byte, and shows of which group and time it is and what it holds.",
+        description = "Verifies a whole backup, and shows its group, its time and its contents.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:the backup is whole", "1:it is damaged, or can't be read", "2:wrong usage"})
 final class BackupShowCommand implements Callable<Integer> {

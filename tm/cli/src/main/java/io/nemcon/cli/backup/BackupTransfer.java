@@ -148,7 +148,7 @@ final class BackupTransfer {
             text.append("; ").append(node).append(": ");
             text.append(
                     older
-                            ? "its release can't: upgrade it, or copy its data folder while it is stopped"
+                            ? "its release can't send backups: upgrade it, or copy its data folder while it is stopped"
                             : String.valueOf(reason.getMessage()));
         });
         return text.toString();

@@ -26,7 +26,7 @@ final class ConfigOptions {
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
-            description = "Configuration of a node or an agent (default: what variables say).")
+            description = "Configuration of a node or an agent (default: environment variables only).")
     private @Nullable Path file;
 
     @Option(

@@ -38,7 +38,7 @@ final class ConfigShowCommand implements Callable<Integer> {
     @Mixin
     private ConfigOptions options = new ConfigOptions();
 
-    @Option(names = "--effective", description = "Show the defaults too that are in force.")
+    @Option(names = "--effective", description = "Also show the defaults that are in effect.")
     private boolean effective;
 
     @Spec

@@ -84,7 +84,7 @@ record NodeCheck(NodeConfig config, LocalMachine machine, ConfigFindings finding
                 .filter(address -> !machine.isOwn(address))
                 .ifPresent(address -> findings.warning("others reach this node at " + config.address() + ", which is "
                         + address.getHostAddress()
-                        + " here and no address of this machine: right only if something forwards it"));
+                        + " here and no address of this machine: this is correct only if something forwards the port"));
     }
 
     void names() {

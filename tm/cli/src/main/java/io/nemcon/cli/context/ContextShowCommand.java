@@ -12,12 +12,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "show",
         mixinStandardHelpOptions = true,
-        description = "Shows what commands use that are given no options, and where each setting is from.",
+        description = "Shows the settings that commands use by default, and where each one comes from.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "2:wrong usage, or there is no such context"})
 final class ContextShowCommand extends ContextTask {
 
-    @Parameters(paramLabel = "NAME", arity = "0..1", description = "Shows what they use with --context NAME.")
+    @Parameters(
+            paramLabel = "NAME",
+            arity = "0..1",
+            description = "Shows the settings that they use with --context NAME.")
     private @Nullable String name;
 
     @Option(names = "--output", description = "Output format: ${COMPLETION-CANDIDATES} (NEMCON_OUTPUT; default table).")

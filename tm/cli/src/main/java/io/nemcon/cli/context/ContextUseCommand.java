@@ -31,7 +31,7 @@ final class ContextUseCommand extends ContextTask {
         user.file().use(none ? "" : name);
         String now = user.current();
         if (!now.equals(none ? "" : name)) {
-            say("the variable " + UserSettings.CONTEXT + " names '" + now + "', and goes before this");
+            say("the variable " + UserSettings.CONTEXT + " names '" + now + "', and overrides this choice");
         }
         return CommandAnswer.DONE;
     }

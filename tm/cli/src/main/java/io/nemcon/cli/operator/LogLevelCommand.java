@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
         name = "log-level",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows what nodes log, or changes it for a while without a restart.",
+            "Shows the log levels of nodes, or changes one for a limited time without a restart.",
             "Each node in --nodes is asked by itself, with or without a leader. Its log and the group's audit"
                     + " name who changed it, and it goes back to the level before by itself."
         },

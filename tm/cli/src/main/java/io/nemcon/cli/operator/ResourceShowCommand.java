@@ -94,7 +94,7 @@ final class ResourceShowCommand extends GroupTask {
             out.line(
                     "undo log",
                     undo.undecided() + " branches wait for the decision, " + undo.unclean()
-                            + " that are over still take up room");
+                            + " finished ones have not been cleaned up yet");
         }
         if (report.redoBehindMs() != AgentReport.NONE) {
             out.line(
@@ -105,7 +105,7 @@ final class ResourceShowCommand extends GroupTask {
         out.line(
                 "recovered",
                 report.committed() + " branches committed and " + report.rolledBack()
-                        + " rolled back for others, since this agent was started");
+                        + " rolled back by this agent since it was started");
         report.faults().forEach(fault -> out.line("fault", fault));
     }
 

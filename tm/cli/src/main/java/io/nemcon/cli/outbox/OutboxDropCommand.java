@@ -12,8 +12,8 @@ import picocli.CommandLine.Option;
         name = "drop",
         mixinStandardHelpOptions = true,
         description = {
-            "Removes a refused message for good, and the later ones of its key go on.",
-            "If it is just being tried again, it may arrive all the same."
+            "Deletes a refused message, so that later messages with its key are delivered.",
+            "If it is being retried at that moment, it may still arrive."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:this message is not refused", "2:wrong usage", "3:the database does not answer"})

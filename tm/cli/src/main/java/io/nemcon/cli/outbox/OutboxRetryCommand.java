@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "retry",
         mixinStandardHelpOptions = true,
-        description = "Has refused messages tried again at once, as if they were new.",
+        description = "Retries refused messages at once, as if they were new.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:this message is not refused", "2:wrong usage", "3:the database does not answer"})
 final class OutboxRetryCommand implements Callable<Integer> {

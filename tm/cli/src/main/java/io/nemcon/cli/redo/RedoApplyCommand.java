@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Repeats the committed transactions that a database lost, in their order.",
-            "Each transaction is put back completely or left out: if a row has changed since, the difference is"
+            "Each transaction is replayed completely or skipped: if a row has changed since, the difference is"
                     + " shown, and the next transaction follows. Transactions that the database still has are"
                     + " skipped, so the command can safely be repeated.",
             "First stop everything that writes to the database. Connect as the owner of the tables; on PostgreSQL as"

@@ -8,7 +8,7 @@ import picocli.CommandLine.HelpCommand;
         name = "redo",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows the redo log of a database, and puts back committed transactions that the database lost.",
+            "Shows the redo log of a database, and replays committed transactions that the database lost.",
             "A database loses commits if a backup is restored, or if a replica takes over that lagged behind. An"
                     + " agent writes the redo log if resource.NAME.redo.folder is set."
         },

@@ -29,7 +29,7 @@ final class SetBackIncident extends SecurityOptions {
             names = "--nodes",
             paramLabel = "NODES",
             description =
-                    "Nodes of the group, as host:port,host:port. If everything is put back, the resource's incident"
+                    "Nodes of the group, as host:port,host:port. If everything is replayed, the resource's incident"
                             + " RESOURCE_SET_BACK is closed there.")
     private @Nullable String nodes;
 
@@ -92,10 +92,10 @@ final class SetBackIncident extends SecurityOptions {
             return new Closing(
                     null,
                     resource + " stays suspended by incident " + incident
-                            + ", because more may be missing than was put back. When you have checked that: " + by);
+                            + ", because more may be missing than was replayed. When you have checked that: " + by);
         }
         return ask("close", String.valueOf(incident), "--reason", reason) == null
-                ? new Closing(null, "everything is put back, but incident " + incident + " was not closed: " + by)
+                ? new Closing(null, "everything is replayed, but incident " + incident + " was not closed: " + by)
                 : new Closing(
                         incident, "incident " + incident + " is closed: transactions commit in " + resource + " again");
     }

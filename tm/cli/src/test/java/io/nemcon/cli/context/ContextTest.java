@@ -138,7 +138,7 @@ class ContextTest {
         environment.put("NEMCON_CONTEXT", "prod");
         assertThat(output("probe")).startsWith("[tm1:7650]");
         output("context", "use", "test");
-        assertThat(err.toString()).contains("NEMCON_CONTEXT names 'prod', and goes before this");
+        assertThat(err.toString()).contains("NEMCON_CONTEXT names 'prod', and overrides this choice");
 
         environment.remove("NEMCON_CONTEXT");
         output("context", "remove", "test");

@@ -131,7 +131,8 @@ class BackupAndAuditTest {
             return true;
         });
         assertThat(save(folder.resolve("monday"))).isEqualTo(1);
-        assertThat(err).contains(node.endpoint() + ": its release can't: upgrade it, or copy its data folder");
+        assertThat(err)
+                .contains(node.endpoint() + ": its release can't send backups: upgrade it, or copy its data folder");
         node.trick(LedgerProtocol.BACKUP, call -> true);
         assertThat(save(folder.resolve("monday"), "--timeout", "1s")).isEqualTo(3);
         assertThat(err)

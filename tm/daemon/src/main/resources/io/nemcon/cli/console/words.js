@@ -40,7 +40,7 @@ export function why(tx) {
     }
     if (tx.outcome === "PENDING") {
         return tx.deciders?.length || !tx.owner.alive
-            ? "One of its databases decides it by its own commit. The group waits for that answer."
+            ? "Its last resource decides it by a local commit. The group is waiting for that database's answer."
             : "Its application has not decided yet.";
     }
     return "";
@@ -62,7 +62,7 @@ export const KINDS = {
     HEURISTIC_ROLLBACK: { level: "bad", text: "Rolled back by hand, against the decision" },
     HEURISTIC_MIXED: { level: "bad", text: "Ended without a decision" },
     FOREIGN_BRANCH: { level: "warn", text: "Prepared by somebody else" },
-    RESOURCE_NOT_SCANNED: { level: "warn", text: "No agent has looked through the database" },
+    RESOURCE_NOT_SCANNED: { level: "warn", text: "No agent has scanned the database" },
     RESOURCE_SET_BACK: { level: "bad", text: "A database in an older state than before" },
 };
 
@@ -77,7 +77,7 @@ export function closing(incident) {
         case "RESOURCE_SET_BACK":
             return `Transactions commit in ${incident.resource} again.`;
         case "RESOURCE_NOT_SCANNED":
-            return "It is reported again until an agent has looked through the database.";
+            return "It is reported again until an agent has scanned the database.";
         default:
             return "Its branch counts as finished.";
     }

@@ -25,10 +25,10 @@ export const audit = {
             { name: "Why", width: "minmax(8rem, 2fr)", cell: (row) => h("span", { title: row.reason }, row.reason) },
             { name: "Outcome", at: "end", width: "minmax(6rem, 1fr)", cell: (row) => h("span", { title: row.outcome }, row.outcome) },
         ],
-        none: () => "Nothing is noted here. A group whose nodes are not all upgraded notes nothing yet.",
+        none: () => "The audit log is empty. Nothing is recorded until all nodes support ledger version 5.",
     }),
     view: ({ route, rows }) => [
-        heading("Audit", null, h("p", { class: "none" }, "Every word of a person to the group, refused ones too.")),
+        heading("Audit", null, h("p", { class: "none" }, "Every action of an operator, including those that were refused.")),
         filters(route, [{ name: "what", label: "What", options: WORDS }, { name: "who", label: "Who" }]),
         rows.element,
     ],

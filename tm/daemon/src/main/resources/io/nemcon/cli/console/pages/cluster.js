@@ -75,7 +75,7 @@ function lead(node) {
 
 const MEMBERS = {
     add: ["Add", "It becomes an observer and reads the log. Promote it once it has caught up."],
-    promote: ["Promote", "It votes from then on, and helps the group to bear the loss of others."],
+    promote: ["Promote", "From then on it votes, and counts towards the quorum."],
     remove: ["Remove", `Stop the node afterwards, and delete its data before you add it again. Refused if ${UNCLEAN}.`],
 };
 

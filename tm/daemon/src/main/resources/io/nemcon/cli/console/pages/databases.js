@@ -44,7 +44,7 @@ export const databases = {
     }),
     view: ({ rows }) => [
         heading("Databases", null, h("p", { class: "none" },
-            "In each, one agent finishes what processes that are gone have left prepared. The others stand by.")),
+            "In each database, one agent finishes the branches that dead processes have left prepared. The others stand by.")),
         rows.element,
     ],
 };
@@ -98,8 +98,8 @@ export const database = {
 function report({ report: said, history, activeAgent }) {
     if (!said) {
         return activeAgent && section("Prepared, undo and redo", h("p", { class: "none" }, history && now() - Date.parse(history.since) < SILENT_MS
-            ? "A new leader has just begun. Its agent tells it within seconds how the database is."
-            : "Its agent has not told anything for half a minute. Agents of the first release never do."));
+            ? "A new leader has just been elected. The agent will report the database's status within seconds."
+            : "Its agent has not reported for half a minute. Agents of releases with ledger version 1 never report."));
     }
     const { undo } = said;
     return [
@@ -127,7 +127,7 @@ function hour({ report: said, history }) {
     const limit = said?.preparedLimit || null;
     return section("The last hour",
         now() - Date.parse(begun) < HOUR_MS && h("p", { class: "none" },
-            "Known since ", ago(begun), ": the leader keeps it in memory, and a new leader begins anew."),
+            "Known since ", ago(begun), ": the leader keeps it in memory, and a new leader starts without it."),
         h("div", { class: "lines" },
             lines("Prepared", points, [["prepared", most(limit ? `of ${figure(limit)}` : "in the whole server")]], limit),
             lines("Undo log", points, [["undecided", most("undecided")], ["unclean", most("to be tidied up")]]),

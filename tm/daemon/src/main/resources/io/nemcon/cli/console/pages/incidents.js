@@ -38,7 +38,7 @@ export const incidents = {
     },
     view: ({ route, rows, data }) => [
         heading("In doubt and incidents", null, h("p", { class: "none" },
-            "Agents finish transactions by themselves. An incident is what they may not settle without a person.")),
+            "Agents finish transactions by themselves. An incident is a problem that needs an operator.")),
         filters(route, [{ name: "closed", label: "Incidents", options: [["", "open"], ["true", "closed"]] }]),
         rows.element,
         data.doubts.length > 0 && section("Transactions in doubt", table(["Transaction", "State", "Since", "Application", "Databases"],
