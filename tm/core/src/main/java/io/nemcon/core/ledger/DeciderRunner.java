@@ -68,7 +68,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
             IncidentInfo setBack = ledger.incidents.setBack(resource);
             if (setBack != null) {
                 return new Result.Refused(
-                        RequestRunner.suspended("session " + sender + " can't decide there", resource, setBack));
+                        RequestRunner.suspended(ledger, "session " + sender + " can't decide there", resource, setBack));
             }
             if (!alive.deciders.contains(resource) && alive.deciders.size() >= decidersMax) {
                 return new Result.Refused("limit decidersPerSessionMax of " + decidersMax + " reached: session "

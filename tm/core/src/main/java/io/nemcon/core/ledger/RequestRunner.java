@@ -101,7 +101,7 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
         for (DecidedBranch branch : command.branches()) {
             IncidentInfo setBack = ledger.incidents.setBack(branch.resource());
             if (setBack != null) {
-                return suspended("tx " + command.gtrid(), branch.resource(), setBack);
+                return suspended(ledger, "tx " + command.gtrid(), branch.resource(), setBack);
             }
         }
         if (ledger.transactions.isFull()) {
@@ -111,9 +111,12 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
         return "";
     }
 
-    static String suspended(String what, ResourceName resource, IncidentInfo setBack) {
-        return what + ": resource " + resource + " is suspended by incident " + setBack.incident()
-                + ", because its database was restored to an earlier state; an operator must close the incident";
+    /** A refusal is kept in the state, so it has the older wording as long as older nodes may be in the group. */
+    static String suspended(Ledger ledger, String what, ResourceName resource, IncidentInfo setBack) {
+        String cause = ledger.version < LedgerVersions.WITH_DECIDER_TAGS
+                ? ", for its database was set back; a person must close that"
+                : ", because its database was restored to an earlier state; an operator must close the incident";
+        return what + ": resource " + resource + " is suspended by incident " + setBack.incident() + cause;
     }
 
     private void record(Session owner, SessionCommand.Decide command) {

@@ -33,7 +33,8 @@ import java.util.stream.Collectors;
  * <ul>
  *   <li>{@link #OURS} gets the next number, and the table above says what is new.
  *   <li>{@code neededBy} returns it for each command that is new or has a new constant.
- *   <li>A changed rule for an old command checks the ledger's version first.
+ *   <li>A changed rule for an old command checks the ledger's version first. So does a changed text of a refusal or
+ *       an incident, because these are part of the state.
  *   <li>Snapshots and the state's hash stay the same as long as the state has nothing new in it.
  * </ul>
  *
