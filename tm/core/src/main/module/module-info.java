@@ -25,4 +25,15 @@ module io.nemcon.core {
     exports io.nemcon.core.recovery to
             io.nemcon.agent,
             io.nemcon.xa;
+    exports io.nemcon.core.text to
+            io.nemcon.agent,
+            io.nemcon.client,
+            io.nemcon.jms,
+            io.nemcon.kafka,
+            io.nemcon.node,
+            io.nemcon.server,
+            io.nemcon.services,
+            io.nemcon.spring.boot,
+            io.nemcon.wire,
+            io.nemcon.xa;
 }

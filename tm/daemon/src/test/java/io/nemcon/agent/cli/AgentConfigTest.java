@@ -210,7 +210,7 @@ class AgentConfigTest {
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("unknown key 'group.node'")
                 .hasMessageContaining("unknown key 'resource.orders.pasword'")
-                .hasMessageContaining("session.ttl=soon: a duration is a number and one of ms, s, m, h, d")
+                .hasMessageContaining("session.ttl=soon: a duration is a number and one of ms, s, min, h, d")
                 .hasMessageContaining("health.port=70000: it takes a whole number from 1 to 65535")
                 .hasMessageContaining("health.preparedWarning=0: it takes a whole number from 1 to 100")
                 .hasMessageContaining("resource.stock.url is not set")

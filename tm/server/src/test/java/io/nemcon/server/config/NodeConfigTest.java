@@ -57,7 +57,7 @@ class NodeConfigTest {
         assertThatThrownBy(() -> NodeConfig.read(file, Map.of(), List.of("nonsense")))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("unknown key 'node.listne'")
-                .hasMessageContaining("raft.electionTimeout=soon: a duration is a number and one of ms, s, m, h, d")
+                .hasMessageContaining("raft.electionTimeout=soon: a duration is a number and one of ms, s, min, h, d")
                 .hasMessageContaining("2 voters tolerate no more failures than 1")
                 .hasMessageContaining("security.trust=/no/such/file.pem: there is no such file")
                 .hasMessageContaining("security.clientCertificateRequired=perhaps: it takes true or false")

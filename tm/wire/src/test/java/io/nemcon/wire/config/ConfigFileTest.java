@@ -203,6 +203,7 @@ class ConfigFileTest {
     @Test
     void aNumberAloneIsMillisecondsOnTheCommandLine() {
         assertThat(DurationText.parseOrMillis("10000")).isEqualTo(DurationText.parseOrMillis("10s"));
+        assertThat(DurationText.parse("5 min")).isEqualTo(DurationText.parse("5m"));
         assertThatThrownBy(() -> DurationText.parseOrMillis("soon")).hasMessageContaining("500ms or 7d");
     }
 }

@@ -59,7 +59,7 @@ public record RedoSettings(
                     switch (parts.group(2)) {
                         case "d" -> Duration.ofDays(1);
                         case "h" -> Duration.ofHours(1);
-                        case "m" -> Duration.ofMinutes(1);
+                        case "m", "min" -> Duration.ofMinutes(1);
                         case "s" -> Duration.ofSeconds(1);
                         default -> Duration.ZERO;
                     };
@@ -67,7 +67,7 @@ public record RedoSettings(
                 return unit.multipliedBy(count);
             }
         }
-        throw new IllegalArgumentException(key + "=" + text + ": write a time as 90s, 30m, 24h or 7d");
+        throw new IllegalArgumentException(key + "=" + text + ": write a duration such as 90s, 30min, 24h or 7d");
     }
 
     private static long size(String text) {
