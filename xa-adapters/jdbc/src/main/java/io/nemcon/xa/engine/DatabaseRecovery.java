@@ -100,7 +100,7 @@ public abstract class DatabaseRecovery<C extends AutoCloseable> implements Recov
         try {
             open.close();
         } catch (Exception e) { // declared by AutoCloseable
-            LOG.debug("resource {}: the agent's connection was broken already", name, e);
+            LOG.debug("resource {}: the agent's connection was already broken when it was closed", name, e);
         }
     }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalRecovery implements RecoverableResource {
 
-    private static final String NEVER_PREPARED = "this database prepares nothing";
+    private static final String NEVER_PREPARED = "a database in local mode has no prepared branches";
 
     private final AdapterSettings settings;
     private final SharedConnection connection;

@@ -21,9 +21,6 @@ final class SideConnection implements AutoCloseable {
     private final UndoLog log;
     private volatile @Nullable Connection connection;
 
-    /** Behind a pooler, the run of the server when the connection was opened; otherwise null. */
-    private @Nullable String run;
-
     SideConnection(AdapterSettings settings, UndoLog log) {
         this.log = log;
         this.settings = settings;
@@ -40,7 +37,7 @@ final class SideConnection implements AutoCloseable {
             if (open == null) {
                 open = open(settings, settings.verifyTimeout().toMillis());
                 connection = open;
-                run = log.setUp(open) ? log.runOf(open) : null;
+                log.setUp(open);
             }
             Connection lent = open;
             return DriverCalls.answer(() -> question.ask(lent));
@@ -48,27 +45,6 @@ final class SideConnection implements AutoCloseable {
             close();
             throw e;
         }
-    }
-
-    /** Like {@link #ask}, but behind a pooler it fails as a direct connection would if the server was restarted. */
-    <T> T askSameServer(Question<T> question) throws SQLException {
-        return ask(open -> {
-            requireSameServer(open);
-            T answer = question.ask(open);
-            requireSameServer(open);
-            return answer;
-        });
-    }
-
-    private void requireSameServer(Connection open) throws SQLException {
-        if (run != null && !run.equals(log.runOf(open))) {
-            throw new SQLException("the server behind the pooler was restarted or replaced", "08006");
-        }
-    }
-
-    /** Whether {@code known} is the connection that is open now. */
-    boolean isStill(@Nullable Connection known) {
-        return known != null && connection == known;
     }
 
     /** Opens a connection with the answer timeout of a branch's own. */
@@ -94,7 +70,7 @@ final class SideConnection implements AutoCloseable {
         try {
             open.close();
         } catch (SQLException e) {
-            LOG.debug("resource {}: a connection beside the pool was broken already", settings.name(), e);
+            LOG.debug("resource {}: a connection outside the pool was already broken when it was closed", settings.name(), e);
         }
     }
 }

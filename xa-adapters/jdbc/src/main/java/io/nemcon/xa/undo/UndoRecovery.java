@@ -1,14 +1,14 @@
 package io.nemcon.xa.undo;
 
+import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.engine.DatabaseRecovery;
 import io.nemcon.agent.DecisionRecords;
-import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
 import io.nemcon.agent.UndoUse;
 import io.nemcon.agent.WitnessedBranch;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
-import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
@@ -26,14 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An agent's view of a database in undo mode: branches that have voted appear as prepared. Uses one connection of its
- * own, opened on first use and again after any error. Used by one thread at a time; {@link #close} may be called from
- * another.
- */
-public final class UndoRecovery implements RecoverableResource {
-
-    private static final String ACKNOWLEDGED = "";
+/** A database in undo mode as its agent sees it. Branches that have voted appear as prepared. */
+public final class UndoRecovery extends DatabaseRecovery<Connection> {
 
     private static final int CLEANED_AT_ONCE = 1_000;
     private static final long TIDYING_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -44,7 +38,6 @@ public final class UndoRecovery implements RecoverableResource {
     private final UndoLog log;
     private final CheckedUndo undo;
     private final LeftReports reports;
-    private final SideConnection connection;
 
     /** Null if this database decides no transactions. */
     private final @Nullable AgentsDecisions decisions;
@@ -55,28 +48,50 @@ public final class UndoRecovery implements RecoverableResource {
     /** The connection over which {@link #position} was last read. */
     private volatile @Nullable Connection positionTold;
 
+    /** Behind a pooler, the run of the server when the connection was opened; otherwise null. */
+    private @Nullable String runBehindPooler;
+
     /** Until when the health report relies on the last check of the undo log. */
     private long intactUntilNanos = System.nanoTime();
 
     public UndoRecovery(AdapterSettings settings, UndoLog log) {
+        super(settings.name());
         this.settings = settings;
         this.log = log;
         this.undo = new CheckedUndo(log);
         this.reports = new LeftReports(settings.url());
-        this.connection = new SideConnection(settings, log);
         DecisionTable table = log.decisions();
         this.decisions =
                 table == null ? null : new AgentsDecisions(table, this::onConnection, settings.verifyTimeout());
     }
 
     @Override
-    public ResourceName name() {
-        return settings.name();
+    protected Connection connect() throws SQLException {
+        Connection open = SideConnection.open(settings, settings.verifyTimeout().toMillis());
+        try {
+            runBehindPooler = log.setUp(open) ? log.runOf(open) : null;
+            return open;
+        } catch (SQLException e) {
+            open.close();
+            throw e;
+        }
+    }
+
+    @Override
+    protected String message(SQLException error) {
+        return log.words(error);
+    }
+
+    @Override
+    protected void requireSameServer(Connection open) throws SQLException {
+        if (runBehindPooler != null && !runBehindPooler.equals(DriverCalls.answer(() -> log.runOf(open)))) {
+            throw new SQLException("the server behind the pooler was restarted or replaced", "08006");
+        }
     }
 
     @Override
     public List<Listed> prepared() throws ResourceUnreachableException {
-        List<Listed> open = ask(log::open);
+        List<Listed> open = onConnection(log::open);
         stopped.keySet().retainAll(open.stream().map(Listed::branch).collect(Collectors.toSet()));
         return open;
     }
@@ -114,15 +129,15 @@ public final class UndoRecovery implements RecoverableResource {
      * @throws IllegalStateException if nobody has tried to undo it: then it is not known to be rolled back
      */
     public List<String> settle(BranchId branch) throws ResourceUnreachableException {
-        UndoLog.State state = ask(open -> log.stateOf(open, branch));
+        UndoLog.State state = onConnection(open -> log.stateOf(open, branch));
         if (state != UndoLog.State.UNDOING) {
             throw new IllegalStateException("branch " + branch + " is " + state + " in resource " + settings.name()
-                    + ": only one that is UNDOING can be settled by a person"
+                    + ": an operator can only settle a branch that is UNDOING"
                     + (state == UndoLog.State.VOTED
-                            ? ". Nobody has tried to undo it yet. If undo verify reports damage, run undo install first"
+                            ? ". No undo has been attempted yet. If undo verify reports damage, run undo install first"
                             : ""));
         }
-        return ask(open -> log.undoAllBut(open, branch));
+        return onConnection(open -> log.undoAllBut(open, branch));
     }
 
     private static String foreign(Listed listed) {
@@ -134,12 +149,12 @@ public final class UndoRecovery implements RecoverableResource {
     }
 
     /** Runs a command. Returns a refusal instead of throwing it, so that the agent goes on with other branches. */
-    private String finish(BranchId branch, SideConnection.Question<String> command)
+    private String finish(BranchId branch, AgentsDecisions.Task<String> command)
             throws ResourceUnreachableException {
         stopped.remove(branch);
-        return ask(open -> {
+        return onConnection(open -> {
             try {
-                return command.ask(open);
+                return command.run(open);
             } catch (SQLException e) {
                 if (CheckedUndo.needsPerson(e)) {
                     stopped.put(branch, log.words(e));
@@ -153,7 +168,7 @@ public final class UndoRecovery implements RecoverableResource {
 
     @Override
     public Testimony ask(BranchId branch, Witness witness) throws ResourceUnreachableException {
-        return ask(open -> status(open, branch));
+        return onConnection(open -> status(open, branch));
     }
 
     /**
@@ -170,17 +185,18 @@ public final class UndoRecovery implements RecoverableResource {
 
     @Override
     public boolean mayBeSetBack() {
-        return log.hasPositions() && (!connection.isStill(positionTold) || log.isToTellAgain());
+        Connection open = connection();
+        return log.hasPositions() && (open == null || open != positionTold || log.isToTellAgain());
     }
 
     @Override
     public long run() throws ResourceUnreachableException {
-        return log.hasPositions() ? ask(open -> log.whereabouts(open).run()) : 0;
+        return log.hasPositions() ? onConnection(open -> log.whereabouts(open).run()) : 0;
     }
 
     @Override
     public long position() throws ResourceUnreachableException {
-        return ask(open -> {
+        return onConnection(open -> {
             long position = log.whereabouts(open).take();
             positionTold = open;
             return position;
@@ -189,17 +205,17 @@ public final class UndoRecovery implements RecoverableResource {
 
     @Override
     public String database() throws ResourceUnreachableException {
-        return log.hasPositions() ? ask(open -> log.whereabouts(open).database()) : "";
+        return log.hasPositions() ? onConnection(open -> log.whereabouts(open).database()) : "";
     }
 
     @Override
     public boolean succeeds(String before) throws ResourceUnreachableException {
-        return log.hasPositions() && ask(open -> log.whereabouts(open).succeeds(before));
+        return log.hasPositions() && onConnection(open -> log.whereabouts(open).succeeds(before));
     }
 
     @Override
     public boolean isRestoredFrom(String before) throws ResourceUnreachableException {
-        return log.hasPositions() && ask(open -> log.whereabouts(open).isRestoredFrom(before));
+        return log.hasPositions() && onConnection(open -> log.whereabouts(open).isRestoredFrom(before));
     }
 
     @Override
@@ -209,7 +225,7 @@ public final class UndoRecovery implements RecoverableResource {
 
     @Override
     public @Nullable UndoUse undoUse() throws ResourceUnreachableException {
-        return ask(open -> {
+        return onConnection(open -> {
             UndoLog.Backlog backlog = log.backlog(open);
             String damage = damageForHealth(open);
             return backlog == null
@@ -232,7 +248,7 @@ public final class UndoRecovery implements RecoverableResource {
 
     @Override
     public boolean tidy() throws ResourceUnreachableException {
-        return ask(open -> {
+        return onConnection(open -> {
             long begunNanos = System.nanoTime();
             while (log.clean(open, CLEANED_AT_ONCE) >= CLEANED_AT_ONCE) {
                 if (System.nanoTime() - begunNanos >= TIDYING_NANOS) {
@@ -245,12 +261,12 @@ public final class UndoRecovery implements RecoverableResource {
 
     @Override
     public List<WitnessedBranch> oldWitnesses(GroupId group, int max) throws ResourceUnreachableException {
-        return ask(open -> log.ended(open, group, max));
+        return onConnection(open -> log.ended(open, group, max));
     }
 
     @Override
     public void removeWitnesses(GroupId group, List<BranchId> branches) throws ResourceUnreachableException {
-        ask(open -> {
+        onConnection(open -> {
             log.forget(open, group, branches);
             return ACKNOWLEDGED;
         });
@@ -258,29 +274,15 @@ public final class UndoRecovery implements RecoverableResource {
 
     @Override
     public DecisionRecords decisions() {
-        return decisions == null ? RecoverableResource.super.decisions() : decisions;
+        return decisions == null ? super.decisions() : decisions;
     }
 
     private <T> T onConnection(AgentsDecisions.Task<T> task) throws ResourceUnreachableException {
-        return ask(task::run);
+        return ask(open -> DriverCalls.answer(() -> task.run(open)));
     }
 
     @Override
     public @Nullable Shipping shipping() {
         return RedoShipping.of(settings);
-    }
-
-    private <T> T ask(SideConnection.Question<T> question) throws ResourceUnreachableException {
-        try {
-            return connection.askSameServer(question);
-        } catch (SQLException e) {
-            throw new ResourceUnreachableException(
-                    "resource " + settings.name() + " did not answer its agent: " + log.words(e), e);
-        }
-    }
-
-    @Override
-    public void close() {
-        connection.close();
     }
 }
