@@ -38,7 +38,7 @@ public final class DatabaseResourceAdapter implements ResourceAdapter {
             throw new ResourceUnreachableException("resource " + address.name(), badProperty);
         }
         if (adapter == null) {
-            throw new IllegalArgumentException("no adapter knows databases like " + address.place());
+            throw new IllegalArgumentException("no database adapter on the class path supports " + address.place());
         }
         try {
             return Databases.open(adapter, settings, null).recoverable();

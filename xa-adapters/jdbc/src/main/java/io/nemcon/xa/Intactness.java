@@ -59,7 +59,7 @@ final class Intactness {
         String known = damage;
         if (!known.isEmpty()) {
             throw new SQLException(
-                    "resource " + name + ": it takes no transactions, because its undo log is damaged: "
+                    "resource " + name + " refuses transactions, because its undo log is damaged: "
                             + UndoCommandLine.addressed(known, url),
                     Admission.REFUSED);
         }

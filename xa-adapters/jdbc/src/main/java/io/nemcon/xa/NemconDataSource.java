@@ -10,6 +10,7 @@ import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.text.Durations;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.WorkBranch;
@@ -114,8 +115,8 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         if (branch == null && transactionRequired) {
             throw new SQLException(
                     "resource " + name
-                            + " is used inside transactions only (transactionRequired), and this thread has none:"
-                            + " begin one, or join the caller's",
+                            + " can only be used inside a transaction (transactionRequired is set), and this thread"
+                            + " has none: begin one, or join the caller's",
                     "25000");
         }
         if (branch == null) {
@@ -125,7 +126,8 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
             return work.newHandle();
         }
         throw new SQLException("resource " + name
-                + " is already enlisted in this transaction by another data source or XAResource; give each of them a name of its own: "
+                + " is already enlisted in this transaction by another data source or XAResource; give each of them a"
+                + " different name. The enlisted branch is "
                 + branch.describe());
     }
 
@@ -198,7 +200,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
      * database's error comes first.
      */
     private String whyNoConnection(SQLException e) {
-        String waited = "no connection within " + pool.getConnectionTimeout() + " ms";
+        String waited = "the pool provided no connection within " + Durations.exact(pool.getConnectionTimeout());
         HikariPoolMXBean now = pool.getHikariPoolMXBean();
         if (now == null) {
             return waited;

@@ -243,11 +243,11 @@ public final class NemconDataSourceBuilder {
         DatabaseAdapter adapter = source == null ? adapter(given.url()) : null;
         if (adapter == null && !local) {
             throw new SQLException("resource " + name + ": no adapter for " + JdbcPasswords.masked(given.url())
-                    + "; adapters are found as services of " + DatabaseAdapter.class.getName()
-                    + ". With mode(Mode.LOCAL) any JDBC database takes part by its local transactions. If the"
-                    + " URL is that of a wrapping driver, use the database's own URL, and wrap this data"
-                    + " source instead. A database without an adapter takes part by its driver's XADataSource:"
-                    + " xaDataSource(...)");
+                    + "; adapters are loaded by ServiceLoader as implementations of " + DatabaseAdapter.class.getName()
+                    + ". With mode(Mode.LOCAL) any JDBC database can take part through its local transactions. If the"
+                    + " URL belongs to a wrapping driver, use the database's own URL, and wrap this data source"
+                    + " instead. A database without an adapter can also take part through its driver's XADataSource:"
+                    + " pass it to xaDataSource(...)");
         }
         if (enlister.databasesDecide()) {
             properties.put(AdapterSettings.MAY_DECIDE, "true");
@@ -336,7 +336,7 @@ public final class NemconDataSourceBuilder {
             return String.valueOf(connection.getMetaData().getURL());
         } catch (SQLException e) {
             throw new SQLException(
-                    "resource " + name + ": the data source gives no connection: " + e.getMessage(),
+                    "resource " + name + ": could not get a connection from the given DataSource: " + e.getMessage(),
                     e.getSQLState(),
                     e);
         }

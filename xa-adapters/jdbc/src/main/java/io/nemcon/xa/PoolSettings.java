@@ -58,8 +58,9 @@ final class PoolSettings {
             Class.forName("com.zaxxer.hikari.util.Credentials", false, ofHikari);
         } catch (ClassNotFoundException older) {
             throw new IllegalStateException(
-                    "resource " + name + ": Nemcon needs HikariCP 6 or newer, and the application has an older one."
-                            + " Spring Boot brings it from version 3.5 on; with an earlier one set the build property"
+                    "resource " + name
+                            + ": Nemcon needs HikariCP 6 or newer, and the application has an older one. Spring Boot"
+                            + " 3.5 and later include it; with an earlier Spring Boot, set the build property"
                             + " hikaricp.version to 6.3.3",
                     older);
         }
@@ -152,7 +153,8 @@ final class PoolSettings {
         Throwable cause = away.getCause();
         String state = cause instanceof SQLException known ? known.getSQLState() : "08001";
         SQLException error = new SQLException(
-                "resource " + name + ": no connection to the database: " + (cause == null ? away : cause).getMessage(),
+                "resource " + name + ": could not connect to the database: "
+                        + (cause == null ? away : cause).getMessage(),
                 state,
                 away);
         return JdbcPasswords.masked(error, url);
@@ -170,7 +172,8 @@ final class PoolSettings {
             config.setJdbcUrl(url);
         } else {
             LOG.warn(
-                    "resource {}: its connections bypass {}; wrap this data source instead",
+                    "resource {}: its connections do not go through the wrapping driver of {}; to intercept"
+                            + " statements, wrap this data source instead",
                     name,
                     JdbcPasswords.masked(url));
         }

@@ -50,7 +50,7 @@ public final class Decision {
     public String wayBesideOthers(BranchId id, String toPrepare) {
         String toDecide = decisions.whyNot();
         if (toDecide.isEmpty() && !id.mayBeDecidedElsewhere()) {
-            toDecide = "let databases decide: NemconConfig.decidedBy(DecidedBy.AUTO)";
+            toDecide = "enable last resource commit with NemconConfig.decidedBy(DecidedBy.AUTO)";
         }
         return toDecide + (toDecide.isEmpty() || toPrepare.isEmpty() ? "" : "; or ") + toPrepare;
     }
@@ -71,7 +71,7 @@ public final class Decision {
         if (before != null) {
             return decisions.isStill(before)
                     ? ""
-                    : decisions.table().name() + " was created again or restored while the transaction was prepared";
+                    : decisions.table().name() + " was recreated or restored while the transaction was being prepared";
         }
         Decisions.Readiness now = decisions.ready(gtrid, work);
         entry = now.entry();
@@ -150,7 +150,8 @@ public final class Decision {
     private Decisions.Entry ready() {
         Decisions.Entry known = entry;
         if (known == null) {
-            throw new IllegalStateException("tx " + gtrid + ": the database was not made ready to decide");
+            throw new IllegalStateException("tx " + gtrid
+                    + ": the database was not set up as the last resource before its commit");
         }
         return known;
     }

@@ -30,15 +30,17 @@ public final class DecisionCheck {
                     CHECK,
                     table.name()
                             + (there ? " can't be written by this user" : " does not exist, and " + hindrance)
-                            + ", so the group decides its transactions; a database that can't prepare is refused"
-                            + " beside others",
+                            + ", so this database can't be the last resource, and the group decides its transactions;"
+                            + " if it can't prepare either, it can't share a transaction with other resources",
                     table.mend(user));
         }
         return Finding.ok(
                 CHECK,
                 there
                         ? table.name() + " can be written"
-                        : table.name() + " is created by the first transaction that this database decides");
+                        : table.name()
+                                + " will be created by the first transaction that uses this"
+                                + " database as its last resource");
     }
 
     /**
@@ -52,8 +54,9 @@ public final class DecisionCheck {
             return mustDecide
                     ? Finding.note(
                             DECIDED_BY,
-                            "no database, so it must be the only one in its transactions: it can't prepare, and this user can't"
-                                    + " write " + table.name(),
+                            "no database, so this one must be the only resource in its transactions: it can't"
+                                    + " prepare, and it can't be the last resource because this user can't write "
+                                    + table.name(),
                             "")
                     : byGroup("this user can't write or create " + table.name());
         }
@@ -73,9 +76,9 @@ public final class DecisionCheck {
         return state.unsuitable().isEmpty()
                 ? Finding.ok(
                         DECIDED_BY,
-                        "this database (last resource commit), because it is a single PostgreSQL server that is reached"
-                                + " directly and forces its commits to disk. Of several such databases in a"
-                                + " transaction only one decides")
+                        "this database (last resource commit), because it is a single PostgreSQL server that is"
+                                + " reached directly and forces its commits to disk. If a transaction uses several"
+                                + " such databases, only one of them is the last resource")
                 : byGroup(state.unsuitable());
     }
 

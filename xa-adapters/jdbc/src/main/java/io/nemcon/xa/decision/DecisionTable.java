@@ -186,7 +186,7 @@ public class DecisionTable {
     }
 
     private String hindranceToWrite(Connection connection) throws SQLException {
-        return mayWrite(connection) ? "" : "this user has not all rights on it";
+        return mayWrite(connection) ? "" : "this user lacks SELECT, INSERT or DELETE on it";
     }
 
     /** Whether the table exists, as far as this user sees. */

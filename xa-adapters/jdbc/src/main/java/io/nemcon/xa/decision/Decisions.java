@@ -271,7 +271,7 @@ public final class Decisions implements AutoCloseable {
             return String.valueOf(e.getSQLState()).startsWith(FORBIDDEN)
                     ? refuseRights(error, user, FORBIDDEN_NANOS)
                     : refuse(
-                            "resource " + resource + " could not be made ready to decide: " + error,
+                            "resource " + resource + " could not be set up for last resource commit: " + error,
                             FAILED_NANOS,
                             false);
         } finally {
@@ -288,7 +288,7 @@ public final class Decisions implements AutoCloseable {
         entry = now;
         if (!role.isEmpty()) {
             return refuseRights(
-                    "transactions work in role " + role + ", which has no right to it", role, FORBIDDEN_NANOS);
+                    "transactions run as role " + role + ", which lacks privileges on it", role, FORBIDDEN_NANOS);
         }
         refused = null;
         checkedUntilNanos = System.nanoTime() + CHECKED_NANOS;
@@ -313,12 +313,13 @@ public final class Decisions implements AutoCloseable {
             return refuseServer(unsuitable);
         }
         if (table.require(open)) {
-            LOG.info("resource {}: created {}, for transactions that this database decides", resource, table.name());
+            LOG.info("resource {}: created table {} for last resource commit", resource, table.name());
             state = table.state(open);
         }
         DecisionRows rows = upgraded(open);
         if (!mustDecide && !rows.isDetailed()) {
-            return refuseServer(table.name() + " lacks a column; to fix it its owner runs " + table.upgrade());
+            return refuseServer(table.name() + " lacks a column; to add it, the table's owner has to run "
+                    + table.upgrade());
         }
         Gtrid key = DecisionRows.key(gtrid, DecisionTable.OF_SESSION);
         Row row = rows.find(key);
@@ -376,9 +377,9 @@ public final class Decisions implements AutoCloseable {
         } catch (SQLException e) {
             if (!table.hasDetails(open)) {
                 LOG.warn(
-                        "resource {}: {} lacks the column in which decisions keep the other branches, so a branch that"
-                                + " is lost together with its application would go unnoticed. To fix it its owner runs:"
-                                + " {} ({})",
+                        "resource {}: {} lacks the column that records the other branches of a transaction, so a"
+                                + " branch that is lost together with its application would go unnoticed. To add it,"
+                                + " the table's owner has to run: {} ({})",
                         resource,
                         table.name(),
                         table.upgrade(),
@@ -396,15 +397,16 @@ public final class Decisions implements AutoCloseable {
     }
 
     private Readiness refuseRights(String error, String grantee, long nanos) {
-        String why = "resource " + resource + " can't decide transactions by its own commit, because " + table.name()
+        String why = "resource " + resource + " can't be used for last resource commit, because " + table.name()
                 + " can't be written (" + error.replace('\n', ' ') + "); an administrator has to run "
                 + table.mend(grantee);
         if (!why.equals(logged)) {
             logged = why;
             if (mustDecide) {
-                LOG.warn("transactions over several databases are rolled back: {}", why);
+                LOG.warn("transactions that span this and other databases will be rolled back: {}", why);
             } else {
-                LOG.info("the group decides, as with DecidedBy.GROUP: {}", why);
+                LOG.info("the group decides transactions by two-phase commit instead, as with DecidedBy.GROUP: {}",
+                        why);
             }
         }
         return refuse(why, nanos, false);
@@ -413,7 +415,8 @@ public final class Decisions implements AutoCloseable {
     private Readiness refuseServer(String because) {
         log(DecisionCheck.byGroup(because));
         return refuse(
-                "resource " + resource + " does not decide transactions, because " + because, REFUSED_NANOS, true);
+                "resource " + resource + " is not used for last resource commit, because "
+                        + because, REFUSED_NANOS, true);
     }
 
     private Readiness refuse(String why, long nanos, boolean byServer) {

@@ -16,8 +16,9 @@ public record ServerState(
         String run, String timeline, boolean synchronous, String table, String unsuitable, String weakness) {
 
     /** What holds for every database that does not show a restore. */
-    public static final String RESTORE_UNNOTICED = "A restore from a backup or a failover is not noticed, and may leave"
-            + " the last transactions committed only in the other databases.";
+    public static final String RESTORE_UNNOTICED =
+            "A restore from a backup or a failover is not detected, and may leave the last transactions committed"
+                    + " only in the other databases.";
 
     /** The reason against a server on which a standby is seen. */
     public static final String HAS_STANDBY =

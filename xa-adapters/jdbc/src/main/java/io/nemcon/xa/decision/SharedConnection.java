@@ -64,7 +64,9 @@ public final class SharedConnection {
                     if (turn.tryLock(untilNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                         return;
                     }
-                    throw new SQLTimeoutException("the connection to the table of decisions stays busy", "08001");
+                    throw new SQLTimeoutException(
+                            "timed out waiting for the shared connection to the decision table,"
+                                    + " which another thread is using", "08001");
                 } catch (InterruptedException later) {
                     interrupted = true;
                 }
@@ -88,7 +90,7 @@ public final class SharedConnection {
             DriverConnections.behind(open).setNetworkTimeout(Runnable::run, (int)
                     Math.min(Math.max(timeout.toMillis(), ANSWER_MIN_MS), Integer.MAX_VALUE));
         } catch (SQLException | RuntimeException | AbstractMethodError unsupported) {
-            LOG.trace("the driver has no network timeout", unsupported);
+            LOG.trace("the driver does not support setNetworkTimeout", unsupported);
         }
         return open;
     }
@@ -133,7 +135,7 @@ public final class SharedConnection {
         try {
             open.close();
         } catch (SQLException e) {
-            LOG.debug("the connection to the table of decisions was broken already", e);
+            LOG.debug("could not close the connection to the decision table", e);
         }
     }
 }

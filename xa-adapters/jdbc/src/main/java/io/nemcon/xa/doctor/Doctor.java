@@ -39,8 +39,8 @@ public final class Doctor {
 
     private static final Finding LOCAL_MODE = Finding.note(
             "local mode",
-            "it can take part as it is, if databases may decide: its own commit is the decision, and a transaction"
-                    + " can have only one such database",
+            "this database can take part without preparing if last resource commit is enabled: its local commit"
+                    + " decides the transaction, and a transaction can have only one such database",
             "NemconConfig.decidedBy(DecidedBy.AUTO)");
 
     private Doctor() {}
@@ -110,9 +110,9 @@ public final class Doctor {
         String grant = settings.user() == null ? "" : " --grant-to " + settings.user();
         return Finding.note(
                 "undo mode",
-                "it can take part as it is, with an undo log",
+                "this database can take part without preparing if you install an undo log",
                 UndoCommandLine.addressed(UndoCommandLine.INSTALL, settings.url()) + " --all" + grant
-                        + " as the owner of the tables, and mode(Mode.UNDO) where its data source is built");
+                        + " as the owner of the tables, and set mode(Mode.UNDO) on the builder of its data source");
     }
 
     private static List<Finding> trials(

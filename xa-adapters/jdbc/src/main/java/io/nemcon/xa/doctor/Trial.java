@@ -12,6 +12,7 @@ import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
+import io.nemcon.core.text.Durations;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -95,7 +96,7 @@ final class Trial {
     private void check(String name, RecoverableResource another, Check check) {
         if (timeLeft.millis() <= 0) {
             found.add(Finding.skipped(
-                    name, "the time limit of " + timeLeft.limit().toSeconds() + " s was reached"));
+                    name, "the time limit of " + Durations.exact(timeLeft.limit().toMillis()) + " was reached"));
             return;
         }
         try {
@@ -116,7 +117,8 @@ final class Trial {
             }
         }
         if (removed > 0) {
-            found.add(Finding.note(LEFTOVERS, removed + " prepared branches of an interrupted check; rolled back", ""));
+            found.add(Finding.note(LEFTOVERS, "rolled back " + removed
+                    + " prepared test branches that an interrupted check had left behind", ""));
         }
     }
 
@@ -148,10 +150,11 @@ final class Trial {
             }
             if (answer.vote() != Vote.YES) {
                 found.add(Finding.problem(
-                        PREPARE, "a branch that wrote voted " + voteOf(answer) + ": " + answer.why(), ""));
+                        PREPARE, "a test branch with writes could not be prepared (vote: " + voteOf(answer) + "): "
+                                + answer.why(), ""));
                 return;
             }
-            found.add(Finding.ok(PREPARE, "a branch that wrote was prepared"));
+            found.add(Finding.ok(PREPARE, "a test branch with writes was prepared"));
             resolved = probe.listsBranchesOfTrials()
                     ? endAndResolve(another, id, pooled, session, answer.witness()) && ownerLearns(branch)
                     : resolveByOwner(branch);
@@ -168,9 +171,11 @@ final class Trial {
         OnePhaseEnd end = branch.commitOnePhase();
         found.add(
                 end.ended() == Ended.COMMITTED
-                        ? Finding.ok(COMMIT, "a branch that wrote was committed; it can't be prepared")
+                        ? Finding.ok(COMMIT,
+                                "a test branch with writes was committed in one phase, because"
+                                        + " this database can't prepare")
                         : Finding.problem(
-                                COMMIT, "the commit of a branch ended " + end.ended() + ": " + end.why(), ""));
+                                COMMIT, "the commit of a test branch ended as " + end.ended() + ": " + end.why(), ""));
         return true;
     }
 
@@ -182,17 +187,20 @@ final class Trial {
             pooled.unwrap(Connection.class).close(); // the driver's own, behind the pool's back
             probe.endSession(session);
             found.add(Finding.ok(
-                    OWN_SESSION_KILLED, "session " + session + " has ended, and its branch is decided elsewhere"));
+                    OWN_SESSION_KILLED, "the check ended its own database session " + session
+                            + ", to test recovery of the prepared branch from another session"));
         } catch (SQLException stays) {
             found.add(Finding.problem(
                     OWN_SESSION_KILLED,
-                    "session " + session + " could not be ended: " + stays.getMessage(),
-                    "let the sessions of this user be ended by itself"));
+                    "the check could not end its own database session " + session + ": " + stays.getMessage(),
+                    "allow this user to terminate its own sessions"));
         }
         Listed prepared = find(another, id);
         if (prepared == null) {
             found.add(Finding.problem(
-                    RESOLVE, "the prepared branch is not listed once its session has ended: it would be lost", ""));
+                    RESOLVE,
+                            "the database no longer lists the prepared branch after its session has ended: it would"
+                                    + " be lost in a crash of the application", ""));
             return true;
         }
         String message = another.commit(prepared);
@@ -214,8 +222,9 @@ final class Trial {
         Testimony status = another.ask(id, witness);
         found.add(
                 status == Testimony.COMMITTED
-                        ? Finding.ok(WITNESS, "the witness says committed")
-                        : Finding.problem(WITNESS, "the branch was committed, but the witness says " + status, ""));
+                        ? Finding.ok(WITNESS, "the commit marker confirms that the test branch was committed")
+                        : Finding.problem(WITNESS, "the test branch was committed, but its commit marker says "
+                                + status, ""));
     }
 
     /** Commits through the owner, which finds nothing prepared any more and has to rely on the witness. */
@@ -224,7 +233,8 @@ final class Trial {
         if (end.ended() != Ended.COMMITTED) {
             found.add(Finding.problem(
                     OWN_SESSION_KILLED,
-                    "the owner of a branch that was committed for it learned " + end.ended() + ": " + end.why(),
+                    "another session committed the test branch, but the branch's owner saw the outcome " + end.ended()
+                            + ": " + end.why(),
                     ""));
         }
         return true;
@@ -233,7 +243,8 @@ final class Trial {
     private boolean resolveByOwner(WorkBranch branch) {
         found.add(Finding.note(
                 OWN_SESSION_KILLED,
-                "not tried: the check writes no rows, and here a branch without rows ends with its session",
+                "not tested: the check writes no rows, and this database discards a prepared branch without"
+                        + " writes when its session ends",
                 ""));
         BranchEnd end = branch.commit();
         if (end.ended() == Ended.COMMITTED) {
@@ -241,7 +252,7 @@ final class Trial {
             return true;
         }
         found.add(Finding.problem(
-                RESOLVE, "the commit of a prepared branch ended " + end.ended() + ": " + end.why(), ""));
+                RESOLVE, "the commit of a prepared test branch ended as " + end.ended() + ": " + end.why(), ""));
         return false;
     }
 
@@ -254,7 +265,7 @@ final class Trial {
                 requireRefusal(handle);
             }
             if (!branch.twoPhase()) {
-                found.add(Finding.skipped(FAILED_BRANCH, "it is never prepared"));
+                found.add(Finding.skipped(FAILED_BRANCH, "not tested, because this database never prepares branches"));
                 return;
             }
             PrepareAnswer answer = branch.prepare();
@@ -263,18 +274,20 @@ final class Trial {
             if (answer.vote() == Vote.YES && !mayPrepare) {
                 found.add(Finding.problem(
                         FAILED_BRANCH,
-                        "after a refused statement the branch voted YES and is " + (prepared ? "" : "not ")
+                        "after one of its statements failed, the test branch voted YES and is "
+                                + (prepared ? "" : "not ")
                                 + "prepared",
                         ""));
             } else if (answer.vote() != Vote.YES && prepared) {
                 found.add(Finding.problem(
-                        FAILED_BRANCH, "the branch voted " + voteOf(answer) + " and is prepared all the same", ""));
+                        FAILED_BRANCH, "the test branch voted " + voteOf(answer)
+                                + ", but the database lists it as prepared", ""));
             } else {
                 found.add(Finding.ok(
                         FAILED_BRANCH,
                         answer.vote() == Vote.YES
-                                ? "a refused statement leaves the rest of its branch whole"
-                                : "a branch with a refused statement votes " + voteOf(answer)));
+                                ? "a failed statement does not roll back the rest of its branch"
+                                : "a branch with a failed statement is not prepared, and votes " + voteOf(answer)));
             }
         } finally {
             branch.rollback();
@@ -289,7 +302,7 @@ final class Trial {
         } catch (SQLException expected) {
             return;
         }
-        found.add(Finding.problem(FAILED_BRANCH, "a statement that had to be refused was not", ""));
+        found.add(Finding.problem(FAILED_BRANCH, "a test statement that was meant to fail succeeded", ""));
     }
 
     private void readOnlyBranch(RecoverableResource another) throws SQLException, ResourceUnreachableException {
@@ -304,13 +317,13 @@ final class Trial {
                 vote = branch.endReadOnly().vote();
             }
             if (vote != Vote.YES && find(another, id) != null) {
-                found.add(Finding.problem(READ_ONLY_BRANCH, "a branch that only read is left prepared", ""));
+                found.add(Finding.problem(READ_ONLY_BRANCH, "a read-only test branch was left prepared", ""));
             } else {
                 found.add(Finding.ok(
                         READ_ONLY_BRANCH,
                         vote == Vote.READ_ONLY
-                                ? "a branch that only read ends without being prepared"
-                                : "a branch that only read is prepared like any other"));
+                                ? "a read-only branch ends without being prepared"
+                                : "a read-only branch is prepared like any other"));
             }
         } finally {
             if (vote != Vote.READ_ONLY) {

@@ -15,12 +15,12 @@ final class UnknownDatabase {
     /** Requirements of XA on the server, by the beginning of the URL. */
     private static final Map<String, String> NEEDED = Map.of(
             "jdbc:oracle:",
-            "GRANT SELECT ON sys.dba_pending_transactions, sys.pending_trans$, sys.dba_2pc_pending and GRANT EXECUTE ON"
-                    + " sys.dbms_xa to its user, or recovery answers XAER_RMERR",
+            "GRANT SELECT ON sys.dba_pending_transactions, sys.pending_trans$, sys.dba_2pc_pending and GRANT EXECUTE"
+                    + " ON sys.dbms_xa to its user, otherwise recovery fails with XAER_RMERR",
             "jdbc:sqlserver:",
             "EXEC sp_sqljdbc_xa_install, and the role SqlJDBCXAUser for its user",
             "jdbc:db2:",
-            "nothing on the server; list what is left in doubt with LIST INDOUBT TRANSACTIONS WITH PROMPTING");
+            "no setup; you can list in-doubt transactions with LIST INDOUBT TRANSACTIONS WITH PROMPTING");
 
     private UnknownDatabase() {}
 
@@ -34,7 +34,7 @@ final class UnknownDatabase {
                 "adapter",
                 "no adapter for " + JdbcPasswords.masked(settings.url())
                         + " is on the class path, so nothing was tried",
-                "name the class of its driver's XADataSource with --class, as on the builder with xaDataSource"
+                "pass the driver's XADataSource class with --class (in an application, use xaDataSource on the builder)"
                         + needed);
         return new Diagnosis(
                 settings.name().toString(),

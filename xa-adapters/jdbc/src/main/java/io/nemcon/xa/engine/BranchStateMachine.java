@@ -208,7 +208,7 @@ public class BranchStateMachine implements Branch {
         if (connection.isUsable() && rolledBackHere()) {
             return OnePhaseEnd.rolledBack(why, cause(error));
         }
-        log().warn("{}: {} ({}); looking on another connection", describe(), doubt.unresolved(), why);
+        log().warn("{}: {} ({}); resolving the outcome over another connection", describe(), doubt.unresolved(), why);
         phase = Phase.IN_DOUBT;
         return resolveCommit(doubt, error);
     }
@@ -260,7 +260,8 @@ public class BranchStateMachine implements Branch {
 
     private Optional<String> refusalToDecide() {
         LastResourcePort port = transaction.lastResource();
-        return port == null ? Optional.of(describe() + " can't decide its transaction") : port.refusalToDecide();
+        return port == null ? Optional.of(describe() + " can't be the last resource of its transaction"
+                ) : port.refusalToDecide();
     }
 
     @Override
@@ -315,7 +316,7 @@ public class BranchStateMachine implements Branch {
     }
 
     private LastResourcePort lastResource() {
-        return Objects.requireNonNull(transaction.lastResource(), "only a branch that can decide is asked to");
+        return Objects.requireNonNull(transaction.lastResource(), "this branch does not support last resource commit");
     }
 
     // ---- phase two
@@ -326,7 +327,7 @@ public class BranchStateMachine implements Branch {
             return end;
         }
         if (phase != Phase.PREPARED) {
-            return BranchEnd.unsettled(describe() + " is asked to commit, but never voted YES");
+            return BranchEnd.unsettled(describe() + " was asked to commit, but was never prepared");
         }
         return finishPrepared(Doubt.COMMIT_PREPARED);
     }
@@ -371,7 +372,7 @@ public class BranchStateMachine implements Branch {
             return true;
         } catch (SQLException e) {
             connection.lose();
-            log().info("{}: its rollback failed ({}); ending its connection", describe(), transaction.message(e));
+            log().info("{}: its rollback failed ({}); discarding its connection", describe(), transaction.message(e));
             return false;
         }
     }
@@ -386,7 +387,7 @@ public class BranchStateMachine implements Branch {
             } catch (SQLException e) {
                 connection.lose();
                 log().warn(
-                                "{}: its {} failed ({}); looking on another connection",
+                                "{}: its {} failed ({}); resolving the outcome over another connection",
                                 describe(),
                                 commits ? "commit" : "rollback",
                                 transaction.message(e));
@@ -430,7 +431,7 @@ public class BranchStateMachine implements Branch {
     /** Refuses new work. Returns why the work so far can't be committed, if it can't. */
     private Optional<String> closeForWork() {
         if (end != null) {
-            return Optional.of("it is over already");
+            return Optional.of("the branch has already ended");
         }
         if (!connection.isUsable()) {
             return Optional.of("its connection was lost");

@@ -71,12 +71,13 @@ public record BranchStatus(Kind kind, String detail) {
                         ? BranchEnd.COMMITTED
                         : new BranchEnd(
                                 Ended.COMMITTED,
-                                branch + " was not decided COMMIT, but somebody committed it" + because());
+                                branch + " should not have been committed, but another session committed it"
+                                        + because());
             case ROLLED_BACK ->
                 commits
                         ? new BranchEnd(
                                 Ended.ROLLED_BACK,
-                                branch + " was decided COMMIT, but somebody rolled it back" + because())
+                                branch + " should have been committed, but another session rolled it back" + because())
                         : BranchEnd.ROLLED_BACK;
             case LEFT_TO_AGENT, PENDING, UNKNOWN -> BranchEnd.unsettled(detail);
         };

@@ -45,7 +45,7 @@ public final class DecisionLookup {
     public BranchStatus askAsOwner(Gtrid gtrid, String run) throws SQLException {
         DecisionRecords.Answer answer = ask(gtrid, store.run().equals(run));
         if (answer instanceof DecisionRecords.Unknown unknown) {
-            return BranchStatus.unknown("its commit was not answered; " + unknown.why());
+            return BranchStatus.unknown("the database did not answer the commit; " + unknown.why());
         }
         return answer instanceof DecisionRecords.Committed
                 ? BranchStatus.COMMITTED
@@ -63,7 +63,8 @@ public final class DecisionLookup {
         }
         DecisionStore.Row row = store.find(gtrid).orElse(null);
         if (row == null || !row.committed()) {
-            Optional<String> doubt = mayRuleOut ? doubt(gtrid) : Optional.of("the database may be in an older state");
+            Optional<String> doubt = mayRuleOut ? doubt(gtrid) : Optional.of(
+                    "the database may have been restored to an earlier state");
             if (doubt.isPresent()) {
                 return unknown(gtrid, doubt.get());
             }
@@ -87,12 +88,13 @@ public final class DecisionLookup {
     private Optional<String> doubt(Gtrid gtrid) throws SQLException {
         SessionRecord session = store.findSession(gtrid).orElse(null);
         if (session == null) {
-            return Optional.of(store.name() + " has no row of its session, so the table was created again, restored to"
-                    + " an older state, or is not the one that the session used");
+            return Optional.of(store.name()
+                    + " has no row for the transaction's session, so the table was recreated, was restored to an"
+                    + " earlier state, or is not the one that the session used");
         }
         if (gtrid.sequence() <= session.after()) {
             return Optional.of(
-                    store.name() + " was created again, restored or failed over after the transaction began to commit");
+                    store.name() + " was recreated, restored or failed over after the transaction began to commit");
         }
         return session.suspicion(store.timeline());
     }
@@ -112,7 +114,8 @@ public final class DecisionLookup {
                 return row.get();
             }
             if (!deadline.pause()) {
-                throw refused != null ? refused : new SQLException("the row of " + gtrid + " does not stay");
+                throw refused != null ? refused : new SQLException("inserted the row that marks " + gtrid
+                        + " as aborted, but can't read it back");
             }
             store.endInserter(gtrid);
         }

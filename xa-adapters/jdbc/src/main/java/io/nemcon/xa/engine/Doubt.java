@@ -8,9 +8,9 @@ public enum Doubt {
     VOTE(Decision.ABORT, "could not be verified as rolled back"),
     COMMIT_PREPARED(Decision.COMMIT, "its commit could not be verified"),
     ROLLBACK_PREPARED(Decision.ABORT, "its rollback could not be verified"),
-    ONE_PHASE_COMMIT(Decision.COMMIT, "its commit was not answered"),
+    ONE_PHASE_COMMIT(Decision.COMMIT, "the database did not answer the commit"),
     /** The commit of the last resource. */
-    DECISION(Decision.COMMIT, "its deciding commit was not answered");
+    DECISION(Decision.COMMIT, "the last resource did not answer the commit that decides the transaction");
 
     private final Decision decision;
     private final String unresolved;

@@ -1,6 +1,7 @@
 package io.nemcon.xa.engine;
 
 import io.nemcon.core.protocol.Witness;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.host.Host;
 import io.nemcon.xa.spi.Deadline;
 import java.sql.SQLException;
@@ -42,13 +43,14 @@ public final class InDoubtResolver {
                         return status;
                     }
                 } while (deadline.pause());
-                trouble = "still busy";
+                trouble = "the branch was still in progress in the database";
             } catch (SQLException e) {
                 trouble = message.apply(e);
             }
         } while (deadline.pause());
         return BranchStatus.unknown(
-                doubt.unresolved() + ": " + trouble + ", after " + timeout.toMillis() + " ms" + inspector.hint());
+                doubt.unresolved() + ": " + trouble + "; gave up after " + Durations.exact(timeout.toMillis())
+                        + inspector.hint());
     }
 
     private static BranchStatus inspect(Inspection inspection, Doubt doubt) throws SQLException {

@@ -43,7 +43,7 @@ public final class UndoInspector implements Inspector {
                 throw e;
             }
             stopped = true;
-            return BranchStatus.unknown("it is not undone yet: " + message.apply(e));
+            return BranchStatus.unknown("the branch's changes are not undone yet: " + message.apply(e));
         }
     }
 }

@@ -16,16 +16,16 @@ public enum UndoState {
         return switch (this) {
             case COMMITTED -> BranchStatus.COMMITTED;
             case VOTED -> BranchStatus.PENDING;
-            case UNDOING, UNDONE -> BranchStatus.rolledBack("somebody had it undone");
-            case ABSENT -> BranchStatus.unknown("it has voted, and the database has no row of it any more");
+            case UNDOING, UNDONE -> BranchStatus.rolledBack("the undo log shows it as undone or being undone");
+            case ABSENT -> BranchStatus.unknown("it was prepared, but the undo log no longer has a row for it");
         };
     }
 
     /** Returns what this state proves after an undo. */
     BranchStatus afterUndo() {
         return switch (this) {
-            case UNDONE -> BranchStatus.rolledBack("the commit did not arrive");
-            case COMMITTED -> BranchStatus.committed("somebody had committed it before it was to be undone");
+            case UNDONE -> BranchStatus.rolledBack("the commit did not reach the database");
+            case COMMITTED -> BranchStatus.committed("the branch was already committed when its undo was attempted");
             case ABSENT, VOTED, UNDOING -> BranchStatus.PENDING;
         };
     }

@@ -64,8 +64,8 @@ public final class H2Adapter implements DatabaseAdapter, RedoDialect.Provider, L
                 && !url.startsWith("jdbc:h2:mem:")
                 && !url.toUpperCase(Locale.ROOT).contains(";WRITE_DELAY=0");
         return writesLate
-                ? "H2 writes a commit to its file half a second later: append ;WRITE_DELAY=0 to the URL, or it may lose a"
-                        + " decision when its process is killed, which the other databases have carried out by then."
+                ? "H2 writes a commit to its file half a second later: append ;WRITE_DELAY=0 to the URL, or killing"
+                        + " its process may lose a commit decision that the other databases have already applied."
                 : "";
     }
 }

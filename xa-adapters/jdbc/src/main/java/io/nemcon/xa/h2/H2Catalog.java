@@ -73,13 +73,13 @@ final class H2Catalog {
             if (!kind.equals("BASE TABLE")) {
                 return List.of(new Difference(
                         message(),
-                        "is a " + kind.toLowerCase(Locale.ROOT) + ", whose changes H2 can't take back",
+                        "is a " + kind.toLowerCase(Locale.ROOT) + ", whose changes can't be undone in H2",
                         "leave it out"));
             }
             if (key.isEmpty()) {
                 return List.of(new Difference(
                         message(),
-                        "has no primary key, by which a changed row is found again",
+                        "has no primary key, which undo needs to find a changed row",
                         "ALTER TABLE " + quoted() + " ADD PRIMARY KEY (...)"));
             }
             return columns.keySet().stream()
@@ -273,8 +273,8 @@ final class H2Catalog {
             String parent = row.get(2) + "." + row.get(3);
             if (guarded.contains(child) != guarded.contains(parent)) {
                 notes.add("table " + child + " refers to " + parent
-                        + ", and only one of them is guarded: a foreign key may then"
-                        + " keep an undo from its end; guard both");
+                        + ", but undo mode is installed for only one of them, so the foreign key may keep an undo"
+                        + " from completing; install it for both");
             }
         }
         return notes;

@@ -140,7 +140,8 @@ final class H2Commands implements BranchCommands, TwoPhasePort {
     public Optional<Witness> prepare(DeciderTag decider) throws SQLException {
         prepared.ownerIsAtIt(id);
         if (H2Prepared.lists(connection, id)) {
-            throw new SQLException("another branch is prepared by the name of this one, and H2 would mix them up");
+            throw new SQLException(
+                    "another branch is already prepared under the same name, and H2 can't distinguish the two");
         }
         call("prepare", () -> {
             xa.end(xid, XAResource.TMSUCCESS);
@@ -186,7 +187,8 @@ final class H2Commands implements BranchCommands, TwoPhasePort {
         }
         hold(false);
         return endedByOthers
-                ? BranchStatus.unknown("another connection finished it, and H2 keeps no witness of how")
+                ? BranchStatus.unknown(
+                        "another connection finished the branch, and H2 keeps no commit marker that shows the outcome")
                 : BranchStatus.of(decision);
     }
 
@@ -198,7 +200,8 @@ final class H2Commands implements BranchCommands, TwoPhasePort {
                 return switch (doubt) {
                     case VOTE -> endSession();
                     case COMMIT_PREPARED, ROLLBACK_PREPARED -> finishByName(doubt.decision());
-                    case ONE_PHASE_COMMIT, DECISION -> BranchStatus.unknown("commit failed, and H2 keeps no witness");
+                    case ONE_PHASE_COMMIT, DECISION -> BranchStatus.unknown(
+                            "the commit failed, and H2 keeps no commit marker that shows the outcome");
                 };
             } catch (SQLException e) {
                 return BranchStatus.unknown(id + " could not be ended: " + e.getMessage());
@@ -225,14 +228,15 @@ final class H2Commands implements BranchCommands, TwoPhasePort {
 
     private BranchStatus unknown() throws SQLException {
         return BranchStatus.unknown(id + " could not be ended: "
-                + (prepared.lists(id) ? "it is still prepared" : "it is no longer prepared, and H2 keeps no witness"));
+                + (prepared.lists(id) ? "it is still prepared" :
+                "it is no longer prepared, and H2 keeps no commit marker that shows the outcome"));
     }
 
     private void closeConnection() {
         try {
             connection.close();
         } catch (SQLException e) {
-            LOG.debug("{}: its connection did not close", describe(), e);
+            LOG.debug("{}: could not close its connection", describe(), e);
         }
     }
 
@@ -255,7 +259,7 @@ final class H2Commands implements BranchCommands, TwoPhasePort {
     @Override
     public void reset() throws SQLException {
         if (endedByOthers || connection.isClosed()) {
-            throw new SQLException("it is closed, or another connection has ended its branch", "08003");
+            throw new SQLException("the connection is closed, or another connection has ended its branch", "08003");
         }
     }
 

@@ -18,9 +18,9 @@ import java.sql.SQLException;
 final class H2Database implements AdaptedDatabase {
 
     private static final String FOR_ALL =
-            "H2 keeps no witness: a commit whose answer was lost cannot be told from a lost"
-                    + " branch. Schema changes are refused inside a transaction, because H2 commits when it runs"
-                    + " them. ";
+            "H2 keeps no commit marker, so if the reply to a commit is lost, Nemcon can't tell whether the"
+                    + " branch was committed or lost. Schema changes are refused inside a transaction, because"
+                    + " H2 commits when it runs them. ";
 
     private final AdapterSettings settings;
     private final H2XaDataSource source;
@@ -95,9 +95,10 @@ final class H2Database implements AdaptedDatabase {
         }
         if (url.startsWith("jdbc:h2:tcp:") || url.startsWith("jdbc:h2:ssl:")) {
             return FOR_ALL
-                    + "Its driver waits for an answer for ever unless the property NETWORK_TIMEOUT (ms, of statements"
-                    + " too) is set, and only an administrator can see that the session of a lost connection has"
-                    + " ended. The server does not force prepared branches to disk, so a power failure may lose them.";
+                    + "Its driver waits forever for a reply unless the property NETWORK_TIMEOUT is set (in ms;"
+                    + " it also limits statements), and only an administrator can see that the session of a"
+                    + " lost connection has ended. The server does not force prepared branches to disk, so a"
+                    + " power failure may lose them.";
         }
         return FOR_ALL
                 + "An H2 file keeps prepared branches when its process is killed, and they are finished when it is"

@@ -47,8 +47,8 @@ final class H2Probe implements Examinee {
                                     Finding.note(
                                             "prepared transactions",
                                             H2Database.limits(settings.url()),
-                                            "use undo mode, PostgreSQL or MariaDB where a crash of the application must not"
-                                                    + " cost its transaction")));
+                                            "use undo mode, PostgreSQL or MariaDB if a transaction must not be lost"
+                                                    + " when the application crashes")));
         } catch (SQLException e) {
             boolean refused = "28000".equals(e.getSQLState());
             Finding why = Finding.problem(

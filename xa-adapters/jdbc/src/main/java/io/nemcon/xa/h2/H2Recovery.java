@@ -70,7 +70,7 @@ final class H2Recovery extends DatabaseRecovery<Connection> {
     private String finish(Listed branch, boolean commit) throws ResourceUnreachableException {
         BranchId id = branch.branch();
         if (id != null && prepared.isOwned(id)) {
-            return "its owner in this process is finishing it";
+            return "the transaction that owns the branch is still finishing it in this process";
         }
         return finish(open -> {
             try {

@@ -128,7 +128,8 @@ final class H2Redo implements RedoDialect {
                     String type = rows.getString(2);
                     if (type.equals("ARRAY") || type.equals("ROW")) {
                         throw new UnfitTableException(
-                                "its column " + name + " is an " + type + ", whose text can't be read again");
+                                "its column " + name + " is an " + type
+                                        + ", and such values can't be restored from the text in the redo log");
                     }
                     columns.put(
                             name,
@@ -156,7 +157,8 @@ final class H2Redo implements RedoDialect {
             try (ResultSet rows = statement.executeQuery()) {
                 if (rows.next()) {
                     throw new UnfitTableException("trigger " + rows.getString(1)
-                            + " would do its work a second time: drop it, and make it again when all is back");
+                            + " would fire a second time during the replay: drop it, and recreate it"
+                            + " when the replay is complete");
                 }
             }
         }

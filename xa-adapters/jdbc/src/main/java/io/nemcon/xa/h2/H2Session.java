@@ -23,7 +23,7 @@ record H2Session(int id, String start) {
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(MINE)) {
             if (!rows.next()) {
-                throw new SQLException("H2 does not list the session that asks", "HY000");
+                throw new SQLException("H2 does not list the current session in INFORMATION_SCHEMA.SESSIONS", "HY000");
             }
             return new H2Session(rows.getInt(1), rows.getString(2));
         }
@@ -56,7 +56,8 @@ record H2Session(int id, String start) {
                         "SELECT IS_ADMIN FROM INFORMATION_SCHEMA.USERS" + " WHERE USER_NAME = CURRENT_USER")) {
             if (!rows.next() || !rows.getBoolean(1)) {
                 throw new SQLException(
-                        "only an administrator can see that its session has ended; run ALTER USER ... ADMIN TRUE",
+                        "only an H2 administrator can check whether the branch's session has ended; run"
+                                + " ALTER USER ... ADMIN TRUE",
                         "42501");
             }
         }

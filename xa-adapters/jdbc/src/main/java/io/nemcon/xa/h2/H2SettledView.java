@@ -46,7 +46,7 @@ final class H2SettledView {
         Collection<String> columns = table.columns().keySet();
         String undecided = UNDECIDED.formatted(images);
         return new Step(
-                table.message() + " without what is not decided yet",
+                table.message() + " without the changes of undecided transactions",
                 "CREATE VIEW " + quoted(name) + " AS SELECT " + each(columns, ", ", one -> "T." + H2Names.quoted(one))
                         + " FROM "
                         + table.quoted() + " T WHERE (" + each(table.key(), ", ", one -> "T." + H2Names.quoted(one))

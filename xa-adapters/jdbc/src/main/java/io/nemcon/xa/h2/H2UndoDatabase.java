@@ -95,7 +95,8 @@ final class H2UndoDatabase implements AdaptedDatabase {
     public String limits() {
         return settings.url().startsWith("jdbc:h2:mem:")
                 ? "An H2 database in memory dies with its process, and its undecided branches with it."
-                : "H2 writes what has voted to its file, but does not force it to disk: it survives the end of a process, not a power failure.";
+                : "H2 writes prepared branches to its file, but does not force them to disk: they survive a crash of"
+                        + " the process, but not a power failure.";
     }
 
     @Override

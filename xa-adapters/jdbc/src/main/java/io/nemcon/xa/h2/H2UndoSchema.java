@@ -17,13 +17,14 @@ final class H2UndoSchema implements UndoSchema {
         List<String> notes = new ArrayList<>();
         if (choice.capture() == Capture.REDO) {
             refusals.add(
-                    new Difference("", "H2 writes images down for undo mode only", "install it with capture for undo"));
+                    new Difference("", "on H2, row changes can't be captured for the redo log alone",
+                            "install undo mode instead"));
         }
         if (!H2Catalog.hasClass(connection)) {
             refusals.add(new Difference(
                     "",
-                    "the H2 server does not have Nemcon's trigger, which runs inside of it",
-                    "put nemcon-xa-adapters.jar on the class path of the server, and start it again"));
+                    "the H2 server can't load Nemcon's trigger class, which has to run inside the server",
+                    "put nemcon-xa-adapters.jar on the class path of the server, and restart it"));
         }
         H2Catalog catalog = new H2Catalog(connection);
         int number = catalog.highestNumber();
@@ -54,8 +55,9 @@ final class H2UndoSchema implements UndoSchema {
         }
         notes.addAll(catalog.unguardedRelatives(chosen));
         if (!steps.isEmpty()) {
-            notes.add("H2 removes no column that a view shows: before that, DROP VIEW " + H2SettledView.SCHEMA
-                    + ".<table>; after any change of a guarded table, " + H2UndoLog.INSTALL);
+            notes.add("H2 can't drop a column that a view uses, so before you drop one, run DROP VIEW "
+                    + H2SettledView.SCHEMA
+                    + ".<table>; after altering a table that uses undo mode, run " + H2UndoLog.INSTALL);
         }
         for (String role : choice.roles()) {
             steps.addAll(H2UndoScript.rights(role));
@@ -101,7 +103,8 @@ final class H2UndoSchema implements UndoSchema {
             return new Script(
                     List.of(),
                     List.of(new Difference(
-                            "", undecided + " branches are not decided yet", "wait until their agent has ended them")),
+                            "", undecided + " branches are not decided yet",
+                                    "wait until a recovery agent has finished them")),
                     List.of());
         }
         return new Script(H2UndoScript.remove(catalog.guarded()), List.of(), List.of());

@@ -46,23 +46,24 @@ final class H2UndoScript {
     static List<Step> base() {
         List<Step> steps = new ArrayList<>(List.of(
                 new Step("everything of undo mode is in this schema", "CREATE SCHEMA IF NOT EXISTS NEMCON"),
-                new Step("views of decided work alone", "CREATE SCHEMA IF NOT EXISTS " + H2SettledView.SCHEMA),
-                new Step("numbers branches", "CREATE SEQUENCE NEMCON.NUMBER CACHE 1000"),
+                new Step("views that hide the changes of undecided transactions", "CREATE SCHEMA IF NOT EXISTS "
+                        + H2SettledView.SCHEMA),
+                new Step("generates the numbers of branches", "CREATE SEQUENCE NEMCON.NUMBER CACHE 1000"),
                 new Step(
-                        "a row for each branch: its commit is the branch's vote",
+                        "one row for each branch; a branch is prepared once its row is committed",
                         "CREATE TABLE NEMCON.BRANCH (TX BIGINT PRIMARY KEY, GTRID VARBINARY(64) NOT NULL, BQUAL VARBINARY(64) NOT NULL,"
                                 + " STATE CHAR(1) NOT NULL, APPLICATION VARCHAR(200) NOT NULL, SINCE TIMESTAMP(3) WITH TIME ZONE NOT NULL,"
                                 + " PLACE BIGINT NOT NULL, SHIPPED SMALLINT DEFAULT 0 NOT NULL, IMAGES INTEGER NOT NULL)"),
                 new Step(
-                        "so a vote that comes after its undo fails",
+                        "makes a late prepare fail if its branch was already undone",
                         "CREATE UNIQUE INDEX NEMCON.BRANCH_ID ON NEMCON.BRANCH (GTRID, BQUAL)"),
                 new Step("", "CREATE INDEX NEMCON.BRANCH_SHIPPED ON NEMCON.BRANCH (SHIPPED, PLACE)"),
                 new Step(
-                        "which tables are guarded; images are in table " + IMAGES + " with this number",
+                        "the tables that use undo mode; the row images of each are in table " + IMAGES + "<number>",
                         "CREATE TABLE NEMCON.GUARDED_TABLE (NUMBER INTEGER PRIMARY KEY, TABLE_SCHEMA VARCHAR NOT NULL,"
                                 + " TABLE_NAME VARCHAR NOT NULL, IMAGES VARCHAR NOT NULL, CAPTURE VARCHAR(4) NOT NULL)"),
                 new Step(
-                        "what the redo log knows of itself",
+                        "the state and settings of the redo log",
                         "CREATE TABLE NEMCON.REDO (ONE BOOLEAN PRIMARY KEY, SHIPPING_UNTIL BIGINT DEFAULT 0 NOT NULL,"
                                 + " FLOOR BIGINT DEFAULT 0 NOT NULL, KEEP_MS BIGINT DEFAULT 86400000 NOT NULL)"),
                 new Step("", "INSERT INTO NEMCON.REDO (ONE) VALUES (TRUE)")));
@@ -115,7 +116,7 @@ final class H2UndoScript {
 
     private Step createTrigger() {
         return new Step(
-                "keeps everybody off what is undecided, and writes changes down",
+                "records row changes, and blocks other writers of rows that undecided transactions have changed",
                 "CREATE TRIGGER " + triggerOf(table, number) + " AFTER INSERT, UPDATE, DELETE ON " + table.quoted()
                         + " FOR EACH ROW CALL \"" + GuardTrigger.class.getName() + "\"");
     }
@@ -191,14 +192,15 @@ final class H2UndoScript {
     /** Returns the steps that remove what is left of a dropped table. */
     static List<Step> forget(int number) {
         return List.of(
-                new Step("its table is gone", "DELETE FROM NEMCON.GUARDED_TABLE WHERE NUMBER = " + number),
+                new Step("cleans up after a table that was dropped", "DELETE FROM NEMCON.GUARDED_TABLE WHERE NUMBER = "
+                        + number),
                 new Step("", "DROP TABLE IF EXISTS NEMCON." + IMAGES + number + " CASCADE"));
     }
 
     static List<Step> rights(String role) {
         return List.of(
                 new Step(
-                        "asked by clients about the redo log",
+                        "lets clients read the state of the redo log",
                         "GRANT SELECT ON NEMCON.REDO, NEMCON.BRANCH TO " + H2Names.quoted(role)),
                 new Step("", "GRANT SELECT ON SCHEMA " + H2SettledView.SCHEMA + " TO " + H2Names.quoted(role)));
     }

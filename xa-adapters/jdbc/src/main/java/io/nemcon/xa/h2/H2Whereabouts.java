@@ -28,7 +28,7 @@ final class H2Whereabouts implements Position<SQLException> {
     /** Votes are numbered anew with each undo log. What the group is told goes on by the time of installation. */
     static final List<Step> INSTALL = List.of(
             new Step(
-                    "which undo log this is, and since when: they show when the database was set back",
+                    "the undo log's id and first number, which reveal a restore of the database to an earlier state",
                     "ALTER TABLE NEMCON.REDO ADD COLUMN LOG_ID VARCHAR(36)"),
             new Step("", "ALTER TABLE NEMCON.REDO ADD COLUMN FIRST_NUMBER BIGINT"),
             new Step(

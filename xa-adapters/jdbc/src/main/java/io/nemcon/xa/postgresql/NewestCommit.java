@@ -87,9 +87,10 @@ final class NewestCommit {
         String replayed = replayedBy(server);
         return replayed == null || parse(replayed) >= position
                 ? ""
-                : "it took over with its write-ahead log up to " + replayed + ", but a branch was committed after "
-                        + "%X/%X".formatted(position >>> 32, (int) position) + " on timeline " + timeline
-                        + ": that branch is missing, and so is all that was committed between the two positions";
+                : "the server was promoted with its write-ahead log only up to " + replayed
+                        + ", but a branch was committed after %X/%X"
+                        .formatted(position >>> 32, (int) position) + " on timeline " + timeline
+                        + ": that branch is missing, as is everything committed between the two positions";
     }
 
     /** Returns null if the server has replayed nothing since its start, or this role may not ask. */

@@ -132,7 +132,9 @@ final class PlainPostgresNumbers implements TransactionNumbers {
     public boolean goesOnAsStranger(String why) {
         if (!stranger) {
             stranger = true;
-            LOG.warn("resource {}: a restore of it is not noticed until this is fixed: {}", resource, why);
+            LOG.warn(
+                    "resource {}: Nemcon can't detect a restore of this database from a"
+                            + " backup until this is fixed: {}", resource, why);
         }
         return true;
     }

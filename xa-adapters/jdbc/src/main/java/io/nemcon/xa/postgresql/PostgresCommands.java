@@ -236,7 +236,7 @@ final class PostgresCommands implements BranchCommands, TwoPhasePort, LastResour
     @Override
     public String wayBesideOthers() {
         return decision.wayBesideOthers(
-                id, "to let " + settings.name() + " prepare run " + PostgresErrors.RAISE_PREPARED);
+                id, "to let " + settings.name() + " prepare transactions, run " + PostgresErrors.RAISE_PREPARED);
     }
 
     @Override
@@ -287,13 +287,14 @@ final class PostgresCommands implements BranchCommands, TwoPhasePort, LastResour
         session.rollback();
         work.rolledBack();
         if (prepareFailed && session.lists(gid())) {
-            throw new SQLException("it is prepared, although PREPARE failed");
+            throw new SQLException("the branch is prepared, although PREPARE returned an error");
         }
         if (decisionFailed && session.hasDecided(decision)) {
-            throw new SQLException("it is committed, although its commit failed");
+            throw new SQLException("the branch is committed, although COMMIT returned an error");
         }
         if (commitFailed && xidTold != null) {
-            throw new SQLException("the witness of its commit is to be asked");
+            throw new SQLException(
+                    "COMMIT returned an error, so the outcome has to be looked up by the transaction id");
         }
     }
 

@@ -38,7 +38,8 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresDatabase.class);
 
     private static final String OR_DECIDE =
-            "; or leave it as it is and let databases decide: NemconConfig.decidedBy(DecidedBy.AUTO)";
+            "; or leave the server as it is and enable last resource commit with"
+                    + " NemconConfig.decidedBy(DecidedBy.AUTO)";
 
     private static final String READ_COMMITTED = "READ COMMITTED";
 
@@ -108,7 +109,8 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
                 timelines.foundPooler();
             }
         } catch (SQLException e) {
-            LOG.debug("resource {}: it is not known yet whether there is a pooler", settings.name(), e);
+            LOG.debug("resource {}: could not check yet whether the server is behind a connection pooler",
+                    settings.name(), e);
         }
         return isBehindPooler();
     }
@@ -143,8 +145,9 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
     /** Keeps pool and driver from setting anything for a session. */
     private void avoidSessionState(HikariConfig pool) {
         if (pool.getSchema() != null) {
-            throw new IllegalStateException("resource " + settings.name() + ": behind a pooler the pool's schema would"
-                    + " be set for other clients; remove it, and use ALTER ROLE ... SET search_path");
+            throw new IllegalStateException("resource " + settings.name()
+                    + ": the server is behind a connection pooler, where the pool's schema setting would leak to"
+                    + " other clients; remove that setting, and use ALTER ROLE ... SET search_path");
         }
         pool.addDataSourceProperty(Pooler.PREPARE_THRESHOLD, "0");
         String level = pool.getTransactionIsolation();
@@ -152,8 +155,8 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
             isolation = isolationInSql(level);
             pool.setTransactionIsolation(null);
             LOG.warn(
-                    "resource {}: behind a pooler its isolation level holds only in Nemcon's transactions; for other"
-                            + " work use ALTER ROLE ... SET default_transaction_isolation",
+                    "resource {}: behind a pooler the configured isolation level applies only to Nemcon's"
+                            + " transactions; for other work use ALTER ROLE ... SET default_transaction_isolation",
                     settings.name());
         }
     }

@@ -143,7 +143,7 @@ public final class PostgresDecisionTable extends DecisionTable {
                 statement.execute(insertScratch(key) + ";" + deleteScratch(key) + ";COMMIT");
                 if (statement.getWarnings() != null) {
                     throw new SQLException(
-                            "its synchronous standby has not confirmed what the server shows",
+                            "the synchronous standby has not confirmed the server's latest commits",
                             SynchronousCommit.UNRESOLVED,
                             statement.getWarnings());
                 }
@@ -178,8 +178,8 @@ public final class PostgresDecisionTable extends DecisionTable {
         String hindrance = text(
                 connection,
                 "select case when not has_database_privilege(current_database(), 'create') then 'this user may not"
-                        + " create it' else (select 'publication ' || quote_ident(pubname) || ' would send it to"
-                        + " subscribers, which stop at a table that they lack: create it there first' from"
+                        + " create it' else (select 'publication ' || quote_ident(pubname) || ' would replicate it,"
+                        + " and subscribers that lack the table would stop: create it on them first' from"
                         + " pg_catalog.pg_publication where puballtables limit 1) end");
         return hindrance == null ? "" : hindrance;
     }

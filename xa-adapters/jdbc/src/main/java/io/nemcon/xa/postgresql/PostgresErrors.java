@@ -22,8 +22,8 @@ final class PostgresErrors {
 
     /** The statement that lets a server prepare, or prepare more. */
     static final String RAISE_PREPARED =
-            "ALTER SYSTEM SET max_prepared_transactions = 100 as a superuser and restart the server; where it has"
-                    + " standbys, first on each of them (pg_prepared_xacts lists what is prepared at present)";
+            "ALTER SYSTEM SET max_prepared_transactions = 100 as a superuser and restart the server; if it has"
+                    + " standbys, do this on each of them first (pg_prepared_xacts lists the prepared transactions)";
 
     /**
      * Classes of errors after which the command may have been done all the same: connection, operator intervention,
@@ -100,8 +100,8 @@ final class PostgresErrors {
         String where = said == null ? "" : String.valueOf(said.getRoutine());
         return switch (where) {
             case "AtPrepare_Notify" ->
-                "; send it when the transaction is committed, in Synchronization.afterCompletion over a connection"
-                        + " without one";
+                "; send the notification after the commit, in Synchronization.afterCompletion, over a connection"
+                        + " that is not in a transaction";
             case "PreCommit_Portals" -> "; declare the cursor without WITH HOLD, or outside of the transaction";
             case "CheckForSessionAndXactLocks", "AtPrepare_Locks" ->
                 "; take pg_advisory_lock and pg_advisory_xact_lock on different keys";

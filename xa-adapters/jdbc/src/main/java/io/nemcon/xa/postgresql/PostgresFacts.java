@@ -1,6 +1,7 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.core.text.Durations;
 import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
@@ -38,7 +39,7 @@ final class PostgresFacts {
     private static final String CANNOT_CONNECT_NOW = "57P03";
 
     /** A standby stops if its limit is below that of its primary. */
-    private static final String STANDBYS_FIRST = "; where it has standbys, first on each of them";
+    private static final String STANDBYS_FIRST = "; if it has standbys, do this on each of them first";
 
     private final PostgresInspection server;
     private final List<Finding> findings = new ArrayList<>();
@@ -85,7 +86,7 @@ final class PostgresFacts {
                         ? Finding.ok("driver version", driver)
                         : Finding.note(
                                 "driver version",
-                                driver + " needs a message more for a commit",
+                                driver + " needs one extra round trip for each commit",
                                 "use org.postgresql:postgresql 42.7.2 or newer"));
         facts.pooler(settings);
         facts.preparedTransactions(settings.maySkipPrepare());
@@ -110,8 +111,8 @@ final class PostgresFacts {
             case "3D000" -> "CREATE DATABASE, or correct the name in the URL";
             case CANNOT_CONNECT_NOW ->
                 e instanceof PSQLException
-                        ? "wait: it starts, stops or recovers; if it stays like that it is a standby, so name the"
-                                + " primary in the URL"
+                        ? "wait, because the server is starting, stopping or recovering; if this persists, it is a"
+                                + " standby, so name the primary in the URL"
                         : "name the primary in the URL, or add targetServerType=primary";
             default -> "";
         };
@@ -136,7 +137,7 @@ final class PostgresFacts {
         if (number("select current_setting('server_version_num')") < VERSION_MIN) {
             findings.add(Finding.unableToPrepare(
                     "server version",
-                    message + " is too old; 13 is the first that can tell what became of a transaction",
+                    message + " is too old; Nemcon needs version 13 or newer to look up the outcome of a transaction",
                     "upgrade the server"));
         } else {
             findings.add(Finding.ok("server version", message));
@@ -156,13 +157,15 @@ final class PostgresFacts {
         connection.setAutoCommit(true);
         findings.add(
                 visible
-                        ? Finding.ok(POOLER, "the server is reached through a pooler, and nothing is set for a session")
+                        ? Finding.ok(POOLER,
+                                "the server is reached through a connection pooler, so Nemcon uses"
+                                        + " no session-level settings")
                         : Finding.problem(
                                 POOLER,
                                 "the server is reached through a pooler or proxy and does not show which backend runs a"
                                         + " transaction, so Nemcon could not distinguish a lost connection from a slow one",
-                                "set track_activities = on and use org.postgresql:postgresql 42.7.2 or newer, or connect"
-                                        + " to the server itself"));
+                                "set track_activities = on and use org.postgresql:postgresql 42.7.2 or newer, or"
+                                        + " connect directly to the server"));
     }
 
     private void preparedTransactions(boolean maySkip) throws SQLException {
@@ -171,8 +174,9 @@ final class PostgresFacts {
             findings.add(new Finding(
                     PREPARED,
                     Verdict.NOTE,
-                    "max_prepared_transactions is 0, so its own commit decides its transactions, and one such database at"
-                            + " most can be in each, beside others that prepare",
+                    "max_prepared_transactions is 0, so this database can't prepare and is always the last"
+                            + " resource; a transaction can include only one such database, and all its other"
+                            + " resources must be able to prepare",
                     PostgresErrors.RAISE_PREPARED,
                     true));
             return;
@@ -187,16 +191,16 @@ final class PostgresFacts {
         long used = number("select count(*) from pg_prepared_xacts");
         long old = number("select count(*) from pg_prepared_xacts where prepared < clock_timestamp() - interval '"
                 + OLD_SECONDS + " s'");
-        String message = used + " of " + limit + " in use on the server"
-                + (old == 0 ? "" : ", " + old + " of them for more than " + OLD_SECONDS / 60 + " min");
+        String message = used + " of " + limit + " prepared transaction slots are in use on the server"
+                + (old == 0 ? "" : ", " + old + " of them for more than " + Durations.exact(OLD_SECONDS * 1000L));
         if (used * 100 >= limit * IN_USE_PERCENT_MAX) {
             findings.add(Finding.note("max_prepared_transactions", message, PostgresErrors.RAISE_PREPARED));
         } else if (old > 0) {
             findings.add(Finding.note(
                     "max_prepared_transactions",
-                    message + "; they hold their locks and keep VACUUM from its work",
-                    "SELECT gid, prepared, owner, database FROM pg_prepared_xacts ORDER BY prepared, and let whoever"
-                            + " prepared them end them"));
+                    message + "; they hold their locks and keep VACUUM from removing dead rows",
+                    "SELECT gid, prepared, owner, database FROM pg_prepared_xacts ORDER BY prepared, and have whoever"
+                            + " prepared them commit them or roll them back"));
         } else {
             findings.add(Finding.ok("max_prepared_transactions", message));
         }
@@ -205,7 +209,8 @@ final class PostgresFacts {
             findings.add(Finding.note(
                     "max_prepared_transactions",
                     "is " + limit + " while max_connections is " + connections
-                            + ": more transactions can be at work than prepared, and those above are refused",
+                            + ": more transactions can run at once than can be prepared, and a"
+                            + " prepare beyond the limit fails",
                     "ALTER SYSTEM SET max_prepared_transactions = " + connections + " and restart the server"
                             + STANDBYS_FIRST));
         }
@@ -226,22 +231,22 @@ final class PostgresFacts {
         if ("off".equals(server.text("show fsync"))) {
             findings.add(Finding.note(
                     "durability",
-                    "fsync is off; a crash of the server may lose what it voted YES on",
+                    "fsync is off; a crash of the server may lose prepared transactions",
                     "ALTER SYSTEM SET fsync = on and SELECT pg_reload_conf()"));
         }
         String synchronous = server.text("show synchronous_commit");
         if ("local".equals(synchronous) && !"".equals(server.text("show synchronous_standby_names"))) {
             findings.add(Finding.note(
                     "durability",
-                    "synchronous_commit is local; a commit in this database alone does not wait for the synchronous"
-                            + " standby, and a failover may lose it unnoticed (prepared ones always wait)",
+                    "synchronous_commit is local; a one-phase commit does not wait for the synchronous standby, and a"
+                            + " failover may lose it unnoticed (prepared transactions always wait)",
                     "ALTER SYSTEM SET synchronous_commit = on and SELECT pg_reload_conf()"));
         }
         if ("off".equals(synchronous)) {
             findings.add(Finding.note(
                     "durability",
                     "synchronous_commit is off; a crash of the server may lose one-phase commits that it acknowledged"
-                            + " (prepared ones are always forced)",
+                            + " (prepared transactions are always forced to disk)",
                     "ALTER SYSTEM SET synchronous_commit = on and SELECT pg_reload_conf()"));
         }
     }

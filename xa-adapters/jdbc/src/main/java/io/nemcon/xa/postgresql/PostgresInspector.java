@@ -118,7 +118,7 @@ final class PostgresInspector implements Inspector {
                     server.status(timeline.qualify(witness.evidence())),
                     transaction + " is committed",
                     transaction + " is aborted",
-                    branch.gid() + " is not prepared any more, and the server does not know what became of "
+                    branch.gid() + " is not prepared any more, and the server does not know the outcome of "
                             + transaction);
         }
 
@@ -155,14 +155,15 @@ final class PostgresInspector implements Inspector {
         @Override
         public BranchStatus outcome() throws SQLException {
             if (xid == null) {
-                return BranchStatus.unknown("COMMIT was not answered, backend " + backend.pid() + " is gone, and its"
-                        + " transaction id was not known before; onePhaseWitness(true) asks for it, at one round trip");
+                return BranchStatus.unknown("COMMIT was not answered, backend " + backend.pid()
+                        + " is gone, and the outcome can't be looked up without its transaction id;"
+                        + " onePhaseWitness(true) fetches that id before each commit, at the cost of one round trip");
             }
             Testimony status = server.status(xid);
             if (status == Testimony.COMMITTED
                     && (crashed || (backend.isShared() && !backend.isCrashRuledOut(server.connection())))) {
-                return BranchStatus.unknown("the server may have crashed, so its answer about transaction " + xid
-                        + " may be about another one");
+                return BranchStatus.unknown("the server reports transaction " + xid
+                        + " as committed, but it may have crashed and reused that id for another transaction");
             }
             return BranchStatus.of(
                     status,

@@ -112,14 +112,18 @@ record PostgresOwner(String role, boolean taken, String session, String before, 
 
     /** What keeps the session from ending this role's branches, and what to do about it; empty if nothing does. */
     String hindrance() {
-        return taken ? "" : "role " + role + " prepared them, and only it or a superuser may end them: " + remedy();
+        return taken
+                ? ""
+                : "role " + role
+                        + " owns prepared branches, and only that role or a superuser may commit"
+                        + " them or roll them back: " + remedy();
     }
 
     /** What lets an agent end this role's branches. */
     String remedy() {
         return pooled
-                ? "no role can be taken behind a pooler, so let an agent log in as " + quoted(role)
-                        + ", or connect it to the server itself"
+                ? "SET ROLE can't be used behind a pooler, so let a recovery agent log in as " + quoted(role)
+                        + ", or connect it directly to the server"
                 : "GRANT " + quoted(role) + " TO " + quoted(session);
     }
 

@@ -1,6 +1,7 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.text.Durations;
 import io.nemcon.xa.diagnosis.CommitMode;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -72,7 +73,7 @@ final class PostgresProbe implements Examinee {
             }
             server.text("select pg_terminate_backend(" + pid + ")");
             if (!isGone(server, pid, timeout)) {
-                throw new SQLException("backend " + pid + " did not end within " + timeout.toMillis() + " ms");
+                throw new SQLException("backend " + pid + " did not end within " + Durations.exact(timeout.toMillis()));
             }
         }
     }

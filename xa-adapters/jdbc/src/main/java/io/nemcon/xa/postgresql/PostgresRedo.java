@@ -221,7 +221,7 @@ final class PostgresRedo implements RedoDialect {
                         }
                     }
                     rules.add(new RowRule(
-                            "another row has the same value of key " + keys.getString(1),
+                            "another row has the same value for unique key " + keys.getString(1),
                             "select 1 from " + table.name() + " where " + String.join(" and ", conditions)
                                     + " having count(*) > 1",
                             columns,

@@ -47,18 +47,20 @@ final class PostgresRights {
             return Finding.problem(
                     CHECK,
                     "there are prepared branches of " + named(owners)
-                            + ", and only their owner or a superuser may end them, not " + user,
+                            + ", and " + user
+                            + " can't commit them or roll them back: only their owner or a superuser may",
                     grants(owners));
         }
         List<String> writers = outOfReach(WRITERS);
         if (!writers.isEmpty()) {
             return Finding.note(
                     CHECK,
-                    "what " + named(writers) + " would prepare here, " + user
-                            + " could not end: enough for an application," + " not for a standalone agent",
+                    user + " could not commit or roll back branches prepared by " + named(writers)
+                            + ": these privileges are enough for an application, but not for a standalone agent",
                     grants(writers));
         }
-        return Finding.ok(CHECK, user + " may end what is prepared here, whoever did it");
+        return Finding.ok(CHECK, user
+                + " may commit or roll back the prepared branches of every role that writes to this database");
     }
 
     /** The roles of this query that the user cannot take. */

@@ -62,7 +62,7 @@ final class PostgresServerState {
                     "",
                     false,
                     "",
-                    "the server does not tell whether it is replicated",
+                    "the server's replication status can't be read",
                     ServerState.RESTORE_UNNOTICED);
         }
     }
@@ -81,7 +81,7 @@ final class PostgresServerState {
         } else if (pooled) {
             return "it is reached through a pooler or proxy";
         }
-        return redo ? "it has a redo log, which does not restore decisions" : "";
+        return redo ? "it has a redo log, whose replay does not restore commit decisions" : "";
     }
 
     private static String weakness(ResultSet row, boolean redo) throws SQLException {
@@ -89,15 +89,19 @@ final class PostgresServerState {
         boolean copied =
                 row.getBoolean("streamed") || row.getString("replicator") != null || row.getBoolean("archived");
         if (copied && !row.getBoolean("synchronous")) {
-            sentences.add("A failover to an asynchronous standby, or a recovery from the archive, loses the last"
-                    + " decisions, and an operator has to settle those transactions.");
+            sentences.add(
+                    "A failover to an asynchronous standby, or a recovery from the archive, loses the last decisions,"
+                            + " and an operator has to resolve those transactions.");
         }
         if (!row.getBoolean("forced")) {
-            sentences.add("With fsync off, a power failure may lose decisions that other databases have carried out.");
+            sentences.add(
+                    "With fsync off, a power failure may lose commit decisions that other"
+                            + " databases have already applied.");
         }
         if (redo) {
-            sentences.add("The redo log restores work, but not decisions: resolve the transactions in doubt before you"
-                    + " apply it.");
+            sentences.add(
+                    "The redo log restores data changes, but not commit decisions: resolve the transactions in"
+                            + " doubt before you apply it.");
         }
         return String.join(" ", sentences);
     }

@@ -208,7 +208,7 @@ final class PostgresUndoSession implements UndoSession {
         work.rolledBack();
         BranchId voted = refusedVote;
         if (voted != null && session.hasVoted(voted)) {
-            throw new SQLException("it has voted, although that was answered by an error");
+            throw new SQLException("the branch is prepared in the undo log, although preparing it returned an error");
         }
     }
 

@@ -206,14 +206,14 @@ final class PostgresWork implements WorkListener {
             return null;
         }
         if (endedBy == null && isGone()) {
-            noteEnd("a statement on the driver's own connection");
+            noteEnd("a statement on the unwrapped driver connection");
         }
         if (endedBy != null) {
             return endedBy;
         }
         if (session.state() == TransactionState.FAILED) {
             SQLException cause = firstFailure;
-            return "a statement failed earlier, so the server only takes a rollback"
+            return "a statement failed earlier, so the server accepts only a rollback"
                     + (cause == null ? "" : ": " + PostgresErrors.message(cause));
         }
         return null;

@@ -40,7 +40,8 @@ public final class BorrowedConnection {
         try {
             connection.close();
         } catch (SQLException broken) {
-            LOG.warn("{}: a connection broke while it was given back; the pool drops it", pool.getPoolName(), broken);
+            LOG.warn("{}: a connection failed while it was being returned to the pool, and is discarded",
+                    pool.getPoolName(), broken);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.nemcon.xa.spi;
 
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.core.text.Durations;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -74,7 +75,8 @@ public final class Connecting {
             return await(opened, TimeUnit.MILLISECONDS.toNanos(withinMs));
         } catch (TimeoutException over) {
             opened.whenComplete((late, failed) -> close(late));
-            throw new SQLTimeoutException("no connection within " + withinMs + " ms", "08001");
+            throw new SQLTimeoutException("the driver established no connection within "
+                    + Durations.exact(withinMs), "08001");
         } catch (ExecutionException e) {
             throw thrown(e.getCause());
         }
@@ -114,7 +116,7 @@ public final class Connecting {
         try {
             late.close();
         } catch (SQLException e) {
-            LOG.debug("a connection that came too late did not close", e);
+            LOG.debug("could not close a connection that was established after the connect timeout", e);
         }
     }
 }

@@ -48,6 +48,6 @@ public enum Mode {
                 return mode;
             }
         }
-        throw new IllegalArgumentException("no mode is called '" + label + "'; there are two-phase, undo and local");
+        throw new IllegalArgumentException("unknown mode '" + label + "'; the modes are two-phase, undo and local");
     }
 }

@@ -184,7 +184,7 @@ class DecisionsTest {
         assertThat(agent.ask(tx(3), true)).isEqualTo(new DecisionRecords.NotCommitted());
         assertThat(prepared.makeReady())
                 .as("the old table may have had a row that kept this commit out")
-                .contains("created again");
+                .contains("recreated");
     }
 
     @Test

@@ -326,7 +326,7 @@ class H2BranchTest {
 
     @Test
     void itsLimitsAreSaidInWords() throws SQLException {
-        assertThat(orders.limits()).contains("power failure").contains("no witness");
+        assertThat(orders.limits()).contains("power failure").contains("no commit marker");
         try (NemconDataSource memory = NemconDataSource.builder(transactions, registrar, "memory")
                 .url("jdbc:h2:mem:limits")
                 .build()) {

@@ -86,8 +86,8 @@ class H2GuardsTest extends UndoneH2 {
                 List.of(lock, lock.replace("ACCOUNTS", "public.accounts")),
                 List.of(lock.replace("id = 1", "id = 2")));
         assertThatThrownBy(() -> run(lock.replace("ACCOUNTS", "nobody")))
-                .hasMessageContaining("no guarded table is called");
-        assertThatThrownBy(() -> run(lock.replace(", id)", ")"))).hasMessageContaining("has 1 values, not 0");
+                .hasMessageContainingAll("no table named", "has undo mode installed");
+        assertThatThrownBy(() -> run(lock.replace(", id)", ")"))).hasMessageContaining("expected 1, got 0");
     }
 
     @Test

@@ -79,7 +79,7 @@ class H2UndoInstallTest extends UndoneH2 {
         Branch branch = voted(open("shop"), WITHDRAW_TEN);
         assertThat(schema.uninstall(other).refusals())
                 .extracting(Difference::sentence)
-                .containsExactly("1 branches are not decided yet; wait until their agent has ended them");
+                .containsExactly("1 branches are not decided yet; wait until a recovery agent has finished them");
         undo(branch);
         uninstall();
     }
@@ -93,10 +93,10 @@ class H2UndoInstallTest extends UndoneH2 {
         assertThat(refusals("heap", "passing", "far", "nowhere"))
                 .containsExactly(
                         "table nowhere: there is no such table; check its name, and its schema",
-                        "table HEAP: has no primary key, by which a changed row is found again;"
+                        "table HEAP: has no primary key, which undo needs to find a changed row;"
                                 + " ALTER TABLE \"PUBLIC\".\"HEAP\" ADD PRIMARY KEY (...)",
-                        "table PASSING: is a global temporary, whose changes H2 can't take back; leave it out",
-                        "table FAR: is a linked table, whose changes H2 can't take back; leave it out");
+                        "table PASSING: is a global temporary, whose changes can't be undone in H2; leave it out",
+                        "table FAR: is a linked table, whose changes can't be undone in H2; leave it out");
         run("drop table far");
     }
 
@@ -119,8 +119,8 @@ class H2UndoInstallTest extends UndoneH2 {
         branch.release();
         assertThat(answer.vote()).isEqualTo(Vote.NO);
         assertThat(answer.why())
-                .startsWith("table SEEN was changed, and is not guarded, so that the change can't be taken back;"
-                        + " run nemcon undo install --tables SEEN");
+                .startsWith("table SEEN was changed, but is not guarded by an undo trigger, so the change can't be"
+                        + " undone; run nemcon undo install --tables SEEN");
         assertThat(ask("select id from seen")).isEqualTo("0");
     }
 

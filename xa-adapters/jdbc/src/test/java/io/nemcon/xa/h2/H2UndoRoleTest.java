@@ -98,7 +98,7 @@ class H2UndoRoleTest extends UndoneH2 {
                     List.of("settle(" + id + ")", "undo(" + id + ", false)", "forget(" + id + ")", "clean(10)")) {
                 assertThatThrownBy(() -> statement.execute("call nemcon." + call))
                         .as(call)
-                        .hasMessageContaining("user GUEST may not end branches")
+                        .hasMessageContaining("user GUEST may not commit or roll back undo mode branches")
                         .hasMessageContaining("--grant-to GUEST");
             }
         }
@@ -111,7 +111,7 @@ class H2UndoRoleTest extends UndoneH2 {
         NemconDataSource shop = open("shop");
         var transaction = withdrawTen(shop);
         assertThatThrownBy(() -> query(shop, "call nemcon.capture(false)"))
-                .hasMessageContaining("can't change in the middle of a transaction");
+                .hasMessageContaining("can't be turned on or off in the middle of a transaction");
         var branch = ending(transaction);
         assertThat(branch.prepare().vote()).isEqualTo(io.nemcon.core.protocol.Vote.YES);
         undo(branch);

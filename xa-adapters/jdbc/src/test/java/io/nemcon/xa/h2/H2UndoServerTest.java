@@ -74,8 +74,9 @@ class H2UndoServerTest extends UndoneH2 {
                                 .install(connection, new Choice(List.of(), Capture.UNDO, List.of()))
                                 .refusals())
                         .extracting(Difference::sentence)
-                        .containsExactly("the H2 server does not have Nemcon's trigger, which runs inside of it;"
-                                + " put nemcon-xa-adapters.jar on the class path of the server, and start it again");
+                        .containsExactly("the H2 server can't load Nemcon's trigger class, which has to run inside the"
+                                + " server;"
+                                + " put nemcon-xa-adapters.jar on the class path of the server, and restart it");
             } catch (SQLException e) {
                 throw new AssertionError(e);
             }

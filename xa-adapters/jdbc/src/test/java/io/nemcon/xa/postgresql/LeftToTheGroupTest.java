@@ -59,7 +59,7 @@ class LeftToTheGroupTest extends PostgresTest {
         Branch refused = ending(withdrawTen(openForTheTill("refused")));
 
         assertThat(refused.readyToDecide())
-                .contains("transactions work in role till")
+                .contains("transactions run as role till")
                 .contains("GRANT USAGE ON SCHEMA nemcon_tx TO till");
         assertPreparedAndCommitted(refused);
         assertThat(TestPostgres.ask(
@@ -84,7 +84,7 @@ class LeftToTheGroupTest extends PostgresTest {
             Branch branch = ending(withdrawTen(open("orders")));
 
             assertThat(branch.readyToDecide())
-                    .contains("publication everything would send it to subscribers")
+                    .contains("publication everything would replicate it, and subscribers")
                     .contains("CREATE TABLE");
             assertPreparedAndCommitted(branch);
             assertThat(ask("select to_regnamespace('nemcon_tx')")).isNull();

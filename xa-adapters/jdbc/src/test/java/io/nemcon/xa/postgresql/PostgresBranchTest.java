@@ -181,7 +181,7 @@ class PostgresBranchTest extends PostgresTest {
 
         assertThat(answer.vote()).isEqualTo(Vote.NO);
         assertThat(answer.why())
-                .contains("ALTER SYSTEM SET max_prepared_transactions", "standbys, first on each of them");
+                .contains("ALTER SYSTEM SET max_prepared_transactions", "standbys, do this on each of them first");
         assertThat(balance(1)).isEqualTo("100");
     }
 

@@ -179,8 +179,8 @@ class PostgresOwnerTest extends PostgresTest {
 
         assertThat(unable.commit(one))
                 .isEqualTo(unable.hindrance())
-                .isEqualTo("role shop_app prepared them, and only it or a superuser may end them:"
-                        + " GRANT \"shop_app\" TO \"recovery_without_rights\"");
+                .isEqualTo("role shop_app owns prepared branches, and only that role or a superuser may commit them"
+                        + " or roll them back: GRANT \"shop_app\" TO \"recovery_without_rights\"");
 
         TestPostgres.administer(url, "grant shop_app to recovery_without_rights");
         assertThat(unable.hindrance()).as("granted").isEmpty();

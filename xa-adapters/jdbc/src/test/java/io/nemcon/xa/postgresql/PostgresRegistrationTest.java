@@ -29,7 +29,7 @@ class PostgresRegistrationTest extends PostgresTest {
                     .hasMessageContaining("max_prepared_transactions is 0")
                     .hasMessageContaining("ALTER SYSTEM SET max_prepared_transactions = 100")
                     .hasMessageContaining("restart")
-                    .hasMessageContaining("where it has standbys, first on each of them");
+                    .hasMessageContaining("if it has standbys, do this on each of them first");
             assertThat(registrar.isEmpty()).isTrue();
         }
     }

@@ -28,7 +28,7 @@ class ConnectingTest {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() -> Connecting.connect(url.formatted(silent.getLocalPort()), new Properties(), 200))
                     .isInstanceOf(SQLTimeoutException.class)
-                    .hasMessage("no connection within 200 ms");
+                    .hasMessage("the driver established no connection within 200 ms");
         }
     }
 

@@ -15,7 +15,7 @@ final class BranchKey {
 
     BranchKey(byte[] bytes) {
         if (bytes.length != BYTES) {
-            throw new IllegalArgumentException("a branch's id has " + BYTES + " bytes, not " + bytes.length);
+            throw new IllegalArgumentException("a branch id must have " + BYTES + " bytes, but has " + bytes.length);
         }
         this.bytes = bytes;
     }

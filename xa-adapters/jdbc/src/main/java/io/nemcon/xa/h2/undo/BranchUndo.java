@@ -45,8 +45,9 @@ final class BranchUndo {
         }
         int found = changes.stream().mapToInt(TableChange::images).sum();
         if (found != images && !leaveChanged) {
-            throw UndoErrors.vote("of " + images + " images that " + branch.key() + " had when it voted " + found
-                    + " are left, so that it can't be taken back whole; nothing was changed");
+            throw UndoErrors.vote("branch " + branch.key() + " can't be undone completely: it had " + images
+                    + " row images in the undo log when it was prepared, and "
+                    + found + " are left; nothing was changed");
         }
         List<TableChange.Changed> changed = lock(changes, leaveChanged);
         if (changed.isEmpty() || leaveChanged) {

@@ -76,15 +76,15 @@ final class GuardedTable {
         Column[] columns = table.getColumns();
         for (int i = 0; i < columns.length; i++) {
             if (oldAt[i] < 0 || newAt[i] < 0) {
-                return "column " + columns[i].getName() + " was added since its changes are written down";
+                return "column " + columns[i].getName() + " was added after undo mode was installed";
             }
             if (!columns[i].getType().equals(images.getColumn(newAt[i]).getType())) {
-                return "column " + columns[i].getName() + " has another type since its changes are written down";
+                return "column " + columns[i].getName() + " was changed to another type after undo mode was installed";
             }
         }
         return 3 + 2 * columns.length == images.getColumns().length
                 ? ""
-                : "a column was removed or renamed since its changes are written down";
+                : "a column was removed or renamed after undo mode was installed";
     }
 
     boolean isOf(long catalogNow) {

@@ -105,7 +105,7 @@ final class GuardedTables {
         while (rows.next()) {
             Row row = rows.get();
             if (!images.contains(named(IMAGES + row.getValue(0).getInt()))) {
-                words.add(row.getValue(2).getString() + "\tits trigger or its primary key is gone");
+                words.add(row.getValue(2).getString() + "\tits undo trigger or its primary key is gone");
             }
         }
         return String.join("\n", words);

@@ -84,16 +84,17 @@ final class Guarding {
     void awaitDecided(String[] row) throws SQLException {
         KeyIndex key = table.keys.get(0);
         if (row.length != key.columns().length) {
-            throw UndoErrors.vote("the primary key of " + table.name() + " has " + key.columns().length
-                    + " values, not " + row.length);
+            throw UndoErrors.vote("wrong number of values for the primary key of " + table.name() + ": expected "
+                    + key.columns().length + ", got " + row.length);
         }
         Value[] value = new Value[row.length];
         for (int i = 0; i < row.length; i++) {
             TypeInfo type = table.table.getColumn(key.columns()[i]).getType();
             if (DataType.isBinaryStringType(type.getValueType())) {
                 throw UndoErrors.vote(
-                        "a row of " + table.name() + " has bytes for its key, which can't be waited for by name; "
-                                + "UPDATE it with its own values, which waits and locks too");
+                        "can't wait for a row of " + table.name()
+                                + " by its key, because the primary key is binary; instead UPDATE the row to its"
+                                + " current values, which also waits and locks it");
             }
             value[i] = ValueVarchar.get(row[i]).convertTo(type, session);
         }
@@ -111,7 +112,7 @@ final class Guarding {
             guards.hold(before, mine, HeldKeys.NEEDED);
         }
         if (after != null) {
-            await(guards, after, HeldKeys.MADE, () -> "the row of " + parent.parent.getName() + " that it refers to");
+            await(guards, after, HeldKeys.MADE, () -> "the referenced row of " + parent.parent.getName());
         }
     }
 

@@ -45,7 +45,7 @@ final class KeptTables {
             try {
                 table.lock(keeper.session, Table.WRITE_LOCK);
             } catch (DbException e) {
-                throw UndoErrors.tryAgain("somebody waits to change table " + table.getName() + " itself");
+                throw UndoErrors.tryAgain("another session is waiting to alter table " + table.getName());
             }
         }
         keeper.branches++;

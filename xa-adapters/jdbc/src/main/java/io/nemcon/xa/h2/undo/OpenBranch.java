@@ -145,7 +145,7 @@ final class OpenBranch {
     String message() {
         BranchKey known = key;
         return known == null
-                ? "a transaction that is still at work"
+                ? "a transaction that is still running"
                 : "transaction " + known.gtridText() + (application.isEmpty() ? "" : " of " + application);
     }
 }

@@ -200,8 +200,8 @@ final class OpenDatabase {
         for (Table written : session.getLocks()) {
             if (!isDecisions(written) && !written.isTemporary() && !catalog.isGuarded(session, written)) {
                 throw UndoErrors.vote("table " + written.getName()
-                        + " was changed, and is not guarded, so that the change can't be taken back;"
-                        + " run nemcon undo install --tables " + written.getName());
+                        + " was changed, but is not guarded by an undo trigger, so the change can't be undone; run"
+                        + " nemcon undo install --tables " + written.getName());
             }
         }
     }
@@ -214,7 +214,7 @@ final class OpenDatabase {
             return;
         }
         if (session.hasPendingTransaction()) {
-            throw UndoErrors.vote("whether work is captured can't change in the middle of a transaction");
+            throw UndoErrors.vote("undo logging can't be turned on or off in the middle of a transaction");
         }
         if (known != null) {
             letGo(known);
@@ -264,7 +264,7 @@ final class OpenDatabase {
      */
     void requireNoBranch(SessionLocal session, String trigger) throws SQLException {
         if (captured(session) != null) {
-            throw UndoErrors.damaged("trigger " + trigger + " has no table of images");
+            throw UndoErrors.damaged("the undo log table of trigger " + trigger + " is missing");
         }
     }
 
@@ -286,15 +286,15 @@ final class OpenDatabase {
                 return;
             }
         }
-        throw UndoErrors.vote("no guarded table is called " + named);
+        throw UndoErrors.vote("no table named " + named + " has undo mode installed");
     }
 
     // ---- branches
 
     void requireRoom() throws SQLException {
         if (undecided.size() >= UNDECIDED_MAX) {
-            throw UndoErrors.vote(UNDECIDED_MAX
-                    + " branches are not decided in this database, and no more are taken; is an agent at work for it?");
+            throw UndoErrors.vote("this database has reached the limit of " + UNDECIDED_MAX
+                    + " undecided branches, and refuses more; check that a recovery agent is running for it");
         }
     }
 

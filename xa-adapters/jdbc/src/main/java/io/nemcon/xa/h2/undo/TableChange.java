@@ -73,7 +73,7 @@ final class TableChange {
         });
         found.forEach((key, before) -> {
             if (!left.containsKey(key) && table.find(session, key) != null) {
-                changed.add(changed(key, "there is one again, the branch had removed it and " + foundText(key)));
+                changed.add(changed(key, "it exists again, although the branch had removed it and " + foundText(key)));
             }
         });
         return changed;
@@ -153,7 +153,7 @@ final class TableChange {
             left.forEach((own, row) -> {
                 Value[] referable = key.referable(row);
                 if (referable != null && !key.hasParent(session, referable) && key.hasChild(session, referable)) {
-                    orphans.add(changed(own, "a row of " + key.child.getName() + " refers to it by now"));
+                    orphans.add(changed(own, "a row of " + key.child.getName() + " now refers to it"));
                 }
             });
         }

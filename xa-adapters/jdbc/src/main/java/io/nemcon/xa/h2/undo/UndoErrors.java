@@ -36,8 +36,8 @@ final class UndoErrors {
 
     static SQLException tooMany() {
         return new SQLException(
-                "a branch in undo mode may change " + (OpenBranch.IMAGES_MAX - 1)
-                        + " rows in H2; do it in several transactions",
+                "a branch in undo mode may change at most " + (OpenBranch.IMAGES_MAX - 1)
+                        + " rows in H2; split the work into several transactions",
                 "54000",
                 REFUSED);
     }
@@ -45,7 +45,8 @@ final class UndoErrors {
     static SQLException notLetIn(String user) {
         return new SQLException(
                 "user " + user
-                        + " may not end branches of undo mode here; an administrator runs nemcon undo install --grant-to "
+                        + " may not commit or roll back undo mode branches in this database; an administrator has to"
+                        + " run nemcon undo install --grant-to "
                         + user,
                 "42501",
                 REFUSED);

@@ -45,7 +45,8 @@ public final class UndoFunctions {
         try {
             branch = database.branchOf(session);
             if (branch == null) {
-                throw UndoErrors.vote("the work of " + key + " was not captured, so that it can't be committed");
+                throw UndoErrors.vote("the work of branch " + key
+                        + " was not captured in the undo log, so it can't be committed");
             }
             database.requireRoom();
             database.requireAllGuarded(session);
@@ -74,7 +75,7 @@ public final class UndoFunctions {
         } catch (SQLException | RuntimeException e) {
             session.rollback();
             if (isTaken(e)) {
-                throw UndoErrors.vote(key + " was undone before it voted");
+                throw UndoErrors.vote("branch " + key + " can't be prepared, because it was undone before it voted");
             }
             throw e;
         }
@@ -147,7 +148,8 @@ public final class UndoFunctions {
         } catch (DbException e) {
             session.rollback();
             if (e.getErrorCode() == ErrorCode.CONCURRENT_UPDATE_1 || e.getErrorCode() == ErrorCode.DUPLICATE_KEY_1) {
-                throw UndoErrors.tryAgain("somebody else writes what an undo needs: " + e.getMessage());
+                throw UndoErrors.tryAgain("the undo conflicts with a concurrent write by another session: "
+                        + e.getMessage());
             }
             throw e;
         } catch (SQLException | RuntimeException e) {

@@ -21,10 +21,12 @@ public final class PostgresUndoSchema implements UndoSchema {
 
     /** Keeps the installation's own event triggers from acting on the script. */
     private static final Step BY_ITSELF =
-            new Step("This script does all by itself", "select set_config('nemcon.upkeep', 'on', true)");
+            new Step("Keeps Nemcon's event triggers from reacting to this script",
+                    "select set_config('nemcon.upkeep', 'on', true)");
 
     private static final Step NOTE_CATALOG = new Step(
-            "Checks all of it, so that the first application need not", "select count(*) from nemcon.damage()");
+            "Verifies the installation now, so that the first application to start does not have to",
+                    "select count(*) from nemcon.damage()");
 
     /** An undo log of an earlier release lacks the function, and counts new tables as damage. */
     private static final String HAS_NEW_TABLES = "select p.proname from pg_proc p join pg_namespace n on n.oid ="
@@ -105,7 +107,8 @@ public final class PostgresUndoSchema implements UndoSchema {
         if (comment.equals(sql.text("select obj_description(to_regnamespace('nemcon')::oid, 'pg_namespace')"))) {
             return List.of();
         }
-        steps.add(new Step("Tells later releases what is here", "comment on schema nemcon is " + literal(comment)));
+        steps.add(new Step("Records the installed version for later releases", "comment on schema nemcon is "
+                + literal(comment)));
         return steps;
     }
 
@@ -144,7 +147,9 @@ public final class PostgresUndoSchema implements UndoSchema {
     @Override
     public Script makeWay(Connection connection) throws SQLException {
         List<Step> steps = isInstalled(connection)
-                ? List.of(BY_ITSELF, new Step("Views forbid changes of their columns", "select nemcon.make_way()"))
+                ? List.of(BY_ITSELF, new Step(
+                        "Drops Nemcon's views, which would block changes to the columns that they use",
+                                "select nemcon.make_way()"))
                 : List.of();
         return new Script(steps, List.of(), List.of());
     }
@@ -207,7 +212,7 @@ public final class PostgresUndoSchema implements UndoSchema {
             case "3F000", "42883", "42P01" -> new Difference("", "there is no undo log in this database", INSTALL);
             case "42501" ->
                 new Difference(
-                        "", "this role may not take part in undo mode", "GRANT USAGE ON SCHEMA nemcon TO the role");
+                        "", "this role may not take part in undo mode", "GRANT USAGE ON SCHEMA nemcon TO <role>");
             default -> null;
         };
     }
