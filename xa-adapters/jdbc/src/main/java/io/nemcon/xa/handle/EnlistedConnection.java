@@ -19,8 +19,8 @@ final class EnlistedConnection extends DelegatingConnection {
     private static final String INVALID_TERMINATION = "2D000";
     private static final String ACTIVE_TRANSACTION = "25001";
 
-    private static final String NOT_ONES_OWN = "; code that commits by itself and is not yours is called outside of the"
-            + " transaction: @Transactional(NOT_SUPPORTED), or TransactionManager.suspend() and resume()";
+    private static final String NOT_ONES_OWN = "; if a library makes this call, run the library outside the"
+            + " transaction, with @Transactional(NOT_SUPPORTED), or TransactionManager.suspend() and resume()";
 
     private final WorkGate gate;
     private final Connection target;
@@ -90,7 +90,7 @@ final class EnlistedConnection extends DelegatingConnection {
         if (autoCommit) {
             throw refused(
                     "setAutoCommit(true)",
-                    "it is part of a transaction; end that with UserTransaction.commit()" + NOT_ONES_OWN);
+                    "it is part of a transaction; end the transaction with UserTransaction.commit()" + NOT_ONES_OWN);
         }
     }
 
@@ -115,9 +115,9 @@ final class EnlistedConnection extends DelegatingConnection {
         requireUsable();
         SQLException refusal = refused(
                 "rollback()",
-                "call UserTransaction.rollback(); its transaction is marked, and can only roll back now"
+                "call UserTransaction.rollback(); the transaction is now marked rollback-only"
                         + NOT_ONES_OWN);
-        gate.setRollbackOnly("rollback() was called on a connection of it", refusal);
+        gate.setRollbackOnly("rollback() was called on one of the transaction's connections", refusal);
         throw refusal;
     }
 
@@ -128,7 +128,7 @@ final class EnlistedConnection extends DelegatingConnection {
             throw new SQLException(
                     "setTransactionIsolation(" + level + ") is refused inside a transaction: set it on the data"
                             + " source, or run SET TRANSACTION ISOLATION LEVEL as the first"
-                            + " statement where the database has it",
+                            + " statement if the database supports that",
                     ACTIVE_TRANSACTION);
         }
     }

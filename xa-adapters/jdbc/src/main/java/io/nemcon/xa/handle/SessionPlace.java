@@ -53,7 +53,8 @@ final class SessionPlace {
 
     private static String known(Before before) throws SQLException {
         if (before.name() == null) {
-            throw new SQLException("the connection was in no schema or catalog before, and can't go back there");
+            throw new SQLException("the connection's schema or catalog cannot be reset, because it had none before the"
+                    + " application set one");
         }
         return before.name();
     }

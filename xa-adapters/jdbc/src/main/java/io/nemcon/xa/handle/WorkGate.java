@@ -296,9 +296,10 @@ public final class WorkGate {
         SQLException why = refusal();
         return new SQLException(
                 (why == null
-                                ? "transaction " + id.gtrid() + " takes no more work: it is over or ending"
+                                ? "transaction " + id.gtrid() + " takes no more work: it has ended, or its commit or"
+                                        + " rollback has begun"
                                 : why.getMessage())
-                        + "; this connection is of no more use: get a new one from the data source",
+                        + "; this connection can no longer be used: get a new one from the data source",
                 "25000",
                 why);
     }

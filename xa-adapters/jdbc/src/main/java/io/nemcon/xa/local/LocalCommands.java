@@ -181,7 +181,8 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         try (PreparedStatement insert = connection.prepareStatement(sql)) {
             decision.bind(insert);
             if (!(numbered == null ? insert.executeUpdate() == 1 : insertNumbered(insert, numbered))) {
-                throw new SQLException("the row that decides " + id.gtrid() + " was not accepted");
+                throw new SQLException("the database did not insert the commit decision row of transaction "
+                        + id.gtrid());
             }
         }
     }
@@ -206,10 +207,11 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         DriverCalls.run(() -> {
             connection.rollback();
             if (commitUnclear) {
-                throw new SQLException("its outcome can't be determined");
+                throw new SQLException("the branch may have committed: the outcome of its earlier commit can't be"
+                        + " determined");
             }
             if (decisionFailed && hasDecided()) {
-                throw new SQLException("it is committed, although its commit failed");
+                throw new SQLException("the branch is committed, although its commit reported an error");
             }
         });
     }
@@ -261,7 +263,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     @Override
     public void reset() throws SQLException {
         if (connection.isClosed()) {
-            throw new SQLException("it is closed", "08003");
+            throw new SQLException("the connection is closed", "08003");
         }
         if (networkTimeoutBefore >= 0) {
             DriverConnections.behind(connection).setNetworkTimeout(HERE, networkTimeoutBefore);

@@ -41,7 +41,8 @@ public final class LocalDatabase implements AdaptedDatabase {
     private static final long LENT_IDLE_MS = TimeUnit.SECONDS.toMillis(10);
 
     private static final String LIMITS =
-            "A transaction can have only one database that can't prepare, beside others that can. A stored procedure that commits is not noticed.";
+            "A transaction can use only one database that can't prepare; all its other databases must support"
+                    + " two-phase commit. Nemcon does not detect a commit inside a stored procedure.";
 
     private final AdapterSettings settings;
     private final @Nullable ReservingDataSource source;
@@ -92,7 +93,7 @@ public final class LocalDatabase implements AdaptedDatabase {
             LocalDatabase database = shared.run(connection -> {
                 DatabaseMetaData facts = connection.getMetaData();
                 if (!facts.supportsTransactions()) {
-                    throw new SQLException(facts.getDatabaseProductName() + " has no transactions", "0A000");
+                    throw new SQLException(facts.getDatabaseProductName() + " does not support transactions", "0A000");
                 }
                 LocalDialect dialect = LocalDialect.of(connection);
                 DecisionTable table = dialect.decisionTable(connection);
@@ -109,8 +110,9 @@ public final class LocalDatabase implements AdaptedDatabase {
             if (reserving != null
                     && !reserving.hasAnother(settings.verifyTimeout().toMillis())) {
                 LOG.warn(
-                        "resource {}: its data source gives only one connection, so none is reserved for decisions and"
-                                + " recovery. It needs at least two for transactions with other databases",
+                        "resource {}: its DataSource provides only one connection, so Nemcon cannot reserve one for"
+                                + " commit decisions and recovery. Allow at least two connections if transactions also"
+                                + " use other databases",
                         settings.name());
                 reserving.stopReserving();
                 shared.close();
@@ -130,11 +132,12 @@ public final class LocalDatabase implements AdaptedDatabase {
     /** Findings for the doctor. */
     public static List<Finding> findings(Connection connection, AdapterSettings settings) throws SQLException {
         if (!connection.getMetaData().supportsTransactions()) {
-            return List.of(Finding.problem("transactions", "this database has none", ""));
+            return List.of(Finding.problem("transactions", "this database does not support transactions", ""));
         }
         DecisionTable table = LocalDialect.of(connection).decisionTable(connection);
         return List.of(
-                Finding.ok("transactions", "its own commit decides, beside databases that prepare"),
+                Finding.ok("transactions", "this database takes part as the last resource: its local commit decides"
+                        + " the transaction after the other databases have prepared"),
                 DecisionCheck.of(table, connection, settings.userInWords()),
                 DecisionCheck.decidedBy(table, connection, true));
     }
@@ -205,7 +208,7 @@ public final class LocalDatabase implements AdaptedDatabase {
             try {
                 source.stopReserving();
             } catch (SQLException e) {
-                LOG.debug("resource {}: its reserved connection was broken already", settings.name(), e);
+                LOG.debug("resource {}: could not close its reserved connection", settings.name(), e);
             }
         }
         decisions.close();

@@ -36,8 +36,8 @@ public final class LocalWork implements WorkListener {
         if (definitionsCommit && DEFINITIONS.contains(firstWord)) {
             throw new SQLException(
                     firstWord.toUpperCase(Locale.ROOT)
-                            + " is refused inside a transaction: this database commits what was"
-                            + " done before it; run it outside of transactions",
+                            + " is refused inside a transaction: it would make this database commit implicitly; run it"
+                            + " outside a transaction",
                     "25001");
         }
     }
@@ -91,6 +91,6 @@ public final class LocalWork implements WorkListener {
         SQLException cause = rolledBackBy;
         return cause == null
                 ? null
-                : "the database rolled back all that was done before this error: " + cause.getMessage();
+                : "the database rolled back the branch's earlier work because of this error: " + cause.getMessage();
     }
 }

@@ -1,5 +1,6 @@
 package io.nemcon.xa.local;
 
+import io.nemcon.core.text.Durations;
 import io.nemcon.xa.decision.Door;
 import io.nemcon.xa.spi.Connecting;
 import java.io.PrintWriter;
@@ -85,7 +86,8 @@ final class ReservingDataSource implements DataSource, Door {
             if (fetchFailure != null) {
                 throw fetchFailure;
             } else if (leftNanos <= 0) {
-                throw new SQLTimeoutException("its data source gave no connection within " + withinMs + " ms", "08001");
+                throw new SQLTimeoutException("the underlying DataSource provided no connection within "
+                        + Durations.exact(withinMs), "08001");
             }
             if (handedOut) {
                 reserved = null; // its holder has given it up
@@ -121,7 +123,7 @@ final class ReservingDataSource implements DataSource, Door {
         } catch (SQLException e) {
             failure = e;
         } catch (RuntimeException e) {
-            failure = new SQLException("its data source failed: " + e, "08001", e);
+            failure = new SQLException("the underlying DataSource failed to provide a connection: " + e, "08001", e);
         } finally {
             synchronized (this) {
                 fetching = null;

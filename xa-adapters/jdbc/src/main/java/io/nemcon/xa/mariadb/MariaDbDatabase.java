@@ -52,7 +52,8 @@ final class MariaDbDatabase implements AdaptedDatabase {
     static MariaDbDatabase check(AdapterSettings settings) throws SQLException {
         MariaDbFacts asked = MariaDbFacts.of(settings);
         asked.require(settings);
-        WitnessTable table = Objects.requireNonNull(asked.table(), "without a place for it there was a problem");
+        WitnessTable table = Objects.requireNonNull(asked.table(), "the checks passed although there is no schema for"
+                + " the commit marker table");
         return new MariaDbDatabase(settings, table, asked.readsMayWrite(), asked.hindrance());
     }
 
@@ -151,7 +152,7 @@ final class MariaDbDatabase implements AdaptedDatabase {
     @Override
     public String limits() {
         return readsMayWrite
-                ? "views call stored functions, so a transaction that only reads is prepared like one that writes"
+                ? "Some views call stored functions, which could write, so read-only transactions are prepared too."
                 : "";
     }
 }

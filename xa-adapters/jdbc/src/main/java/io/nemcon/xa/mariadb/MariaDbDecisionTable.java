@@ -38,7 +38,8 @@ public class MariaDbDecisionTable extends DecisionTable {
         return ServerState.unknown(ServerState.RESTORE_UNNOTICED
                 + (forced
                         ? ""
-                        : " So may a crash, because commits are not forced to disk: set innodb_flush_log_at_trx_commit"
+                        : " A crash can have the same effect, because commits are not forced to disk: set"
+                                + " innodb_flush_log_at_trx_commit"
                                 + " and sync_binlog to 1."));
     }
 
@@ -59,7 +60,8 @@ public class MariaDbDecisionTable extends DecisionTable {
                 != null;
         if (waiting && text(connection, waitsForNobody) != null) {
             throw new SQLException(
-                    "its semi-synchronous replica is away, and has not confirmed what the server shows", "08007");
+                    "the server's semi-synchronous replica is disconnected and has not acknowledged the latest"
+                            + " commits, so a failover could still lose them", "08007");
         }
         return super.awaitDurability(connection);
     }
@@ -91,7 +93,7 @@ public class MariaDbDecisionTable extends DecisionTable {
     protected String hindranceToMake(Connection connection) throws SQLException {
         return isAllowed(connection, "CREATE TABLE " + name() + " (gtrid INT, gtrid INT)")
                 ? ""
-                : "this user may not create it";
+                : "this user lacks the privilege to create the decision table";
     }
 
     /**

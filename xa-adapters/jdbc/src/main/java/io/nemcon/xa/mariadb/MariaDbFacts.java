@@ -22,7 +22,8 @@ final class MariaDbFacts {
     private static final Logger LOG = LoggerFactory.getLogger(MariaDbDatabase.class);
 
     private static final String ENCRYPTED =
-            "append sslMode=trust to the URL, or better sslMode=verify-full with serverSslCert, the file of the certificate";
+            "append sslMode=trust to the URL, or preferably sslMode=verify-full with serverSslCert set to the server's"
+                    + " certificate file";
 
     private final AdapterSettings settings;
     private final List<Finding> findings = new ArrayList<>();
@@ -111,11 +112,12 @@ final class MariaDbFacts {
 
     private static String fixFor(SQLException e) {
         return switch (e.getErrorCode()) {
-            case MariaDbErrors.READ_ONLY -> "name the primary in the URL, or run SET GLOBAL read_only = OFF on it";
-            case MariaDbErrors.LOGIN_REFUSED -> "check user and password, and for which hosts the user was made";
+            case MariaDbErrors.READ_ONLY -> "point the URL at the primary, or run SET GLOBAL read_only = OFF on it";
+            case MariaDbErrors.LOGIN_REFUSED -> "check user and password, and from which hosts this user"
+                    + " may connect";
             case MariaDbErrors.DATABASE_REFUSED ->
-                "GRANT the user its rights on the database, or correct the name in the URL";
-            case MariaDbErrors.NO_SUCH_DATABASE -> "CREATE DATABASE, or correct the name in the URL";
+                "GRANT the user privileges on the database, or correct the name in the URL";
+            case MariaDbErrors.NO_SUCH_DATABASE -> "create the database, or correct the name in the URL";
             default -> String.valueOf(e.getMessage()).contains("RSA public key") ? ENCRYPTED : "";
         };
     }
@@ -134,7 +136,8 @@ final class MariaDbFacts {
                 && String.valueOf(server.text("SHOW CREATE USER CURRENT_USER()"))
                         .contains("'caching_sha2_password' AS ")) {
             findings.add(Finding.note(
-                    "login", "works only until the server is started again or forgets its logins", ENCRYPTED));
+                    "login", "this user authenticates with caching_sha2_password over an unencrypted connection, which"
+                            + " works only until the server restarts or clears its authentication cache", ENCRYPTED));
         }
     }
 
@@ -157,8 +160,9 @@ final class MariaDbFacts {
                 if (server.text("SELECT DATABASE()") == null) {
                     problem(
                             "database",
-                            "the URL names no database, and the undo log lies beside the tables that it watches",
-                            "append its name to the URL, as in jdbc:mariadb://host:3306/orders");
+                            "the URL names no database, but undo mode needs the one that contains your tables and"
+                                    + " their undo log",
+                            "append the database name to the URL, as in jdbc:mariadb://host:3306/orders");
                 }
                 return;
             }
@@ -166,8 +170,8 @@ final class MariaDbFacts {
             if (table == null) {
                 problem(
                         "database",
-                        "the URL names no database, and branches leave a witness in a table there",
-                        "append its name to the URL, as in jdbc:mariadb://host:3306/orders");
+                        "the URL names no database, but Nemcon needs one for its table of commit markers",
+                        "append the database name to the URL, as in jdbc:mariadb://host:3306/orders");
             } else if (findings.stream().allMatch(one -> one.verdict() != Finding.Verdict.PROBLEM)) {
                 WitnessTableCheck check = new WitnessTableCheck(server, table);
                 findings.add(check.finding());
@@ -191,7 +195,8 @@ final class MariaDbFacts {
         problem(
                 "one server",
                 JdbcPasswords.masked(settings.url())
-                        + " does not name one server, and a branch must be looked for on the server it was left on",
+                        + " does not name exactly one server; failover and load-balancing URLs are not supported,"
+                        + " because recovery must reach the server on which a branch was prepared",
                 "use jdbc:mariadb://host:port/database, with an address that always leads to the primary");
         return false;
     }

@@ -75,8 +75,8 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
             String readOnly = row.getString(2);
             if (!"0".equals(readOnly) && !"OFF".equals(readOnly)) {
                 throw new SQLException(
-                        "the server only reads (read_only is " + readOnly + "), so it is a replica or on its way to be"
-                                + " one",
+                        "the server is read-only (read_only is " + readOnly + "), so it is a replica or about to"
+                                + " become one",
                         "HY000",
                         MariaDbErrors.READ_ONLY);
             }

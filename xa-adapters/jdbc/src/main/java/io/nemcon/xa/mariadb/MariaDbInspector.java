@@ -115,14 +115,15 @@ final class MariaDbInspector implements Inspector {
         return BranchStatus.of(
                 server.ask(table, branch, witness),
                 "",
-                "it is not prepared any more, and has no row in " + table.name(),
-                branch + " is not prepared any more, and its row in " + table.name() + " may have been removed since");
+                "the branch is no longer prepared, and has no commit marker in " + table.name(),
+                branch + " is no longer prepared, and its commit marker in " + table.name() + " may already have been"
+                        + " purged");
     }
 
     /** The row of a branch that nobody decided to commit is never removed, so none means that it was rolled back. */
     private BranchStatus afterRollback(MariaDbInspection server) throws SQLException {
         return switch (server.ask(table, branch, Witness.NONE)) {
-            case COMMITTED -> BranchStatus.committed("its row is in " + table.name());
+            case COMMITTED -> BranchStatus.committed("the branch has a commit marker in " + table.name());
             case IN_PROGRESS -> BranchStatus.PENDING;
             case ROLLED_BACK, UNKNOWN -> BranchStatus.ROLLED_BACK;
         };
@@ -133,8 +134,8 @@ final class MariaDbInspector implements Inspector {
         String unanswered = "the commit on connection " + owner.connectionId() + " was not answered";
         if (!commit.witnessed()) {
             return BranchStatus.unknown(
-                    unanswered + ", and it left no witness; onePhaseWitness(true) makes it leave one, at"
-                            + " the price of a row in " + table.name());
+                    unanswered + ", and there is no commit marker to show its outcome; with onePhaseWitness(true),"
+                            + " one-phase commits write one, at the cost of an extra row in " + table.name());
         }
         Testimony row = server.ask(table, branch, Witness.NONE);
         if (row == Testimony.COMMITTED || row == Testimony.IN_PROGRESS) {
@@ -144,7 +145,8 @@ final class MariaDbInspector implements Inspector {
         boolean mayBeRemoved = sentAgoNanos >= TimeUnit.MILLISECONDS.toNanos(OldWitnesses.AGE_MIN_MS / 2)
                 || !server.wasThereAgo(table, TimeUnit.NANOSECONDS.toMicros(sentAgoNanos));
         return mayBeRemoved
-                ? BranchStatus.unknown(unanswered + ", and by now its row may have been removed")
-                : BranchStatus.rolledBack("the connection was lost, and the branch left no row in " + table.name());
+                ? BranchStatus.unknown(unanswered + ", and its commit marker may already have been purged")
+                : BranchStatus.rolledBack("the connection was lost, and the branch wrote no commit marker to "
+                        + table.name());
     }
 }

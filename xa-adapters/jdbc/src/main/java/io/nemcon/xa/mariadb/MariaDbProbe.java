@@ -1,6 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.text.Durations;
 import io.nemcon.xa.diagnosis.CommitMode;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -74,7 +75,7 @@ final class MariaDbProbe implements Examinee {
             while (!server.end(owner, departures)) {
                 if (!deadline.pause()) {
                     throw new SQLException("connection " + session + " did not end within "
-                            + settings.verifyTimeout().toMillis() + " ms");
+                            + Durations.exact(settings.verifyTimeout().toMillis()));
                 }
             }
         }

@@ -157,7 +157,7 @@ final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
     private String finish(Listed listed, boolean ownerAlive, boolean commit) throws ResourceUnreachableException {
         BranchId branch = listed.branch();
         if (branch == null) {
-            return listed.text() + " is not a branch of Nemcon, and is left alone";
+            return listed.text() + " was not created by Nemcon, so Nemcon does not commit or roll it back";
         }
         return ask(inspection -> finish(inspection, branch, ownerAlive, commit));
     }
@@ -174,11 +174,14 @@ final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
         }
         String doubt = row == null ? recovered.doubtAbout(inspection, branch) : "";
         if (!doubt.isEmpty()) {
-            return branch + " has no row in " + table.name() + " that tells whose it is: " + doubt;
+            return branch + " has no row in " + table.name() + " that tells whose branch it is, so it is left"
+                    + " prepared: "
+                    + doubt;
         }
         CommitKind kind = row == null ? CommitKind.ONE_PHASE : row.kind();
         if (!commit && kind != CommitKind.TWO_PHASES) {
-            return branch + " was sent as a one-phase commit, and is never rolled back";
+            return branch + " cannot be rolled back, because the application has already sent a one-phase commit for"
+                    + " it";
         }
         String busy = row == null ? "" : endOwner(inspection, branch, row.owner(), ownerAlive);
         if (!busy.isEmpty()) {
@@ -197,7 +200,8 @@ final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
     private String endOwner(MariaDbInspection inspection, BranchId branch, Owner owner, boolean ownerAlive)
             throws SQLException {
         if (ownerAlive && inspection.sees(owner) && livingOwners.keeps(branch)) {
-            return "its owner is alive, and still connected as " + owner.connectionId() + ": left to the owner for now";
+            return "the application that owns the branch is alive and still holds connection " + owner.connectionId()
+                    + ", so it gets more time to finish the branch itself";
         }
         return end(inspection, owner);
     }
@@ -207,7 +211,8 @@ final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
         try {
             while (!inspection.end(owner, departures)) {
                 if (!deadline.pause()) {
-                    return "its connection " + owner.connectionId() + " was told to end, and has not yet";
+                    return "connection " + owner.connectionId() + ", which holds the branch, was killed but has not"
+                            + " ended yet";
                 }
             }
         } catch (SQLException e) {

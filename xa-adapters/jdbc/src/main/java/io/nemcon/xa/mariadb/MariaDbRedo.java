@@ -174,8 +174,8 @@ final class MariaDbRedo implements RedoDialect {
                 }
                 if (!names.isEmpty()) {
                     throw new UnfitTableException("trigger " + String.join(" and trigger ", names)
-                            + " would do its work a second time: drop it, and make it again when all is back"
-                            + ", followed by nemcon undo install");
+                            + " would fire again during the replay and repeat its effects: drop it, recreate it after"
+                            + " the replay, and then run nemcon undo install");
                 }
             }
         }

@@ -140,7 +140,7 @@ final class MariaDbSession {
     }
 
     private static SQLException strange(String command) {
-        return new SQLException(command + " was answered in an unknown way", "08P01");
+        return new SQLException("the server sent an unexpected response to " + command, "08P01");
     }
 
     void commitOnePhase() throws SQLException {

@@ -161,7 +161,8 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     @Override
     public String limits() {
         return readsMayWrite
-                ? "views call stored functions, so a transaction that only reads votes like one that writes"
+                ? "Some views call stored functions, which could write, so read-only transactions go through the same"
+                        + " commit steps as those that write."
                 : "";
     }
 

@@ -67,7 +67,7 @@ final class MariaDbUndoLog implements UndoLog {
 
     MariaDbUndoLog(AdapterSettings settings) {
         this.resource = settings.name();
-        this.user = settings.user() == null ? "with its name" : settings.user();
+        this.user = settings.user() == null ? "USER" : settings.user();
         this.place = placeOf(settings);
         this.decisions = new MariaDbDecisionTable(databaseOf(settings));
     }
@@ -134,7 +134,8 @@ final class MariaDbUndoLog implements UndoLog {
             case "C", "O" -> State.COMMITTED;
             case "R" -> State.UNDONE;
             default ->
-                throw new SQLException("a branch has the state " + letter + ", which this release does not know");
+                throw new SQLException("a branch in the undo log has the state " + letter + ", which this release of"
+                        + " Nemcon does not know");
         };
     }
 
@@ -312,8 +313,9 @@ final class MariaDbUndoLog implements UndoLog {
             String unknown = row.getString(2);
             triggersCount = row.getMetaData().getColumnCount() > 2 && row.getBoolean(3);
             if (changed != null) {
-                return "not as they were when the undo log was installed: " + changed + "; " + reinstall(connection)
-                        + ", and nemcon undo verify says what is different";
+                return "these tables have been altered since the undo log was installed: " + changed + "; "
+                        + reinstall(connection)
+                        + "; nemcon undo verify lists the differences";
             }
             if (tables != null) {
                 checkedTables = tables; // NewTables refuses those that are new among them
@@ -362,7 +364,8 @@ final class MariaDbUndoLog implements UndoLog {
     private void noteNewTables(NewTables found) {
         if (!found.tables().isEmpty() && !found.tables().equals(newTables.tables())) {
             LOG.warn(
-                    "resource {}: transactions can't write to the new tables {} or their parents; {}",
+                    "resource {}: the tables {} were created after the undo log was installed, so transactions can't"
+                            + " write to them or to the tables that their foreign keys reference; {}",
                     resource,
                     found.tables(),
                     FIX);

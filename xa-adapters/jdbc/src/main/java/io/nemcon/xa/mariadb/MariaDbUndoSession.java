@@ -115,7 +115,7 @@ final class MariaDbUndoSession implements UndoSession {
     @Override
     public @Nullable String trouble() {
         SQLException by = work.rolledBackBy();
-        return by == null ? null : "the server has rolled the branch back already: " + MariaDbErrors.message(by);
+        return by == null ? null : "the server has already rolled back the branch: " + MariaDbErrors.message(by);
     }
 
     @Override
@@ -182,7 +182,7 @@ final class MariaDbUndoSession implements UndoSession {
 
     private SQLException failedRehearsal(SQLException error) {
         return new SQLException(
-                "its work could not be undone, as a rehearsal has shown: "
+                "the branch cannot commit in undo mode, because a trial undo of its changes failed: "
                         + RowProblems.read(connection, error).getMessage()
                         + "; put the body of the trigger that fails between IF @nemcon_undoing IS NULL THEN and END IF,"
                         + " and run nemcon undo install",

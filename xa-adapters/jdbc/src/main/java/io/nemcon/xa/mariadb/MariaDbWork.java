@@ -93,13 +93,13 @@ final class MariaDbWork implements WorkListener {
         if (commits) {
             throw new SQLException(
                     firstWord.toUpperCase(Locale.ROOT)
-                            + " is refused inside a transaction: MariaDB would commit before it;"
-                            + " run it outside of transactions",
+                            + " is refused inside a transaction: it would make the server commit implicitly; run it"
+                            + " outside a transaction",
                     "2D000");
         }
         if (firstWord.equals("xa")) {
             throw new SQLException(
-                    "XA is refused inside a transaction: its branches are ended with UserTransaction.commit()"
+                    "XA statements are refused inside a transaction: end the transaction with UserTransaction.commit()"
                             + " or UserTransaction.rollback()",
                     "2D000");
         }
@@ -127,8 +127,9 @@ final class MariaDbWork implements WorkListener {
 
     private SQLException newTableRefusal() {
         return new SQLException(
-                "this statement could write to a table that is new and not guarded (" + newTables.tables()
-                        + "), or to its parent, and could not be undone then; run nemcon undo install",
+                "this statement is refused because its changes could not be undone: it could write to a table that is"
+                        + " new and not guarded by the undo log (" + newTables.tables()
+                        + "), or to a table that its foreign keys reference; run nemcon undo install",
                 "42000");
     }
 

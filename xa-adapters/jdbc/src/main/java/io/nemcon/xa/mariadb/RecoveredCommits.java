@@ -54,25 +54,28 @@ final class RecoveredCommits {
      */
     String doubtAbout(MariaDbInspection server, BranchId branch) throws SQLException {
         if (Trials.isTrial(branch)) {
-            return "it belongs to an examination";
+            return "it is a test branch of Nemcon's own database checks";
         }
         if (!firstListed.contains(branch)) {
-            return "it was prepared since the server's start, so it is no one-phase commit that a crash left prepared";
+            return "it was prepared after the server started, so it can't be a one-phase commit that a server crash"
+                    + " interrupted";
         }
         if (!"1".equals(server.text("SELECT @@log_bin + 0"))) {
-            return "without a binary log it can't be a one-phase commit that a crash left prepared";
+            return "the server has no binary log, so the branch can't be a one-phase commit that a server crash"
+                    + " interrupted";
         }
         for (String schema : server.texts(WitnessTable.SCHEMAS)) {
             WitnessTable other = new WitnessTable(schema);
             try {
                 if (!server.uncommittedRows(other, List.of(branch)).isEmpty()) {
-                    return "its row is in " + other.name() + "; give this agent that witnessSchema";
+                    return "its row is in " + other.name() + "; set this agent's witnessSchema to that schema";
                 }
             } catch (SQLException e) {
                 if (!MariaDbErrors.isRefusal(e)) {
                     throw e;
                 }
-                return "its row may be in " + other.name() + ": " + MariaDbErrors.message(e);
+                return "its row may be in " + other.name() + ", which this user cannot read: "
+                        + MariaDbErrors.message(e);
             }
         }
         return "";

@@ -39,7 +39,7 @@ final class ServerChecks {
         if (!mySql && (!version.contains("MariaDB") || !parts.find() || number(parts) < UNDO_VERSION_MIN)) {
             problem(
                     "server version",
-                    version + " has not all that undo mode needs",
+                    "version " + version + " does not support undo mode",
                     "use MariaDB 10.6 or later, or MySQL 8.0.30 or later");
         } else {
             findings.add(Finding.ok("server version", product));
@@ -47,15 +47,16 @@ final class ServerChecks {
         if ("1 STATEMENT".equals(server.text("SELECT CONCAT(@@log_bin, ' ', @@binlog_format)"))) {
             problem(
                     "replication",
-                    "binlog_format is STATEMENT, so a replica would write an undo log of its own, and a wrong one",
+                    "binlog_format is STATEMENT, so a replica would run the undo triggers itself and write an"
+                            + " incorrect undo log",
                     "SET GLOBAL binlog_format = 'ROW'");
         }
         if ("1".equals(server.text(RowLogging.IS_MIXED))) {
             findings.add(Finding.note(
                     "replication",
-                    "binlog_format is MIXED, so a writer that waits for an undecided transaction keeps that from ending"
-                            + " until innodb_lock_wait_timeout is over; only this data source's own connections avoid"
-                            + " that, if its user has BINLOG ADMIN",
+                    "binlog_format is MIXED, so a writer that waits for a row of an undecided transaction also blocks"
+                            + " that transaction from finishing, until innodb_lock_wait_timeout expires; only the"
+                            + " connections of this data source avoid this, and only if its user has BINLOG ADMIN",
                     "SET GLOBAL binlog_format = 'ROW', and put it into the server's configuration"));
         }
         durability();
@@ -94,7 +95,7 @@ final class ServerChecks {
             product = comment + " " + version;
             unableToPrepare(
                     "server version",
-                    product + " is no MariaDB",
+                    product + " is not MariaDB",
                     "use MariaDB 10.5.2 or later; for MySQL begin the URL with jdbc:mysql:");
             return;
         }
@@ -105,8 +106,8 @@ final class ServerChecks {
                     product
                             + " is too old: it rolls a prepared branch back when its connection ends; 10.5.2 is the"
                             + " first that keeps it",
-                    "upgrade the server to 10.5.2 or later; as it is " + CommitMode.UNDO_REDO.label()
-                            + " mode is what would fit");
+                    "upgrade the server to 10.5.2 or later; a server that cannot keep prepared branches would need "
+                            + CommitMode.UNDO_REDO.label() + " mode");
         } else {
             findings.add(Finding.ok("server version", product));
         }
@@ -122,10 +123,9 @@ final class ServerChecks {
         if (server.text("SHOW GLOBAL VARIABLES WHERE Variable_name = 'wsrep_on' AND Value = 'ON'") != null) {
             unableToPrepare(
                     "Galera",
-                    "wsrep_on is ON, and a Galera cluster has no XA",
-                    "name a MariaDB server outside of the cluster in the URL, one where SELECT @@GLOBAL.wsrep_on is 0;"
-                            + " for a cluster "
-                            + CommitMode.UNDO_REDO.label() + " mode is what would fit");
+                    "wsrep_on is ON, and a Galera cluster does not support XA transactions",
+                    "point the URL at a MariaDB server outside the cluster, where SELECT @@GLOBAL.wsrep_on is 0;"
+                            + " a Galera cluster would need " + CommitMode.UNDO_REDO.label() + " mode");
         }
     }
 
@@ -139,9 +139,10 @@ final class ServerChecks {
         if (!Long.toString(told).equals(seen)) {
             problem(
                     "direct connection",
-                    "a proxy sits between this process and the server (connection " + seen + " calls itself " + told
+                    "a proxy sits between this process and the server (the server reports connection id " + seen
+                            + ", but the driver was given " + told
                             + "), so Nemcon could not distinguish a lost connection from a slow one",
-                    "name the server itself in the URL, in place of MaxScale, ProxySQL or whatever answers there");
+                    "point the URL directly at the server, not at a proxy such as MaxScale or ProxySQL");
         }
     }
 
@@ -150,7 +151,7 @@ final class ServerChecks {
         if (mode != null && mode.contains("ORACLE")) {
             problem(
                     "sql_mode",
-                    "sql_mode has ORACLE, in which there is no BEGIN NOT ATOMIC",
+                    "sql_mode includes ORACLE, which disables the BEGIN NOT ATOMIC statements that Nemcon needs",
                     "SET GLOBAL sql_mode = 'STRICT_TRANS_TABLES'");
         }
     }
@@ -164,9 +165,9 @@ final class ServerChecks {
         if (isBinaryLogInInnoDb()) {
             findings.add(Finding.note(
                     "replication",
-                    "binlog_storage_engine is set, and such a binary log does not replicate XA PREPARE: a replica that"
-                            + " takes over lacks every branch that voted YES and is not committed yet",
-                    "where a replica is to take over, start the server without binlog_storage_engine"));
+                    "binlog_storage_engine is set, and such a binary log does not replicate XA PREPARE: after a"
+                            + " failover the replica lacks every branch that was prepared but not yet committed",
+                    "if you rely on failover to a replica, start the server without binlog_storage_engine"));
         }
     }
 
@@ -176,14 +177,15 @@ final class ServerChecks {
         if (!"1".equals(flush) && !"3".equals(flush)) {
             findings.add(Finding.note(
                     "durability",
-                    "innodb_flush_log_at_trx_commit is not 1; a crash may lose what the server has committed or voted YES"
-                            + " on, and leave a transaction half done",
+                    "innodb_flush_log_at_trx_commit is not 1; a crash may lose what the server has committed or"
+                            + " prepared, and leave a transaction committed in only some of its databases",
                     "SET GLOBAL innodb_flush_log_at_trx_commit = 1"));
         }
         if ("1".equals(server.text("SELECT @@log_bin AND @@sync_binlog <> 1")) && !isBinaryLogInInnoDb()) {
             findings.add(Finding.note(
                     "durability",
-                    "sync_binlog is not 1; a power failure may lose commits and votes from the binary log, so that the"
+                    "sync_binlog is not 1; a power failure may lose commits and prepared branches from the binary log,"
+                            + " so that the"
                             + " server rolls acknowledged commits back, or replicas lack them",
                     "SET GLOBAL sync_binlog = 1"));
         }

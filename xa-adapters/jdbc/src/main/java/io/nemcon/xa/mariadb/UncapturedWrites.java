@@ -72,13 +72,13 @@ final class UncapturedWrites {
     void requireNone() throws SQLException {
         if (otherDatabase != null) {
             throw refusal("a statement may have written to the database " + otherDatabase + ", which the undo log of "
-                    + own + " could not undo; use a data source of its own for that database, or read from it in a"
+                    + own + " could not undo; use a separate data source for that database, or read from it in a"
                     + " subquery instead of a join");
         }
         for (String name : unchecked) {
             if (isUnguarded(name)) {
-                throw refusal("a statement may have written to " + name + ", which is new and not guarded, so that"
-                        + " could not be undone; run nemcon undo install");
+                throw refusal("a statement may have written to " + name + ", which is new and not guarded by the undo"
+                        + " log, so the write could not be undone; run nemcon undo install");
             }
         }
     }

@@ -30,7 +30,7 @@ final class WitnessTableCheck {
             if (!engine.equalsIgnoreCase("InnoDB")) {
                 return Finding.problem(
                         CHECK,
-                        table.name() + " has the engine " + engine + ", which takes no part in a transaction",
+                        table.name() + " uses the storage engine " + engine + ", which is not transactional",
                         "ALTER TABLE " + table.name() + " ENGINE=InnoDB");
             }
             tryOut();
@@ -40,7 +40,7 @@ final class WitnessTableCheck {
                 throw e;
             }
             return Finding.problem(
-                    CHECK, table.name() + " cannot be made or written: " + MariaDbErrors.message(e), fix());
+                    CHECK, table.name() + " cannot be created or written: " + MariaDbErrors.message(e), fix());
         }
     }
 
@@ -50,8 +50,8 @@ final class WitnessTableCheck {
         if (server.text(schema) == null) {
             return Finding.problem(
                     CHECK,
-                    "schema " + table.schema() + " is not there, or " + grantee(server) + " has no rights in it",
-                    "CREATE DATABASE, or correct " + WitnessTable.SCHEMA_PROPERTY + "; then " + fix());
+                    "schema " + table.schema() + " does not exist, or " + grantee(server) + " has no privileges on it",
+                    "create it with CREATE DATABASE, or correct " + WitnessTable.SCHEMA_PROPERTY + "; then " + fix());
         }
         server.execute(table.tryToWrite());
         try {
@@ -62,13 +62,13 @@ final class WitnessTableCheck {
             }
             Finding unmade = Finding.note(
                     CHECK,
-                    table.name() + " is not there, and this user may not make it (" + MariaDbErrors.message(e)
-                            + "): enough for a standalone agent, and no transaction can be prepared",
+                    table.name() + " does not exist, and this user may not create it (" + MariaDbErrors.message(e)
+                            + "): a standalone agent can work without it, but applications cannot prepare transactions",
                     table.create());
             hindrance = unmade.sentence();
             return unmade;
         }
-        return Finding.ok(CHECK, table.name() + " is made by the first transaction that needs it");
+        return Finding.ok(CHECK, table.name() + " will be created by the first transaction that needs it");
     }
 
     /** Why no branch can be prepared at present; empty if one can. */
@@ -78,8 +78,8 @@ final class WitnessTableCheck {
 
     private String fix() throws SQLException {
         return table.create() + "; GRANT SELECT, INSERT, UPDATE, DELETE ON " + table.name() + " TO " + grantee(server)
-                + " (where it has other columns, DROP TABLE " + table.name()
-                + " first, once no transaction is unfinished)";
+                + " (if the table exists with different columns, run DROP TABLE " + table.name()
+                + " first, after all transactions have finished)";
     }
 
     /** The user of a connection, in the form that GRANT needs. */

@@ -35,20 +35,21 @@ final class WitnessTableMaker {
                 MariaDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
             server.execute(table.create(server.nowMicros()));
             LOG.info(
-                    "resource {}: made {}, in which its branches leave their witnesses", settings.name(), table.name());
+                    "resource {}: created the table {} for commit markers, which show recovery whether a branch"
+                            + " committed", settings.name(), table.name());
         } catch (SQLException e) {
-            throw missing("could not be made: " + MariaDbErrors.message(e), e);
+            throw missing("could not be created: " + MariaDbErrors.message(e), e);
         }
     }
 
     /** The error to throw if the table is missing again. */
     SQLException missingAgain() {
-        return missing("was removed as soon as it was made", null);
+        return missing("was dropped again right after Nemcon had created it", null);
     }
 
     private SQLException missing(String why, @Nullable SQLException cause) {
         return new SQLException(
-                table.name() + ", where a branch leaves its witness, is not there and " + why + "; run "
+                "the commit marker table " + table.name() + " does not exist and " + why + "; run "
                         + table.create(),
                 NO_SUCH_TABLE_STATE,
                 MariaDbErrors.NO_SUCH_TABLE,

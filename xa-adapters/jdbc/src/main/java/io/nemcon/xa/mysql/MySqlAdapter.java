@@ -78,14 +78,16 @@ public final class MySqlAdapter implements DatabaseAdapter, RedoDialect.Provider
         if (!MySqlUrls.namesOneServer(settings.url())) {
             return Optional.of(Finding.problem(
                     "one server",
-                    "the URL does not name one server, and a branch must be looked for on the server it was left on",
+                    "the URL does not name exactly one server; failover and load-balancing URLs are not supported,"
+                            + " because recovery must reach the server on which a branch was prepared",
                     "use jdbc:mysql://host:port/database, with an address that always leads to the primary"));
         }
         if (usesConnectorJ(settings) && !isOnClassPath(XA_DATA_SOURCE)) {
             return Optional.of(Finding.problem(
                     "driver",
                     "MySQL Connector/J is not on the class path",
-                    "add com.mysql:mysql-connector-j; the command nemcon takes its jar from NEMCON_CLASSPATH"));
+                    "add com.mysql:mysql-connector-j; for the nemcon command, put the driver's jar on"
+                            + " NEMCON_CLASSPATH"));
         }
         return Optional.empty();
     }

@@ -22,19 +22,20 @@ final class MySqlChecks implements VendorDialect {
                     "DATABASE() IS NOT NULL",
                     Finding.problem(
                             "database",
-                            "the URL names no database, and branches leave a commit marker in a table there",
-                            "append its name to the URL, as in jdbc:mysql://host:3306/orders")),
+                            "the URL names no database, but Nemcon needs one for its table of commit markers",
+                            "append the database name to the URL, as in jdbc:mysql://host:3306/orders")),
             new Check(
                     "NOT @@read_only",
                     Finding.problem(
                             "primary",
                             "read_only is ON, so the server is a replica or about to become one",
-                            "name the primary in the URL")),
+                            "point the URL at the primary")),
             new Check(
                     "@@xa_detach_on_prepare",
                     Finding.problem(
                             "xa_detach_on_prepare",
-                            "xa_detach_on_prepare is OFF, so nobody could finish the branch of an application that hangs",
+                            "xa_detach_on_prepare is OFF, so recovery could not finish a prepared branch while a hung"
+                                    + " application keeps its connection open",
                             "SET PERSIST xa_detach_on_prepare = ON")),
             new Check(
                     "@@default_storage_engine = 'InnoDB'",
@@ -54,7 +55,7 @@ final class MySqlChecks implements VendorDialect {
                     Finding.note(
                             "durability",
                             "innodb_flush_log_at_trx_commit is not 1; a crash may lose what the server has committed or"
-                                    + " prepared, and leave a transaction half done",
+                                    + " prepared, and leave a transaction committed in only some of its databases",
                             "SET PERSIST innodb_flush_log_at_trx_commit = 1")),
             new Check(
                     "NOT @@log_bin OR @@sync_binlog = 1",
@@ -81,8 +82,8 @@ final class MySqlChecks implements VendorDialect {
         if (!ServerKind.isMySql(version)) {
             return List.of(Finding.problem(
                     "server version",
-                    version + " is not MySQL 8.0.30 or later, the first release whose XA transactions survive a crash"
-                            + " together with the binary log",
+                    version + " is not MySQL 8.0.30 or later, the first release that keeps XA transactions consistent"
+                            + " with the binary log after a crash",
                     "upgrade the server, or use local mode; for MariaDB begin the URL with jdbc:mariadb:"));
         }
         List<Finding> findings = new ArrayList<>();
@@ -114,7 +115,8 @@ final class MySqlChecks implements VendorDialect {
 
     @Override
     public String privileges(String user) {
-        return "GRANT XA_RECOVER_ADMIN ON *.* TO " + user + ". Without that privilege it can take part in local mode:"
+        return "GRANT XA_RECOVER_ADMIN ON *.* TO " + user + ". Without that privilege the database can take part in"
+                + " local mode:"
                 + " mode(Mode.LOCAL) on the builder, or nemcon.datasource.NAME.mode=local in Spring Boot";
     }
 }

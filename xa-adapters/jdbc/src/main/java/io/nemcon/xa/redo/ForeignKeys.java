@@ -89,7 +89,7 @@ final class ForeignKeys {
 
     private RowRule noChildIsLeft(Key key, List<Integer> referred) {
         return new RowRule(
-                "foreign key " + key.name() + ": rows of " + key.child() + " refer to it",
+                "foreign key " + key.name() + ": rows of " + key.child() + " still refer to this row",
                 lonely(key) + conditions(referred, key.from()),
                 referred,
                 referred,

@@ -57,7 +57,8 @@ final class ImageReader implements RedoFolder.Source<SQLException> {
             while (rows.next()) {
                 BranchId id = BranchId.fromBytes(Gtrid.FORMAT_ID, rows.getBytes(2), rows.getBytes(3));
                 if (id == null) {
-                    throw new SQLException("branch " + rows.getString(1) + " has an id that is none of ours");
+                    throw new SQLException("branch " + rows.getString(1) + " in the table of captured branches has an"
+                            + " id that is not a Nemcon branch id");
                 }
                 String application = rows.getString(5);
                 branches.add(new Committed(

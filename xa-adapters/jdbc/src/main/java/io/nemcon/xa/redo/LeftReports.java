@@ -68,7 +68,7 @@ public final class LeftReports {
                         statement.executeQuery("select 1 from " + dialect.own("redo") + " where shipping_until = 0")) {
             return row.next();
         } catch (SQLException unknown) {
-            LOG.debug("whether a redo log was ever kept is not known", unknown);
+            LOG.debug("could not determine whether this database has ever had a redo log", unknown);
             return false;
         }
     }
@@ -79,7 +79,7 @@ public final class LeftReports {
                         "select 1 from " + dialect.own("redo") + " where shipping_until > " + dialect.nowMs())) {
             return row.next();
         } catch (SQLException unknown) {
-            LOG.debug("whether a redo log is kept is not known", unknown);
+            LOG.debug("could not determine whether an agent is writing a redo log for this database", unknown);
             return false;
         }
     }
@@ -99,7 +99,7 @@ public final class LeftReports {
                         dialect.copied(dialect.bytes(branch.gtrid().toBytes()), dialect.bytes(branch.bqual())))) {
             return !row.next();
         } catch (SQLException noRight) {
-            LOG.debug("whether {} was copied is not known", branch, noRight);
+            LOG.debug("could not determine whether the changes of {} were copied to the redo log", branch, noRight);
             return true; // until the announcement ends: some seconds, if the agent died
         }
     }

@@ -93,8 +93,8 @@ public final class Redo implements AutoCloseable {
         }
         if (known.setUpBehindPooler(connection) != null) {
             throw new SQLException(
-                    "a redo log is not compared or applied through a pooler, because that needs settings of a"
-                            + " session; name the server itself in the URL",
+                    "a redo log cannot be compared or applied through a connection pooler, because that needs session"
+                            + " settings; point the URL directly at the server",
                     "0A000");
         }
         this.dialect = known.forServer(connection);

@@ -40,7 +40,7 @@ public record RedoSettings(
         if (folder.isEmpty()) {
             if (!(keep + keepInDatabase + sizeMax).isEmpty()) {
                 throw new IllegalArgumentException(
-                        "redo.folder is not set, so no redo log is kept; the other keys need it");
+                        "redo.keep, redo.keepInDatabase and redo.sizeMax require redo.folder, which is not set");
             }
             return null;
         }
@@ -85,6 +85,6 @@ public record RedoSettings(
                 return count << shift;
             }
         }
-        throw new IllegalArgumentException("redo.sizeMax=" + text + ": write a size as 500MB, 100GB or 2TB");
+        throw new IllegalArgumentException("redo.sizeMax=" + text + ": write a size such as 500MB, 100GB or 2TB");
     }
 }

@@ -127,10 +127,10 @@ final class RowWriter implements AutoCloseable {
     private Difference inexact(TargetTable table, ChangedRow row, List<@Nullable String> image) throws SQLException {
         List<@Nullable String> now = read(table, image);
         String message = row.isDelete()
-                ? "the row is still there after it was deleted"
+                ? "the row still exists after the replay deleted it"
                 : now == null
-                        ? "the row is missing after it was written"
-                        : "a trigger, a rule or a column's type has changed the row";
+                        ? "the row is missing after the replay wrote it"
+                        : "a trigger, a rule or a column's type has altered the row that the replay wrote";
         return new Difference(
                 row.table().toString(),
                 key(table, row.table(), image),
@@ -148,7 +148,8 @@ final class RowWriter implements AutoCloseable {
         for (RowRule rule : known) {
             if (rule.isAbout(row)) {
                 if (checks.size() >= CHECKS_MAX) {
-                    throw new SQLException("limit of " + CHECKS_MAX + " foreign keys to check in one branch reached");
+                    throw new SQLException("the branch cannot be replayed, because it needs more than the limit of "
+                            + CHECKS_MAX + " foreign key checks");
                 }
                 List<@Nullable String> of = rule.after() ? row.after() : row.before();
                 List<@Nullable Object> parameters = new ArrayList<>();
@@ -298,18 +299,20 @@ final class RowWriter implements AutoCloseable {
         List<@Nullable String> now = read(table, wanted);
         String key = key(table, row.table(), wanted);
         if (now == null) {
-            return new Difference(row.table().toString(), key, "the row is gone", List.of());
+            return new Difference(row.table().toString(), key, "the row no longer exists", List.of());
         }
         if (row.isInsert()) {
             boolean same = now.equals(row.after());
             return new Difference(
                     row.table().toString(),
                     key,
-                    same ? "the row is there already, just as the transaction made it" : "another row has its key",
+                    same ? "the row already exists, exactly as the transaction inserted it" : "a different row with"
+                            + " this key already exists",
                     List.of());
         }
         String message =
-                now.equals(row.after()) ? "the row is already as the transaction left it" : "the row has moved on";
+                now.equals(row.after()) ? "the row already has the values that the transaction wrote" : "the row has"
+                        + " been changed since";
         return new Difference(row.table().toString(), key, message, differing(row, row.before(), now));
     }
 

@@ -88,7 +88,8 @@ final class Shipper implements Shipping {
         } catch (SQLException e) {
             disconnect();
             throw new ResourceUnreachableException(
-                    "resource " + settings.name() + " did not give its committed changes: " + e.getMessage(), e);
+                    "could not read the committed changes of resource " + settings.name() + " for its redo log: "
+                            + e.getMessage(), e);
         } catch (IOException e) {
             throw new ResourceUnreachableException(
                     "changes of resource " + settings.name() + " can't be copied to " + redo.folder()
@@ -205,7 +206,7 @@ final class Shipper implements Shipping {
             try {
                 open.close();
             } catch (SQLException e) {
-                LOG.debug("resource {}: the connection for its redo log was broken already", settings.name(), e);
+                LOG.debug("resource {}: could not close the connection for its redo log", settings.name(), e);
             }
         }
     }
@@ -220,7 +221,7 @@ final class Shipper implements Shipping {
             }
         } catch (IOException | SQLException e) {
             LOG.warn(
-                    "resource {}: its redo log was not closed cleanly, and is repaired at the next start",
+                    "resource {}: its redo log was not closed cleanly, and will be repaired at the next start",
                     settings.name(),
                     e);
         }

@@ -67,12 +67,12 @@ public record TargetTable(String name, List<Column> columns) {
         for (String column : table.columns()) {
             Column known = found.get(column);
             if (known == null) {
-                throw new UnfitTableException("it no longer has a column " + column);
+                throw new UnfitTableException("the table no longer has the column " + column);
             }
             columns.add(known);
         }
         if (columns.stream().noneMatch(Column::key)) {
-            throw new UnfitTableException("it has no primary key, so its rows can't be identified");
+            throw new UnfitTableException("the table has no primary key, so its rows can't be identified");
         }
         return new TargetTable(name, columns);
     }

@@ -281,7 +281,8 @@ final class AsyncPhaseTwo {
         try {
             one.ended.accept(end);
         } catch (RuntimeException | Error broken) { // the outer edge: the thread may be at work for another transaction
-            LOG.error("resource {}: the end of {} was not taken; its agent sees to it", resource, one.branch, broken);
+            LOG.error("resource {}: processing the commit result of branch {} failed; the recovery agent will finish"
+                    + " the branch", resource, one.branch, broken);
         }
     }
 
@@ -346,7 +347,7 @@ final class AsyncPhaseTwo {
     /** Commits these in one statement. Returns false if some are left; they wait for the next attempt. */
     private boolean commit(List<Late> batch) {
         List<Late> open = new ArrayList<>();
-        String trouble = "still busy";
+        String trouble = "the undo log does not show the branch as committed yet";
         try {
             List<Settled> ends = ask(batch);
             for (int i = 0; i < batch.size(); i++) {

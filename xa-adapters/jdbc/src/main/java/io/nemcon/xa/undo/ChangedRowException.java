@@ -21,7 +21,7 @@ public final class ChangedRowException extends SQLException {
      * @param difference as text: {@code balance is 70, the branch had left 90 and found 100}; or that the row is gone
      */
     public ChangedRowException(String table, String key, String difference) {
-        this(table, key, " was changed past its guard: ", difference);
+        this(table, key, " was changed by a write that bypassed the undo triggers: ", difference);
     }
 
     private ChangedRowException(String table, String key, String what, String cause) {

@@ -27,7 +27,7 @@ final class CheckedUndo {
     State undo(Connection connection, BranchId branch) throws SQLException {
         String damage = log.damage(connection);
         if (!damage.isEmpty() && log.stateOf(connection, branch) != State.ABSENT) {
-            throw new SQLException("it can't be undone while the undo log is damaged: " + damage, DAMAGED);
+            throw new SQLException("the branch can't be undone while the undo log is damaged: " + damage, DAMAGED);
         }
         State state = log.undo(connection, branch);
         if (state == State.UNDONE || state == State.COMMITTED) {

@@ -120,7 +120,7 @@ public final class Undo {
     }
 
     private static SQLException noUndoMode(String url) {
-        return new SQLException("there is no undo mode for databases like " + JdbcPasswords.masked(url), "0A000");
+        return new SQLException("undo mode is not supported for the database at " + JdbcPasswords.masked(url), "0A000");
     }
 
     /** Names the roles that applications connect as. They are granted the rights that capture needs. */
@@ -147,7 +147,8 @@ public final class Undo {
      */
     public List<String> install(String... tables) throws SQLException {
         if (tables.length == 0) {
-            throw new IllegalArgumentException("no table is named; installAll() captures all of them");
+            throw new IllegalArgumentException("install() needs at least one table name; use installAll() for all"
+                    + " tables");
         }
         return with((schema, connection) -> run(connection, schema.install(connection, choice(List.of(tables)))));
     }

@@ -66,9 +66,10 @@ public final class UndoExaminee implements Examinee {
     private List<Finding> installation() {
         try {
             String damage = ask(log::damage);
-            return damage.isEmpty() ? List.of(Finding.ok(UNDO_LOG, "as it was installed")) : closer(damage);
+            return damage.isEmpty() ? List.of(Finding.ok(UNDO_LOG, "unchanged since it was"
+                    + " installed")) : closer(damage);
         } catch (SQLException e) {
-            return List.of(Finding.problem(UNDO_LOG, "can't be looked at: " + log.words(e), ""));
+            return List.of(Finding.problem(UNDO_LOG, "could not be checked: " + log.words(e), ""));
         }
     }
 
@@ -80,7 +81,7 @@ public final class UndoExaminee implements Examinee {
                 return findings;
             }
         } catch (SQLException noRight) {
-            LOG.debug("resource {}: its undo log can't be looked into", settings.name(), noRight);
+            LOG.debug("resource {}: could not verify its undo log in detail", settings.name(), noRight);
         }
         return List.of(Finding.problem(UNDO_LOG, UndoCommandLine.addressed(damage, settings.url()), ""));
     }

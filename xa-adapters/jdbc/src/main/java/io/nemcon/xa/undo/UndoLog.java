@@ -91,7 +91,7 @@ public interface UndoLog {
      */
     default List<String> undoAllBut(Connection connection, BranchId branch) throws SQLException {
         throw new SQLFeatureNotSupportedException(
-                "rows of " + branch + " can't be left alone in this database", "0A000");
+                "this database does not support skipping rows while undoing branch " + branch, "0A000");
     }
 
     /**

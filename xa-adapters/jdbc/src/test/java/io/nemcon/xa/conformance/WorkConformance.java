@@ -184,7 +184,7 @@ public abstract class WorkConformance extends Conformance {
         if (!can(Trait.ISOLATION_OF_DATA_SOURCE)) {
             assertThatThrownBy(orders::getConnection)
                     .isInstanceOf(SQLException.class)
-                    .hasMessageContaining("set the isolation on its XADataSource");
+                    .hasMessageContaining("set the isolation level on the driver's XADataSource");
             transactions.rollback();
             return;
         }

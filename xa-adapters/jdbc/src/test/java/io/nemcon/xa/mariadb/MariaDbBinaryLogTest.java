@@ -143,7 +143,7 @@ class MariaDbBinaryLogTest extends TestBank {
 
         try (RecoverableResource agent = agent(url)) {
             Listed listed = agent.prepared().get(0);
-            assertThat(agent.rollback(listed)).contains("never rolled back");
+            assertThat(agent.rollback(listed)).contains("cannot be rolled back");
             assertThat(agent.commit(listed)).isEmpty();
         }
 
@@ -208,7 +208,7 @@ class MariaDbBinaryLogTest extends TestBank {
 
         try (RecoverableResource agent = agent(url)) {
             Listed listed = agent.prepared().get(0);
-            assertThat(agent.rollback(listed)).contains("never rolled back");
+            assertThat(agent.rollback(listed)).contains("cannot be rolled back");
             assertThat(agent.commit(listed)).isEmpty();
         }
 
@@ -295,7 +295,7 @@ class MariaDbBinaryLogTest extends TestBank {
                 statement.execute(sql);
             }
 
-            assertThat(agent.commit(agent.prepared().get(0))).contains("prepared since the server's start");
+            assertThat(agent.commit(agent.prepared().get(0))).contains("prepared after the server started");
 
             statement.execute("XA ROLLBACK " + xid);
         }

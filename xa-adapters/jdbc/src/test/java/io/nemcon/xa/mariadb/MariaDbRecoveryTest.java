@@ -56,8 +56,8 @@ class MariaDbRecoveryTest extends MariaDbTest {
         assertThat(listed).hasSize(4).allSatisfy(one -> assertThat(one.preparedAgoMs())
                 .isNotNegative());
         assertThat(listed).filteredOn(one -> one.branch() == null).allSatisfy(one -> {
-            assertThat(registrar.resource("orders").commit(one)).contains("left alone");
-            assertThat(registrar.resource("orders").rollback(one)).contains("left alone");
+            assertThat(registrar.resource("orders").commit(one)).contains("Nemcon does not commit or roll it back");
+            assertThat(registrar.resource("orders").rollback(one)).contains("Nemcon does not commit or roll it back");
         });
         assertThat(prepared()).hasSize(4);
     }
@@ -135,8 +135,9 @@ class MariaDbRecoveryTest extends MariaDbTest {
         RecoverableResource resource = registrar.resource("orders");
         Listed listed = resource.prepared().get(0);
 
-        assertThat(resource.commit(listed, true)).contains("left to the owner", connectionOf(branch));
-        assertThat(resource.rollback(listed, true)).contains("left to the owner");
+        assertThat(resource.commit(listed, true)).contains("more time to finish the branch"
+                + " itself", connectionOf(branch));
+        assertThat(resource.rollback(listed, true)).contains("more time to finish the branch itself");
 
         kill(connectionOf(branch));
         assertThat(resource.commit(listed, true)).isEmpty();

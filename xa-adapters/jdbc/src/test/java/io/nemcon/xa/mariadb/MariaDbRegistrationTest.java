@@ -39,7 +39,7 @@ class MariaDbRegistrationTest extends MariaDbTest {
                 "jdbc:mariadb:replication://one,two/orders",
             })
     void aUrlThatMayLeadToSeveralServersIsRefused(String several) {
-        assertRefused(several, "does not name one server");
+        assertRefused(several, "does not name exactly one server");
     }
 
     @Test
@@ -84,7 +84,7 @@ class MariaDbRegistrationTest extends MariaDbTest {
         String before = ask("select @@global.sql_mode");
         TestMariaDb.execute(url, "set global sql_mode = 'ORACLE'");
         try {
-            assertRefused(url, "sql_mode has ORACLE", "SET GLOBAL sql_mode");
+            assertRefused(url, "sql_mode includes ORACLE", "SET GLOBAL sql_mode");
         } finally {
             TestMariaDb.execute(url, "set global sql_mode = '" + before + "'");
         }
@@ -118,14 +118,14 @@ class MariaDbRegistrationTest extends MariaDbTest {
     void aWitnessTableOfAnotherEngineIsRefused() throws SQLException {
         TestMariaDb.execute(url, new WitnessTable("bank").create().replace("ENGINE=InnoDB", "ENGINE=Aria"));
 
-        assertRefused(url, "has the engine Aria", "ALTER TABLE `bank`.nemcon_witness ENGINE=InnoDB");
+        assertRefused(url, "uses the storage engine Aria", "ALTER TABLE `bank`.nemcon_witness ENGINE=InnoDB");
     }
 
     @Test
     void aWitnessTableWithOtherColumnsIsRefused() throws SQLException {
         TestMariaDb.execute(url, "create table nemcon_witness (id int primary key)");
 
-        assertRefused(url, "cannot be made or written", "DROP TABLE `bank`.nemcon_witness", "CREATE TABLE");
+        assertRefused(url, "cannot be created or written", "DROP TABLE `bank`.nemcon_witness", "CREATE TABLE");
     }
 
     @Test

@@ -83,7 +83,7 @@ class MariaDbUndoMigrationTest extends MariaDbUndoBank {
             transactions.begin();
             assertThatThrownBy(() -> execute(orders, sql))
                     .as(sql)
-                    .hasMessageContainingAll("new and not guarded (Later)", "nemcon undo install");
+                    .hasMessageContainingAll("new and not guarded by the undo log (Later)", "nemcon undo install");
             transactions.rollback();
         }
         assertThat(ask("select concat((select count(*) from item), ' ', (select group_concat(id) from Later))"))

@@ -49,7 +49,7 @@ class MariaDbUndoSchemaTest extends MariaDbUndoBank {
         assertThat(refusals("plain")).singleElement().asString().contains("no primary key");
         assertThat(refusals("old")).singleElement().asString().contains("ENGINE=InnoDB");
         assertThat(refusals("kept")).singleElement().asString().contains("system-versioned");
-        assertThat(refusals("hashed")).singleElement().asString().contains("longer than an index takes");
+        assertThat(refusals("hashed")).singleElement().asString().contains("too long for an ordinary index");
         assertThat(refusals("stamped", "follower")).singleElement().asString().contains("without ON UPDATE");
         try (Connection connection = connect()) {
             assertThat(schema.install(connection, new Choice(List.of("parent", "child"), Capture.REDO, List.of()))
@@ -59,7 +59,8 @@ class MariaDbUndoSchemaTest extends MariaDbUndoBank {
         execute(
                 "drop table child",
                 "create table child (id int primary key, p int, foreign key (p) references parent (id))");
-        assertThat(refusals("parent")).singleElement().asString().startsWith("table child: is tied to");
+        assertThat(refusals("parent")).singleElement().asString().startsWith("table child: is not among the selected"
+                + " tables, but is linked to");
         assertThat(refusals("nowhere")).singleElement().asString().contains("not in this database");
     }
 
@@ -106,29 +107,30 @@ class MariaDbUndoSchemaTest extends MariaDbUndoBank {
         assertThat(damage()).isEmpty();
 
         execute("alter table item add column b varchar(10) unique");
-        assertThat(damage()).isEqualTo("table item: its column b is new, and is not written down; nemcon undo install");
+        assertThat(damage()).isEqualTo("table item: its column b is new, and changes to it are not captured; nemcon"
+                + " undo install");
         install();
         assertThat(damage()).isEmpty();
 
         execute("alter table item modify a bigint");
-        assertThat(damage()).matches(".*its column a is bigint.* now, and was int.*");
+        assertThat(damage()).matches(".*its column a has changed from int.* to bigint.*");
         execute("alter table item drop column a");
-        assertThat(damage()).contains("its column a is gone");
+        assertThat(damage()).contains("its column a no longer exists");
         install();
         assertThat(damage()).isEmpty();
 
         execute("drop trigger nemcon_bu_item");
-        assertThat(damage()).contains("its trigger nemcon_bu_item is gone");
+        assertThat(damage()).contains("its trigger nemcon_bu_item is missing");
         execute("create trigger nemcon_bu_item before update on item for each row set @a = 1");
-        assertThat(damage()).contains("its trigger nemcon_bu_item is not what the table needs now");
+        assertThat(damage()).contains("its trigger nemcon_bu_item is outdated or was modified");
         install();
         execute("create trigger own before update on item for each row set new.b = 'x'");
-        assertThat(damage()).contains("nemcon_bu_item is not what the table needs now");
+        assertThat(damage()).contains("nemcon_bu_item is outdated or was modified");
         install();
         assertThat(damage()).isEmpty();
 
         execute("set foreign_key_checks = 0", "drop table item");
-        assertThat(damage()).contains("is gone");
+        assertThat(damage()).contains("no longer exists");
     }
 
     @Test
@@ -148,7 +150,8 @@ class MariaDbUndoSchemaTest extends MariaDbUndoBank {
 
         execute("create table later (id int primary key)");
         try (Connection connection = connect()) {
-            assertThat(schema.verify(connection).get(0).sentence()).contains("table later: is new");
+            assertThat(schema.verify(connection).get(0).sentence()).contains("table later: was created after the undo"
+                    + " log was installed");
         }
         install("later");
         assertThat(damage()).isEmpty();
@@ -222,7 +225,7 @@ class MariaDbUndoSchemaTest extends MariaDbUndoBank {
                     .extracting(Difference::sentence)
                     .singleElement()
                     .asString()
-                    .contains("balance may be called amount now; take this change back by ALTER TABLE");
+                    .contains("balance may have been renamed to amount", "; revert the change with ALTER TABLE");
         }
         execute("alter table account rename column amount to balance");
 

@@ -55,7 +55,7 @@ class MariaDbWithClientTest extends MariaDbTest {
             proxy.strike("XA COMMIT", Fault.DELAY);
             CompletableFuture<Void> commit = CompletableFuture.runAsync(() -> transfer(transaction, orders, stock));
             proxy.awaitStruck();
-            await().atMost(Duration.ofSeconds(90)).until(() -> heardOf(heard, "left to the owner for now"));
+            await().atMost(Duration.ofSeconds(90)).until(() -> heardOf(heard, "more time to finish the branch itself"));
 
             proxy.deliverHeld();
 

@@ -154,7 +154,7 @@ class MariaDbWitnessTableTest extends MariaDbTest {
                         .property(WitnessTable.SCHEMA_PROPERTY, "nowhere")
                         .build())
                 .isInstanceOf(SQLException.class)
-                .hasMessageContainingAll("schema nowhere is not there", "CREATE DATABASE");
+                .hasMessageContainingAll("schema nowhere does not exist", "CREATE DATABASE");
     }
 
     @Test
@@ -170,10 +170,10 @@ class MariaDbWitnessTableTest extends MariaDbTest {
         }
         assertThatThrownBy(() -> builder("orders").url(tellers).build())
                 .isInstanceOf(SQLException.class)
-                .hasMessageContainingAll("may not make it", "CREATE TABLE IF NOT EXISTS `bank`.nemcon_witness");
+                .hasMessageContainingAll("may not create it", "CREATE TABLE IF NOT EXISTS `bank`.nemcon_witness");
         NemconDataSource orders = open(builder("orders").url(tellers).examine(false));
         transactions.begin();
-        assertThatThrownBy(orders::getConnection).hasMessageContaining("may not make it");
+        assertThatThrownBy(orders::getConnection).hasMessageContaining("may not create it");
         transactions.suspend();
 
         TestMariaDb.makeWitnessTable(DATABASE);

@@ -39,7 +39,7 @@ class MySqlUndoSchemaTest extends MariaDbUndoSchemaTest {
 
         assertThat(refusals("plain")).singleElement().asString().contains("no primary key");
         assertThat(refusals("old")).singleElement().asString().contains("ENGINE=InnoDB");
-        assertThat(refusals("parent", "child")).singleElement().asString().contains("over an expression");
+        assertThat(refusals("parent", "child")).singleElement().asString().contains("defined on an expression");
     }
 
     @Test

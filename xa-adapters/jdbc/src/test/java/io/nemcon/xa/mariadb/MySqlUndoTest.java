@@ -125,7 +125,7 @@ class MySqlUndoTest extends MariaDbUndoTest {
         assertThat(findings(login))
                 .singleElement()
                 .asString()
-                .contains("works only until the server is started again", "append sslMode=trust");
+                .contains("works only until the server restarts", "append sslMode=trust");
     }
 
     /** Blocks outside of routines are MariaDB's own. */

@@ -108,27 +108,28 @@ class ServerChecksTest {
     void whatOnlySpeaksItsProtocolIsRefused(String version, String comment) throws SQLException {
         server.says("VERSION()", version);
         server.says("@@version_comment", comment);
-        assertThat(problem()).contains(version, "is no MariaDB", "use MariaDB 10.5.2 or later");
+        assertThat(problem()).contains(version, "is not MariaDB", "use MariaDB 10.5.2 or later");
     }
 
     @Test
     void aNodeOfAGaleraClusterIsRefused() throws SQLException {
         server.says("wsrep_on", "wsrep_on");
         assertThat(problem())
-                .contains("wsrep_on is ON", "outside of the cluster", "@@GLOBAL.wsrep_on", "undo/redo mode");
+                .contains("wsrep_on is ON", "outside the cluster", "@@GLOBAL.wsrep_on", "undo/redo mode");
     }
 
     @Test
     void aProxyThatPassesTheQuestionOnIsFoundOutByTheIdOfTheConnection() throws SQLException {
         server.says("CONNECTION_ID()", "4711"); // as behind MaxScale
-        assertThat(problem()).contains("connection 4711 calls itself 17", "name the server itself in the URL");
+        assertThat(problem()).contains("connection id 4711, but the driver was given 17", "point the URL directly at"
+                + " the server");
     }
 
     @Test
     void aProxyThatAnswersThePlainQuestionByItselfIsFoundOutToo() throws SQLException {
         server.says("CONNECTION_ID()", "4711");
         server.says("SELECT CONNECTION_ID()", "17"); // as ProxySQL does, to hide that it shares out its connections
-        assertThat(problem()).contains("connection 4711 calls itself 17", "ProxySQL");
+        assertThat(problem()).contains("connection id 4711, but the driver was given 17", "ProxySQL");
     }
 
     @Test

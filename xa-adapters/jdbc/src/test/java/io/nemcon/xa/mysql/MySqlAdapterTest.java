@@ -49,7 +49,7 @@ class MySqlAdapterTest {
     void refusesAUrlThatCouldLeadToSeveralServers(String url) {
         assertThatThrownBy(() -> builder(url).build())
                 .isInstanceOf(SQLException.class)
-                .hasMessageContainingAll("resource orders", "does not name one server");
+                .hasMessageContainingAll("resource orders", "does not name exactly one server");
     }
 
     private static BranchId branch(Random random) {

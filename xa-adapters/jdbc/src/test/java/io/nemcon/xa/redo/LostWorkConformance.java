@@ -284,7 +284,8 @@ abstract class LostWorkConformance extends TestBank {
         assertThat(results).hasSize(1);
         assertThat(results.get(0).differences().toString())
                 .containsIgnoringCase(
-                        "account id=2: the row has moved on: balance is '77', the transaction found '100' and left '110'");
+                        "account id=2: the row has been changed since: balance is '77', the transaction found '100'"
+                                + " and left '110'");
         assertThat(contents().get("account").toString()).contains("100", "77");
     }
 

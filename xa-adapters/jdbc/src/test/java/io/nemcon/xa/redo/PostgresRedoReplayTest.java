@@ -161,7 +161,8 @@ class PostgresRedoReplayTest {
 
         assertThat(results).extracting(Redo.Result::isBack).containsExactly(false, true);
         assertThat(results.get(0).differences().toString())
-                .contains("public.account id=1: a trigger, a rule or a column's type has changed the row")
+                .contains("public.account id=1: a trigger, a rule or a column's type has altered the row that the"
+                        + " replay wrote")
                 .contains("balance is '89.00', the transaction found '100.00' and left '90.00'");
         assertThat(balances()).isEqualTo("ann100.00 bob60.00");
     }
@@ -196,7 +197,8 @@ class PostgresRedoReplayTest {
 
         assertThat(results).extracting(Redo.Result::isBack).containsExactly(false, true, false);
         assertThat(results.get(0).differences().toString())
-                .isEqualTo("[public.account id=2: the row has moved on: balance is '50.00', the transaction found"
+                .isEqualTo("[public.account id=2: the row has been changed since: balance is '50.00', the transaction"
+                        + " found"
                         + " '40.00' and left '50.00']");
         assertThat(balances()).isEqualTo("ann80.00 bob50.00");
     }
@@ -237,7 +239,7 @@ class PostgresRedoReplayTest {
         assertThat(results.get(0).differences().toString())
                 .contains("public.Transfer id=12: foreign key")
                 .contains("is missing");
-        assertThat(results.get(1).differences().toString()).contains("refer to it");
+        assertThat(results.get(1).differences().toString()).contains("still refer to this row");
         assertThat(balances()).isEqualTo("ann100.00 bob50.00");
     }
 
@@ -254,10 +256,11 @@ class PostgresRedoReplayTest {
                 .extracting(result -> result.differences().toString())
                 .satisfiesExactly(
                         one -> assertThat(one)
-                                .contains("the database refuses it")
+                                .contains("the database rejected the replayed change")
                                 .contains("account_owner_key"),
-                        one -> assertThat(one).contains("the row is there already, just as the transaction made it"),
-                        one -> assertThat(one).contains("public.account id=9: the row is gone"),
+                        one -> assertThat(one).contains("the row already exists, exactly as the transaction inserted"
+                                + " it"),
+                        one -> assertThat(one).contains("public.account id=9: the row no longer exists"),
                         one -> assertThat(one).contains("public.dropped: the table no longer exists"));
     }
 

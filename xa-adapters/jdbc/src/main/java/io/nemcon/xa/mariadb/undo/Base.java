@@ -11,7 +11,7 @@ final class Base {
 
     /** The modes in which nothing that a table can hold is refused or changed on its way into an image and back. */
     static final Step MODE = new Step(
-            "procedures and triggers keep the mode they were made in",
+            "procedures and triggers keep the sql_mode that they were created with",
             "SET SESSION sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES'");
 
     static final List<String> CALLED = List.of(
@@ -32,10 +32,11 @@ final class Base {
         return List.of(
                 dialect.numbers(),
                 new Step(
-                        "branches: V voted, U being undone, C committed, O committed in one phase, R undone",
+                        "one row for each branch; its state is V committed locally but undecided, U being undone, C"
+                                + " committed, O committed in one phase, R undone",
                         SqlTemplate.of("tables.sql", "branches").text()),
                 new Step(
-                        "tables that are watched",
+                        "the tables whose changes are captured",
                         SqlTemplate.of("tables.sql", "guardedTables").text()),
                 new Step("", """
                         CREATE TABLE IF NOT EXISTS nemcon_redo (
@@ -47,7 +48,7 @@ final class Base {
                 new Step("", "INSERT IGNORE INTO nemcon_redo (one) VALUES (1)"));
     }
 
-    static final Step VIEW = new Step("what the application may see of the branches", """
+    static final Step VIEW = new Step("the columns of nemcon_branch that applications may read", """
             CREATE OR REPLACE SQL SECURITY DEFINER VIEW nemcon_branches AS
               SELECT gtrid, bqual, state, place, application, since, shipped FROM nemcon_branch""");
 }

@@ -38,7 +38,8 @@ final class BranchProcedures {
     static List<Step> steps(Dialect dialect, List<WatchedTable> tables) {
         return List.of(
                 new Step(
-                        "a connection begins to serve branches: its work is captured, in transactions that begin by themselves",
+                        "makes a connection take part in distributed transactions: captures its changes, and turns"
+                                + " auto-commit off",
                         """
                         CREATE OR REPLACE PROCEDURE nemcon_join () MODIFIES SQL DATA SQL SECURITY DEFINER
                         BEGIN
@@ -48,7 +49,7 @@ final class BranchProcedures {
                           SAVEPOINT nemcon;
                         END""".formatted(dialect.draw(), dialect.next())),
                 new Step(
-                        "it goes on by itself: nothing of what it does is captured, and each statement is committed",
+                        "returns a connection to ordinary use: stops capturing its changes, and turns auto-commit on",
                         """
                         CREATE OR REPLACE PROCEDURE nemcon_leave () SQL SECURITY DEFINER
                         BEGIN
@@ -56,7 +57,9 @@ final class BranchProcedures {
                           SET autocommit = 1;
                         END"""),
                 new Step(
-                        "a branch's vote, with which its work is committed; how: 0 it has voted, 1 it is decided too, 2 it has voted, and no statement of it can have been undone",
+                        "phase one: records a branch and commits its work locally; the parameter 'how' is 0 for an"
+                                + " undecided branch, 1 for a one-phase commit, and 2 for an undecided branch none of"
+                                + " whose statements can have been rolled back",
                         SqlTemplate.of("branches.sql", "vote")
                                 .with("undoneBefore", UNDONE_BEFORE)
                                 .with("notCaptured", NOT_CAPTURED)
@@ -69,7 +72,8 @@ final class BranchProcedures {
                                 .with("rehearsal", Rehearsal.inVote(tables))
                                 .text()),
                 new Step(
-                        "a branch that won't vote; what a statement has committed of it by the way is taken back",
+                        "rolls back a branch before phase one, and undoes any of its work that a statement committed"
+                                + " implicitly",
                         SqlTemplate.of("branches.sql", "rollback")
                                 .with("announceVote", EndNotifications.voted(dialect, "me"))
                                 .with("ownNumber", dialect.mine())
@@ -77,7 +81,8 @@ final class BranchProcedures {
                                 .with("nextNumber", dialect.next())
                                 .text()),
                 new Step(
-                        "phase two, of many branches: gtrid and bqual of each, one after the other",
+                        "phase two: marks branches as committed; the argument is the gtrid and bqual of each,"
+                                + " concatenated",
                         SqlTemplate.of("branches.sql", "commit")
                                 .with("commitVoted", dialect.commitVoted(EndNotifications.entry("tx", "C")))
                                 .with(
@@ -85,7 +90,7 @@ final class BranchProcedures {
                                         SqlPieces.indented(4, EndNotifications.commitAndTell(dialect, "@nemcon_ended")))
                                 .text()),
                 new Step(
-                        "branches whose transactions are over and forgotten everywhere",
+                        "deletes the rows of branches once their transactions have finished in every database",
                         SqlTemplate.of("branches.sql", "forget").text()));
     }
 }

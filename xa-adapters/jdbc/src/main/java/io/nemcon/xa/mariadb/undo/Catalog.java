@@ -224,7 +224,7 @@ final class Catalog {
     private static String rulesOf(Map<List<String>, String> rules, String table, String key) throws SQLException {
         String found = rules.get(List.of(table, key));
         if (found == null) {
-            throw new SQLException("the actions of the foreign key " + key + " of " + table
+            throw new SQLException("the ON DELETE and ON UPDATE actions of the foreign key " + key + " of " + table
                     + " can't be read: run this as the table's owner, while nobody changes the schema");
         }
         return found;

@@ -68,11 +68,11 @@ final class ChangedImages {
                 ? null
                 : new Difference(
                         table.name(),
-                        "was changed while branches were not decided yet, and "
-                                + gone.first().substring(4) + " may be called "
-                                + added.first().substring(4) + " now",
-                        "take this change back by ALTER TABLE, wait until nemcon undo list shows no undecided branch, and make it"
-                                + " again");
+                        "was altered while transactions are still undecided, and the column "
+                                + gone.first().substring(4) + " may have been renamed to "
+                                + added.first().substring(4) + ", so their changes could not be undone",
+                        "revert the change with ALTER TABLE, wait until nemcon undo list shows no undecided branch,"
+                                + " and then repeat the change");
     }
 
     List<Step> steps() throws SQLException {
@@ -103,7 +103,7 @@ final class ChangedImages {
         }
         List<Step> steps = new ArrayList<>();
         steps.add(Base.MODE);
-        steps.add(alter("images of " + table.name() + " get the columns that it has now", changes));
+        steps.add(alter("adapts the saved row images of " + table.name() + " to the table's current columns", changes));
         if (!bare.isEmpty()) {
             steps.add(alter("", bare));
             steps.add(new Step(

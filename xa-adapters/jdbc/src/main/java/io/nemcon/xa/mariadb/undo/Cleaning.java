@@ -46,7 +46,7 @@ final class Cleaning {
         String old = dialect.of("old", "tx");
         String late = dialect.of("late", "tx");
         return new Step(
-                "what is over is cleaned up, some branches at a time",
+                "deletes the log entries of finished branches, in batches",
                 SqlTemplate.of("cleaning.sql", "clean")
                         .with(
                                 "cleanKeys",
@@ -106,7 +106,7 @@ final class Cleaning {
     static Step backlog(List<WatchedTable> tables) {
         List<String> kept =
                 tables.stream().flatMap(table -> kept(table).stream()).toList();
-        return new Step("how much waits here", """
+        return new Step("reports the backlog of the log", """
                 CREATE OR REPLACE PROCEDURE nemcon_backlog () READS SQL DATA SQL SECURITY DEFINER
                   SELECT COUNT(*), IFNULL(UNIX_TIMESTAMP(SYSDATE(3)) * 1000 - MIN(since), 0), %1$s
                     FROM nemcon_branch WHERE state IN ('V', 'U')""".formatted(

@@ -32,7 +32,7 @@ final class Differences {
     /** @param triggers as they would be made now */
     List<Difference> find(Supplier<List<Step>> triggers) throws SQLException {
         if (table.columns().isEmpty()) {
-            note("is gone", "nemcon undo uninstall, and install it again");
+            note("no longer exists", "run nemcon undo uninstall, and then install the undo log again");
             return found;
         }
         boolean same = columns();
@@ -47,14 +47,14 @@ final class Differences {
             if (parts.matches()) {
                 String there = bodies.get(parts.group(1));
                 if (there == null) {
-                    note("its trigger " + parts.group(1) + " is gone", FIX);
+                    note("its trigger " + parts.group(1) + " is missing", FIX);
                 } else if (same && !there.strip().equals(parts.group(2).strip())) {
-                    note("its trigger " + parts.group(1) + " is not what the table needs now", FIX);
+                    note("its trigger " + parts.group(1) + " is outdated or was modified", FIX);
                 }
             }
         });
         if (found.isEmpty()) {
-            note("has other keys or triggers than it had", FIX);
+            note("its keys or triggers have changed since the undo log was installed", FIX);
         }
         return found;
     }
@@ -71,15 +71,15 @@ final class Differences {
             String image = images.remove(column.newName());
             String now = column.type() + " " + (column.collation() == null ? "" : column.collation());
             if (image == null) {
-                note("its column " + column.name() + " is new, and is not written down", FIX);
+                note("its column " + column.name() + " is new, and changes to it are not captured", FIX);
             } else if (!image.equals(now) && !image.startsWith("medium")) {
-                note("its column " + column.name() + " is " + now.strip() + " now, and was " + image.strip(), FIX);
+                note("its column " + column.name() + " has changed from " + image.strip() + " to " + now.strip(), FIX);
             }
         }
         images.keySet().stream()
                 .filter(name -> name.startsWith("`new_"))
                 .sorted()
-                .forEach(name -> note("its column " + name.substring(5, name.length() - 1) + " is gone", FIX));
+                .forEach(name -> note("its column " + name.substring(5, name.length() - 1) + " no longer exists", FIX));
         return found.isEmpty();
     }
 

@@ -34,7 +34,8 @@ final class EndNotifications {
         List<Step> steps = new ArrayList<>();
         steps.add(dialect.told());
         steps.add(new Step(
-                "for writers that wait: branches that ended, C committed and U being undone; and below zero each that has voted",
+                "notifies waiting writers of branches that were committed (C) or are being undone (U); rows with"
+                        + " negative numbers list the branches that have passed phase one",
                 """
                         CREATE TABLE IF NOT EXISTS nemcon_news (
                           number BIGINT NOT NULL AUTO_INCREMENT PRIMARY KEY,

@@ -45,7 +45,7 @@ final class GuardCheck {
      */
     static Step procedure(Dialect dialect, String isolation) {
         return new Step(
-                "waits until the branch @nemcon_guard is committed, or fails",
+                "waits until the branch @nemcon_guard is committed, and raises an error if it is not",
                 "CREATE OR REPLACE PROCEDURE nemcon_await (IN what TEXT CHARACTER SET utf8mb4) MODIFIES SQL DATA SQL SECURITY DEFINER\nBEGIN\n"
                         + SqlPieces.indented(2, body(dialect, isolation)) + "\nEND");
     }

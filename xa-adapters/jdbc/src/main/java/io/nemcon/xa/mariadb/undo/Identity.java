@@ -26,7 +26,8 @@ public final class Identity {
                 ? List.of()
                 : List.of(
                         new Step(
-                                "which undo log this is, and its first number: they show when the database was set back",
+                                "the id of this undo log and its first branch number, which reveal a restore of the"
+                                        + " database to an earlier state",
                                 "ALTER TABLE nemcon_redo ADD COLUMN IF NOT EXISTS log_id VARCHAR(120) CHARACTER SET utf8mb4 NULL,"
                                         + " ADD COLUMN IF NOT EXISTS first_number BIGINT NULL"),
                         new Step(
@@ -36,7 +37,7 @@ public final class Identity {
                                         + ") WHERE log_id IS NULL"),
                         new Step("", "SET @nemcon_first = (SELECT first_number FROM nemcon_redo)"),
                         new Step(
-                                "does nothing once numbers are beyond that",
+                                "advances the sequence to that first number, unless it is already higher",
                                 "EXECUTE IMMEDIATE CONCAT('DO SETVAL(nemcon_number, ', @nemcon_first, ')')"));
     }
 }

@@ -26,11 +26,11 @@ final class KeptWork {
         steps.add(Base.VIEW);
         steps.add(Undoing.images(tables));
         steps.add(
-                new Step("a branch begins", """
+                new Step("starts capturing a branch's changes", """
                 CREATE OR REPLACE PROCEDURE nemcon_keep_begin () MODIFIES SQL DATA SQL SECURITY DEFINER
                   SET @nemcon_keeps = %s, @nemcon_kept = NULL""".formatted(dialect.redoNumbers().unique())));
         steps.add(new Step(
-                "whose these images are",
+                "records which branch the captured changes belong to",
                 SqlTemplate.of("branches.sql", "keepForRedo")
                         .with("drawPlace", dialect.redoNumbers().drawPlace())
                         .with("place", dialect.redoNumbers().place())

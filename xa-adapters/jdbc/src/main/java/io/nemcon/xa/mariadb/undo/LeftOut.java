@@ -56,7 +56,7 @@ final class LeftOut {
 
     private static Step trigger(String table, String event, String name, String timing) {
         return new Step(
-                "branches don't write to " + table,
+                "rejects writes of distributed transactions to " + table + ", which the undo log does not cover",
                 "CREATE OR REPLACE TRIGGER " + SqlPieces.name(name) + " " + timing + " " + event + " ON "
                         + SqlPieces.name(table)
                         + " FOR EACH ROW\n  IF @nemcon_capture IS NOT NULL THEN\n    SIGNAL SQLSTATE '42000' SET"
@@ -72,7 +72,7 @@ final class LeftOut {
     }
 
     /** Known to be left out: others are new, and nobody was asked about them yet. */
-    static final Step TABLE = new Step("tables that are not watched", """
+    static final Step TABLE = new Step("the tables that were left out of the undo log", """
             CREATE TABLE IF NOT EXISTS nemcon_left_out (name VARCHAR(64) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL PRIMARY KEY) ENGINE=InnoDB""");
 
     /** Names, in one text, of tables that were left out and have got a foreign key to a guarded table since. */

@@ -31,7 +31,7 @@ final class Manifest {
     /** The name has the character set of the catalog. With another one the server reads the names of all tables. */
     static Step function(Dialect dialect) {
         return new Step(
-                "columns, keys and triggers of a table, as a hash",
+                "returns a hash of a table's columns, keys and triggers",
                 SqlTemplate.of("checks.sql", "manifest")
                         .with(
                                 "hashColumns",
@@ -66,7 +66,8 @@ final class Manifest {
      */
     static Step damage(List<WatchedTable> tables, String release) {
         return new Step(
-                "why no branch can be undone for sure, and why none may begin besides; nothing if all is as it was installed",
+                "lists the tables that were altered or created after the installation, which make an undo unsafe;"
+                        + " returns no names if there are none",
                 SqlTemplate.of("checks.sql", "damage")
                         .with("release", release)
                         .with("tiedTables", LeftOut.TIED)

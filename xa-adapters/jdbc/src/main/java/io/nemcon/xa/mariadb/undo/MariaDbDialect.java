@@ -9,7 +9,7 @@ final class MariaDbDialect implements Dialect {
     @Override
     public Step numbers() {
         return new Step(
-                "numbers of branches; a session can only tell the one that it drew last itself",
+                "generates branch numbers; a session can read only the last number that it generated itself",
                 "CREATE SEQUENCE IF NOT EXISTS nemcon_number INCREMENT BY 0 CACHE 1000 ENGINE=InnoDB");
     }
 
@@ -36,14 +36,15 @@ final class MariaDbDialect implements Dialect {
     @Override
     public Step told() {
         return new Step(
-                "the newest row of nemcon_news that is committed",
+                "tracks the number of the newest committed row of nemcon_news",
                 "CREATE SEQUENCE IF NOT EXISTS nemcon_told INCREMENT BY 0 CACHE 1000 ENGINE=InnoDB");
     }
 
     @Override
     public List<Step> startTelling() {
         return List.of(new Step(
-                "nobody looks for a row behind the last one, also where a dump was restored",
+                "adds a starting row, so that waiting writers never search past the end of nemcon_news, even after a"
+                        + " dump was restored",
                 "INSERT IGNORE INTO nemcon_news (number, behind) SELECT next_not_cached_value, 0 FROM nemcon_told"));
     }
 
@@ -140,7 +141,7 @@ final class MariaDbDialect implements Dialect {
     @Override
     public List<Step> mark(WatchedTable table) {
         return List.of(new Step(
-                "which branch wrote a row last; SELECT * does not show it",
+                "records which branch last wrote each row; SELECT * does not show this column",
                 "ALTER TABLE " + table.quoted() + " ADD COLUMN IF NOT EXISTS " + Names.MARK
                         + " BIGINT INVISIBLE DEFAULT NULL"));
     }

@@ -36,7 +36,7 @@ public final class MariaDbUndoSchema implements UndoSchema {
                     kept
                             ? "this database has an undo log, which already captures changes and can't be combined with --capture redo"
                             : "this database captures changes for a redo log only, which can't be combined with undo mode",
-                    kept ? "use it in undo mode" : "nemcon undo uninstall first, or give --capture redo"));
+                    kept ? "use it in undo mode" : "run nemcon undo uninstall first, or pass --capture redo"));
         }
         Map<String, Integer> numbers = new LinkedHashMap<>(before);
         numbers.keySet().retainAll(there);
@@ -91,7 +91,8 @@ public final class MariaDbUndoSchema implements UndoSchema {
         steps.addAll(0, outdated);
         notes.addAll(Notes.of(catalog, tables));
         if (!before.isEmpty() && choice.roles().isEmpty() && catalog.dialect().losesGrants()) {
-            notes.add("MySQL has dropped the rights on the procedures that were replaced: if an application's user does"
+            notes.add("MySQL has revoked the privileges on the procedures that were replaced: if an application's user"
+                    + " does"
                     + " not own the tables, run nemcon undo install again with --grant-to and that user");
         }
         if (!kept) {
@@ -227,8 +228,8 @@ public final class MariaDbUndoSchema implements UndoSchema {
                     List.of(),
                     List.of(new Difference(
                             "",
-                            undecided + " branches are not decided yet",
-                            "wait until their agent has finished them")),
+                            undecided + " branches are not decided yet, and may still need the undo log",
+                            "wait until they have been committed or undone, and try again")),
                     List.of());
         }
         return new Script(Uninstallation.steps(catalog), List.of(), List.of());
@@ -266,7 +267,8 @@ public final class MariaDbUndoSchema implements UndoSchema {
         if (!kept) {
             catalog.query(LeftOut.UNKNOWN, row -> row.getString(1))
                     .forEach(name -> differences.add(new Difference(
-                            name, "is new, and what a branch writes there could not be undone", Differences.FIX)));
+                            name, "was created after the undo log was installed, so writes to it could not be"
+                                    + " undone", Differences.FIX)));
         }
         for (WatchedTable table : tables) {
             if (changed.contains(table.name())) {

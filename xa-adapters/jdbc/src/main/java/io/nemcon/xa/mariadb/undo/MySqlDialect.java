@@ -41,7 +41,7 @@ final class MySqlDialect implements Dialect {
     @Override
     public Step numbers() {
         return new Step(
-                "the number that each connection drew last, for a branch",
+                "holds the last branch number that each connection generated",
                 SqlTemplate.of("tables.sql", "mySqlNumbers").text());
     }
 
@@ -68,7 +68,7 @@ final class MySqlDialect implements Dialect {
     @Override
     public Step told() {
         return new Step(
-                "its next number says which row of nemcon_news is the newest that is committed",
+                "this table's AUTO_INCREMENT counter tracks the newest committed row of nemcon_news",
                 "CREATE TABLE IF NOT EXISTS nemcon_told (number BIGINT NOT NULL AUTO_INCREMENT PRIMARY KEY) ENGINE=InnoDB");
     }
 
@@ -77,7 +77,8 @@ final class MySqlDialect implements Dialect {
         return List.of(
                 new Step("", LOOK),
                 new Step(
-                        "nobody looks for a row behind the last one, also where a dump was restored",
+                        "adds a starting row, so that waiting writers never search past the end of nemcon_news, even"
+                                + " after a dump was restored",
                         "INSERT IGNORE INTO nemcon_news (number, behind) VALUES (" + nextTold() + ", 0)"));
     }
 
@@ -226,7 +227,7 @@ final class MySqlDialect implements Dialect {
         return marked.contains(table.name())
                 ? List.of()
                 : List.of(new Step(
-                        "which branch wrote a row last; SELECT * does not show it",
+                        "records which branch last wrote each row; SELECT * does not show this column",
                         "ALTER TABLE " + table.quoted() + " ADD COLUMN " + Names.MARK
                                 + " BIGINT DEFAULT NULL INVISIBLE"));
     }

@@ -19,7 +19,8 @@ public final class NewTables {
      * Both are null if a name has unusual characters or a definition can't be searched.
      */
     static final Step PROCEDURE = new Step(
-            "names by which a statement could write to a new table",
+            "lists the names (tables, views, routines) through which a statement could write to a table that was"
+                    + " created after the installation",
             SqlTemplate.of("checks.sql", "reaching")
                     .with("newTables", LeftOut.UNKNOWN)
                     .with("beforeName", NewTables.BEFORE_NAME)

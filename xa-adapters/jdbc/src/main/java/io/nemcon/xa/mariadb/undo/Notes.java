@@ -27,7 +27,8 @@ final class Notes {
         List<String> notes = new ArrayList<>();
         routines.forEach((name, definition) -> WriteTargets.otherThan(database, definition)
                 .ifPresent(other -> notes.add("the routine " + name + " writes to the database " + other
-                        + ", where nothing can be undone: do not call it in a transaction over several databases")));
+                        + ", which this undo log does not cover: do not call it in a transaction over several"
+                        + " databases")));
         return notes;
     }
 
@@ -36,15 +37,18 @@ final class Notes {
         String version = String.valueOf(catalog.text("SELECT VERSION()"));
         if (REFUSING_INSERT_SELECT.matcher(version).matches()) {
             notes.add("MariaDB " + version
-                    + " has a fault with triggers of any kind: INSERT INTO table (columns) SELECT fails"
-                    + " with \"Column cannot be null\" once a table has one that runs before a change; use a later"
-                    + " release, or leave the list of columns out");
+                    + " has a bug that affects all triggers, not only Nemcon's: INSERT INTO table (columns) SELECT"
+                    + " fails"
+                    + " with \"Column cannot be null\" if the table has a BEFORE trigger; use a later release, or omit"
+                    + " the column list");
         }
-        notes.add("TRUNCATE and ALTER TABLE fire no trigger: the application's user needs neither ALTER nor DROP on "
+        notes.add("TRUNCATE and ALTER TABLE fire no triggers, so they bypass the undo log: do not grant the"
+                + " application's user ALTER or DROP on "
                 + (tables.size() == 1 ? "this table" : "these tables"));
         notes.add(
-                "the undo log's tables are in the same database: grant the application's user rights on its own tables,"
-                        + " not on the whole database, or it can change them");
+                "the undo log's tables are in the same database: grant the application's user privileges on the"
+                        + " application's tables only, not on the whole database, so that it cannot modify the undo"
+                        + " log");
         return notes;
     }
 }

@@ -22,19 +22,19 @@ final class Refusals {
             if (!table.engine().equalsIgnoreCase("InnoDB")) {
                 refusals.add(new Difference(
                         table.name(),
-                        "has the engine " + table.engine() + ", which takes no part in a transaction",
+                        "uses the storage engine " + table.engine() + ", which is not transactional",
                         "ALTER TABLE " + table.quoted() + " ENGINE=InnoDB"));
             }
             if (guarded && table.versioned()) {
                 refusals.add(new Difference(
                         table.name(),
-                        "is system-versioned, and its history would keep what was undone",
+                        "is system-versioned, and its history would keep changes that were undone",
                         "leave it out, or ALTER TABLE " + table.quoted() + " DROP SYSTEM VERSIONING"));
             }
             if (!table.hasRowKey()) {
                 refusals.add(new Difference(
                         table.name(),
-                        "has no primary key, and a row has to be found again",
+                        "has no primary key, which is needed to identify changed rows",
                         "ALTER TABLE " + table.quoted() + " ADD PRIMARY KEY (...)"));
             }
             for (UniqueKey key : table.keys()) {
@@ -42,8 +42,9 @@ final class Refusals {
                     refusals.add(new Difference(
                             table.name(),
                             "its unique key " + key.name()
-                                    + " is longer than an index takes, or over an expression, and can't be guarded",
-                            "make it shorter, or drop it"));
+                                    + " is too long for an ordinary index or is defined on an expression, which undo"
+                                    + " mode does not support",
+                            "shorten the key, or drop it"));
                 }
             }
             for (Reference reference : table.toChildren()) {
@@ -51,8 +52,9 @@ final class Refusals {
                     refusals.add(new Difference(
                             reference.child(),
                             "its foreign key " + reference.name() + " has " + reference.rules()
-                                    + " and refers to a column that the server sets, so no trigger can foresee a cascade",
-                            "create it again without ON UPDATE"));
+                                    + " and references a generated or automatically updated column, so the undo"
+                                    + " triggers cannot detect a cascade in advance",
+                            "recreate the foreign key without ON UPDATE"));
                 }
             }
             table.toParents().forEach(reference -> refuse(reference, names, refusals));
@@ -75,8 +77,9 @@ final class Refusals {
                                 row.getString(1),
                                 "the foreign key " + row.getString(2) + " of " + row.getString(3) + "."
                                         + row.getString(4)
-                                        + " cascades from it into another database, where nothing can be undone",
-                                "create that key again without CASCADE or SET NULL"))
+                                        + " cascades from this table into another database, which this undo log does"
+                                        + " not cover",
+                                "recreate that key without CASCADE or SET NULL"))
                 .stream()
                 .filter(refusal -> guarded.contains(refusal.table()))
                 .toList();
@@ -91,7 +94,7 @@ final class Refusals {
                         .ifPresent(other -> refusals.add(new Difference(
                                 table.name(),
                                 "its trigger " + trigger.name() + " writes to the database " + other
-                                        + ", where nothing can be undone",
+                                        + ", which this undo log does not cover",
                                 "move the table that it writes to into " + database + ", or drop the trigger")));
             }
         }
@@ -110,8 +113,9 @@ final class Refusals {
             refusals.add(new Difference(
                     reference.child(),
                     "its foreign key " + reference.name() + " has " + reference.rules()
-                            + ", and the server fires no trigger for what a cascade does",
-                    "create it again without that, and let the application change the children first"));
+                            + ", and cascaded changes cannot be captured because they fire no triggers",
+                    "recreate the foreign key without that action, and have the application change the child rows"
+                            + " first"));
         }
         if (names == null) {
             return;
@@ -122,9 +126,10 @@ final class Refusals {
         if (!missing.isEmpty()) {
             refusals.add(new Difference(
                     missing,
-                    "is tied to a watched table by the foreign key " + reference.name()
-                            + ", and would keep its rows from being undone",
-                    "name it too"));
+                    "is not among the selected tables, but is linked to one of them by the foreign key "
+                            + reference.name()
+                            + ", so its rows could block an undo",
+                    "select this table too"));
         }
     }
 }

@@ -26,7 +26,7 @@ final class ServerRefusals {
         if (!fits) {
             return List.of(new Difference(
                     "",
-                    version + " has not all that the undo log needs",
+                    "server version " + version + " does not support the undo log",
                     "use MariaDB 10.6 or later, or MySQL 8.0.30 or later"));
         }
         List<Difference> refusals = new ArrayList<>();
@@ -36,7 +36,8 @@ final class ServerRefusals {
         if ("STATEMENT".equals(catalog.text("SELECT @@binlog_format"))) {
             refusals.add(new Difference(
                     "",
-                    "binlog_format is STATEMENT, so a replica would write an undo log of its own, and a wrong one",
+                    "binlog_format is STATEMENT, so a replica would run the undo triggers itself and write an"
+                            + " incorrect undo log",
                     "SET GLOBAL binlog_format = 'ROW'"));
         }
         boolean trusted = "1".equals(catalog.text("SELECT @@log_bin_trust_function_creators"))
@@ -46,7 +47,7 @@ final class ServerRefusals {
         if (!trusted) {
             refusals.add(new Difference(
                     "",
-                    "with a binary log this user may not make triggers",
+                    "this user may not create triggers while the binary log is enabled",
                     "SET GLOBAL log_bin_trust_function_creators = 1"));
         }
         return refusals;

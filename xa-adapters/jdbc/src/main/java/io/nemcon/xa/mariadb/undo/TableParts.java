@@ -29,7 +29,8 @@ final class TableParts {
         steps.add(images());
         for (UniqueKey key : table.keys()) {
             steps.add(new Step(
-                    "keys " + key.name() + " that an undecided branch may need again",
+                    "reserves values of the key " + key.name() + " that the undo of an undecided branch may have to"
+                            + " restore",
                     "CREATE TABLE IF NOT EXISTS " + Names.gone(table, key) + " ("
                             + SqlPieces.join(
                                     key.parts(), ", ", part -> part.column().quoted() + " " + part.type() + " NOT NULL")
@@ -41,7 +42,7 @@ final class TableParts {
         for (List<Column> columns : table.childrenName()) {
             String names = SqlPieces.join(columns, ", ", Column::quoted);
             steps.add(new Step(
-                    "rows whose children an undecided branch has removed",
+                    "lists the parent rows whose child rows an undecided branch has removed",
                     "CREATE TABLE IF NOT EXISTS " + Names.left(table, columns) + " ("
                             + SqlPieces.join(
                                     columns, ", ", column -> column.quoted() + " " + column.bareType() + " NOT NULL")
@@ -54,7 +55,7 @@ final class TableParts {
             String names = SqlPieces.join(
                     table.rowKey().parts(), ", ", part -> part.column().quoted());
             steps.add(new Step(
-                    "always empty; as long as it is there nobody empties " + table.name() + " with TRUNCATE",
+                    "an empty table whose foreign key prevents TRUNCATE of " + table.name(),
                     "CREATE TABLE IF NOT EXISTS " + Names.pin(table) + " ("
                             + SqlPieces.join(
                                     table.rowKey().parts(),
@@ -70,7 +71,7 @@ final class TableParts {
     }
 
     Step images() {
-        return new Step("each change of " + table.name() + ", with the row before and after it", image());
+        return new Step("saves each change to " + table.name() + ", with the old and the new row", image());
     }
 
     /** As transactions that are decided have left it. */
@@ -80,7 +81,7 @@ final class TableParts {
                 " AND ",
                 part -> "earlier." + part.column().newName() + " = i."
                         + part.column().oldName());
-        return new Step("what " + table.name() + " holds once no undecided change is counted", """
+        return new Step("shows " + table.name() + " without the changes of undecided transactions", """
                 CREATE OR REPLACE SQL SECURITY DEFINER VIEW %1$s AS
                   SELECT %2$s FROM %3$s t
                     WHERE t.%4$s IS NULL OR NOT EXISTS (SELECT 1 FROM nemcon_branch b WHERE b.tx = ABS(t.%4$s) AND b.state IN ('V', 'U'))

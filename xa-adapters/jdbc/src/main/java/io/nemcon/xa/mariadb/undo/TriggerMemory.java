@@ -47,10 +47,11 @@ final class TriggerMemory {
         long megabytes = most * BYTES_PER_CHARACTER / MEGABYTE;
         return megabytes < WARN_FROM_MEGABYTES
                 ? Optional.empty()
-                : Optional.of("a write to " + worst + " makes the server load the guards of all tables that its"
-                        + " cascades reach. That may take seconds and up to " + megabytes
+                : Optional.of("a write to " + worst + " makes the server load the undo triggers of all tables that its"
+                        + " foreign key cascades reach. That may take seconds and up to " + megabytes
                         + " MB of memory for each session"
-                        + " that writes at the same time, also without Nemcon: use two-phase mode if the server lacks"
+                        + " that writes at the same time, even if it does not use Nemcon: use two-phase mode if the"
+                        + " server lacks"
                         + " that memory");
     }
 

@@ -17,7 +17,7 @@ final class Undoing {
     static Step images(List<WatchedTable> tables) {
         String none = "SELECT 0 AS number, 0 AS tx, 0 AS seq, '' AS op FROM DUAL WHERE FALSE";
         return new Step(
-                "all images, in the tables' own order",
+                "lists the saved changes of all tables, with their sequence numbers",
                 "CREATE OR REPLACE SQL SECURITY DEFINER VIEW nemcon_images AS\n  "
                         + (tables.isEmpty()
                                 ? none
@@ -30,7 +30,7 @@ final class Undoing {
 
     static Step procedure(Dialect dialect, List<WatchedTable> tables) {
         return new Step(
-                "takes a branch back, or keeps it from voting",
+                "undoes a branch, or prevents it from committing if it has not reached phase one yet",
                 SqlTemplate.of("undo.sql", "undo")
                         .with("lockWaitSeconds", LOCK_WAIT_S)
                         .with("errorCode", Restoring.ERROR)
@@ -61,6 +61,6 @@ final class Undoing {
 
     /** Asked after a wait that was too long, when the server does not know any more who was in the way. */
     static final Step HOLDERS = new Step(
-            "who may hold a row that an undo needs",
+            "lists the sessions that may hold a lock on a row that an undo needs",
             SqlTemplate.of("undo.sql", "lockHolders").text());
 }

@@ -36,7 +36,8 @@ final class Block {
     static byte[] pack(byte[] content) {
         if (content.length > LENGTH_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "limit of " + LENGTH_BYTES_MAX + " bytes for what is written at once reached: " + content.length);
+                    "a redo log block of " + content.length + " bytes exceeds the limit of " + LENGTH_BYTES_MAX
+                            + " bytes");
         }
         Deflater deflater = new Deflater(Deflater.BEST_SPEED);
         try {

@@ -47,9 +47,9 @@ final class BlockReader implements AutoCloseable {
             length = 0; // its writer died before anything was in it
         } else if (new String(first, StandardCharsets.US_ASCII).startsWith(ANY_VERSION)) {
             throw new IOException("redo file " + file
-                    + " is of another version of the format than 1: read it with the release that wrote it");
+                    + " has a format version other than 1: read it with the release that wrote it");
         } else {
-            throw new DamagedRedoFileException(file, 0, "it has no header of a redo file");
+            throw new DamagedRedoFileException(file, 0, "it does not begin with a redo file header");
         }
     }
 

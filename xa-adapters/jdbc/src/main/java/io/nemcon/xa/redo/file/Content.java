@@ -162,7 +162,7 @@ final class Content {
                 case TABLE -> tables.add(readTable(in));
                 case BRANCH -> branches.add(readBranch(in));
                 case END -> end = true;
-                default -> throw new MalformedBytesException("an item of kind " + kind);
+                default -> throw new MalformedBytesException("an item has the unknown kind " + kind);
             }
         }
         return new Items(about, branches, end);
@@ -198,7 +198,8 @@ final class Content {
     private ChangedRow readRow(ByteReader in) {
         int number = in.readCount(Integer.MAX_VALUE);
         if (number >= tables.size()) {
-            throw new MalformedBytesException("a row of table " + number + ", which was not written");
+            throw new MalformedBytesException("a row refers to table number " + number + ", which the file has not"
+                    + " defined");
         }
         ChangedTable table = tables.get(number);
         int images = in.readByte();
@@ -217,7 +218,7 @@ final class Content {
                 case TEXT -> in.readString();
                 case UNITS -> readUnits(in);
                 case AS_BEFORE -> i < before.size() ? before.get(i) : null;
-                default -> throw new MalformedBytesException("a value of form " + form);
+                default -> throw new MalformedBytesException("a value has the unknown encoding " + form);
             };
         }
         return ChangedRow.values(values);

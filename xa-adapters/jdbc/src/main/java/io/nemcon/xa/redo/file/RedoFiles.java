@@ -86,7 +86,7 @@ public final class RedoFiles {
                 if (file.newest()) {
                     return null;
                 }
-                throw blocks.damaged("it ends there");
+                throw blocks.damaged("the file ends before its header is complete");
             }
             Content.About about = read(new Content(), first, blocks).about();
             if (about == null) {
@@ -141,7 +141,7 @@ public final class RedoFiles {
                 end = items.end();
             }
             if (!end && !file.newest()) {
-                throw blocks.damaged("it ends there, and more was written to it");
+                throw blocks.damaged("the file is truncated there: its end marker is missing");
             }
         }
     }
@@ -150,7 +150,7 @@ public final class RedoFiles {
         try {
             return content.read(block);
         } catch (MalformedBytesException | IllegalArgumentException other) {
-            throw blocks.damaged("what is before it can't be read: " + other.getMessage());
+            throw blocks.damaged("the block that ends there can't be decoded: " + other.getMessage());
         }
     }
 }

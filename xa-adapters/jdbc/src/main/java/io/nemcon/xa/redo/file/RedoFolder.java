@@ -61,13 +61,13 @@ public final class RedoFolder implements AutoCloseable {
         try {
             FileLock taken = held.getChannel().tryLock();
             if (taken == null) {
-                throw new IOException("another process writes the redo log of " + resource + " in " + folder
-                        + ": give each agent a folder of its own");
+                throw new IOException("another process is already writing the redo log of " + resource + " in " + folder
+                        + ": give each agent a separate redo.folder");
             }
             lock = held;
         } catch (OverlappingFileLockException here) {
             throw new IOException(
-                    "this process writes the redo log of " + resource + " in " + folder + " already", here);
+                    "this process is already writing the redo log of " + resource + " in " + folder, here);
         } finally {
             if (lock == null) {
                 held.close();
@@ -130,7 +130,8 @@ public final class RedoFolder implements AutoCloseable {
             }
             if (!tooOld) {
                 LOG.warn(
-                        "resource {}: redo.sizeMax of {} bytes reached: {} is removed before its time",
+                        "resource {}: the redo log exceeds redo.sizeMax of {} bytes, so {} is deleted before redo.keep"
+                                + " has expired",
                         resource,
                         sizeMax,
                         file.path());

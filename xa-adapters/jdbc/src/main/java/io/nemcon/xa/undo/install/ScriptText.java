@@ -28,7 +28,7 @@ public final class ScriptText {
         StringBuilder text = new StringBuilder();
         script.notes().forEach(note -> comment(text, note));
         for (Difference refusal : script.refusals()) {
-            comment(text, "refused, so run nothing: " + refusal.sentence());
+            comment(text, "no SQL was generated because of this problem: " + refusal.sentence());
         }
         if (!script.refusals().isEmpty() || script.steps().isEmpty()) {
             comment(text, script.refusals().isEmpty() ? "nothing has to be done" : "");

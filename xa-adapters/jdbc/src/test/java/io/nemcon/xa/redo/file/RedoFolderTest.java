@@ -195,7 +195,7 @@ class RedoFolderTest {
     void aFileOfALaterVersionIsRefusedInWords() throws IOException {
         Files.writeString(folder.resolve("orders.000000000001.redo"), "NEMCON REDO 2\nand more");
 
-        assertThatThrownBy(() -> read("orders")).hasMessageContaining("of another version of the format than 1");
+        assertThatThrownBy(() -> read("orders")).hasMessageContaining("has a format version other than 1");
     }
 
     @Test
