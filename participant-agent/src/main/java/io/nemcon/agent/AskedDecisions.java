@@ -174,7 +174,8 @@ final class AskedDecisions implements UnreportedCommits.Group {
             String message = String.valueOf(failed.getMessage());
             if (told.isNew("ended sessions", message)) {
                 LOG.warn(
-                        "resource {}: commits that applications have not reported were not read: {}",
+                        "resource {}: the agent could not read the commits that applications have not yet reported to"
+                                + " the group: {}",
                         resource.name(),
                         message);
             }
@@ -204,8 +205,8 @@ final class AskedDecisions implements UnreportedCommits.Group {
         unanswered.add(gtrid);
         if (told.isNew("decision of " + gtrid, why)) {
             LOG.warn(
-                    "resource {}: can't tell yet whether it committed tx {}, and branches in other databases wait for"
-                            + " that: {}",
+                    "resource {}: the agent can't tell yet whether this last resource committed tx {}, so its branches"
+                            + " in other databases stay in doubt: {}",
                     resource.name(),
                     gtrid,
                     why);
@@ -299,7 +300,8 @@ final class AskedDecisions implements UnreportedCommits.Group {
                 commits.stream().map(DecisionRecords.Committed::gtrid).toList();
         report(
                 new DeciderCommand.Settled(resource.name(), committed, not),
-                "asked as the last resource about the transactions of a dead application: it committed " + committed
+                "the agent checked which transactions of a dead application this last resource has committed: it"
+                        + " committed " + committed
                         + " and did not commit " + not);
     }
 
@@ -325,7 +327,7 @@ final class AskedDecisions implements UnreportedCommits.Group {
         } catch (ResourceUnreachableException failed) {
             String message = String.valueOf(failed.getMessage());
             if (told.isNew("old decisions", message)) {
-                LOG.warn("resource {}: records of old decisions are not deleted: {}", resource.name(), message);
+                LOG.warn("resource {}: old commit decision records could not be deleted: {}", resource.name(), message);
             }
             return false;
         }

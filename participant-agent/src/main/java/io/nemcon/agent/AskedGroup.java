@@ -6,6 +6,7 @@ import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.GroupException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -81,7 +82,7 @@ final class AskedGroup {
         } catch (TimeoutException over) {
             return; // the pause is over
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("nothing fails here", impossible);
+            throw new IllegalStateException("a future that should never fail has failed", impossible);
         }
     }
 
@@ -125,7 +126,8 @@ final class AskedGroup {
         } catch (ExecutionException failed) {
             throw new GroupUnreachableException("the group did not answer", failed.getCause());
         } catch (TimeoutException silent) {
-            throw new GroupUnreachableException("the group did not answer in " + timeoutMs + " ms", silent);
+            throw new GroupUnreachableException(
+                    "the group did not answer within " + Durations.exact(timeoutMs), silent);
         }
     }
 }

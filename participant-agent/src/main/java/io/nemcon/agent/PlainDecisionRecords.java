@@ -11,7 +11,8 @@ record PlainDecisionRecords(RecoverableResource resource) implements DecisionRec
     @Override
     public Answer ask(Gtrid gtrid, boolean mayRuleOut) throws ResourceUnreachableException {
         if (!mayRuleOut) {
-            return new Unknown("it can't be asked about a commit without preventing that commit");
+            return new Unknown("this resource can't be asked whether a running transaction has committed, because the"
+                    + " question would abort it");
         }
         return resource.decidedToCommit(gtrid) ? new Committed(gtrid, List.of(), Witness.NONE) : new NotCommitted();
     }

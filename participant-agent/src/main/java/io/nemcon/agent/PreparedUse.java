@@ -12,7 +12,8 @@ public record PreparedUse(int prepared, int limit) {
 
     public PreparedUse {
         if (prepared < 0 || limit < NO_LIMIT) {
-            throw new IllegalArgumentException(prepared + " prepared of at most " + limit);
+            throw new IllegalArgumentException(
+                    "invalid number of prepared transactions or limit: " + prepared + " of " + limit);
         }
     }
 

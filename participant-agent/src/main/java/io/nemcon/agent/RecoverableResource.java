@@ -115,7 +115,7 @@ public interface RecoverableResource extends AutoCloseable {
     default boolean decidedToCommit(Gtrid gtrid) throws ResourceUnreachableException {
         DecisionRecords records = decisions();
         if (records instanceof PlainDecisionRecords) {
-            throw new UnsupportedOperationException("resource " + name() + " decides no transactions");
+            throw new UnsupportedOperationException("resource " + name() + " does not support last resource commit");
         }
         DecisionRecords.Answer answer = records.ask(gtrid, true);
         if (answer instanceof DecisionRecords.Unknown unknown) {

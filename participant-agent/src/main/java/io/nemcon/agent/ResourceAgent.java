@@ -233,13 +233,14 @@ final class ResourceAgent implements AutoCloseable {
         Result result = group.request(new SessionCommand.RegisterAgent(resource.name(), numbers.getAsLong()));
         if (result instanceof Result.AgentRegistered registered) {
             if (registered.active() && !wasActive && port.isStandalone()) {
-                LOG.info("active agent of resource {}", resource.name());
+                LOG.info("this process is now the active agent of resource {}", resource.name());
             } else if (wasActive && !registered.active()) {
-                LOG.info("resource {} is left to a standalone agent", resource.name());
+                LOG.info("a standalone agent has taken over the recovery of resource {}", resource.name());
             }
             return registered.active();
         }
-        throw new GroupUnreachableException("registering as agent of " + resource.name() + " was answered " + result);
+        throw new GroupUnreachableException(
+                "unexpected answer to the registration as agent of " + resource.name() + ": " + result);
     }
 
     /** @param suspended whether an open incident says that the database was set back */
@@ -348,7 +349,9 @@ final class ResourceAgent implements AutoCloseable {
 
     /** Deregisters, so that an agent that may be able to do what this one can't becomes the active one. */
     private void stepAside(String why) throws GroupUnreachableException, InterruptedException {
-        LOG.warn("resource {} is left to the agents of other processes: {}", resource.name(), why);
+        LOG.warn(
+                "resource {} is left to the agents of other processes, because this agent can't recover it: {}",
+                        resource.name(), why);
         aside = why;
         asideNanos = host.nanoTime();
         active = false;
@@ -379,7 +382,7 @@ final class ResourceAgent implements AutoCloseable {
                 IncidentKind.RESOURCE_NOT_SCANNED,
                 resource.name(),
                 "",
-                "an agent can't finish its branches: " + hindrance);
+                "a recovery agent can't finish the branches of this resource: " + hindrance);
     }
 
     private void countPreparedNowAndThen(int listed) throws ResourceUnreachableException {
@@ -429,7 +432,7 @@ final class ResourceAgent implements AutoCloseable {
         } catch (TimeoutException nothingCame) {
             return; // time for the next round
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("a wake-up can't fail", impossible);
+            throw new IllegalStateException("waiting for a wake-up failed unexpectedly", impossible);
         } catch (InterruptedException interrupted) {
             closed = true;
         }

@@ -9,6 +9,7 @@ import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.core.text.Durations;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -149,12 +150,13 @@ final class SetBack {
             }
             if (port.host().nanoTime() - untilNanos >= 0) {
                 LOG.warn(
-                        "resource {}: its server was restarted, and the agents of {} have not reported in {} s what"
-                                + " those databases decided before. Work goes on; if this database has lost such a"
-                                + " transaction, an incident is opened as soon as they report it",
+                        "resource {}: its server was restarted, and the agents of {} have not reported within {} which"
+                                + " transactions those databases committed as last resources before the restart. New"
+                                + " transactions are accepted; if this database has lost such a transaction, an"
+                                + " incident is opened as soon as they report it",
                         resource,
                         awaited.silent(),
-                        reportsTimeout.toSeconds());
+                        Durations.exact(reportsTimeout.toMillis()));
                 return 0;
             }
             group.pause();
@@ -209,18 +211,19 @@ final class SetBack {
                 ? "stop the processes that use " + resource + ", and remove it: nemcon resource remove " + resource
                         + " --reason \"...\""
                 : "stop this application and delete the folder of its ledger, " + ledgerFolder
-                        + ", once nothing of it is prepared in its databases; a test with a throw-away server gives"
-                        + " each run a new folder";
+                        + ", once the application has no prepared branches left in its databases; a test with a"
+                        + " temporary server should use a new folder for each run";
         return "resource " + resource + ": this is " + database
                 + ", but the group knows another database by that name, "
                 + other.known() + " (registered by '" + other.by()
-                + "'); correct the URL, or give this one a resource name of its own. If it replaces the other one for"
-                + " good, "
+                + "'); correct the URL, or give this one a resource name of its own. If it replaces the other one"
+                + " permanently, "
                 + way;
     }
 
     private static String missingNumbers(long number, long mark) {
-        return "its next transaction has number " + number + ", but a branch that was decided COMMIT had number "
+        return "the database's next transaction has number " + number
+                + ", but a branch of a committed transaction already had number "
                 + mark + ": the changes of its transactions " + number + " to " + mark
                 + " are missing, and all that it committed later. Transactions with slightly lower numbers that"
                 + " were still open may be missing too";
@@ -237,9 +240,9 @@ final class SetBack {
         String way = ledgerFolder.isEmpty()
                 ? "it takes no new transactions until an operator closes the incident (nemcon incident show " + incident
                         + ")"
-                : "it takes no new transactions until you have replayed the missing transactions. Stop this application,"
-                        + " end what it has left prepared in its databases, correct the data, and then move away the"
-                        + " folder of its ledger, "
+                : "it takes no new transactions until you have replayed the missing transactions. Stop this"
+                        + " application, commit or roll back the branches that it has left prepared in its databases,"
+                        + " correct the data, and then move away the folder of its ledger, "
                         + ledgerFolder;
         return "resource " + resource + " is suspended by incident " + incident
                 + ": its database was restored to an earlier state, for example from a backup; " + way;

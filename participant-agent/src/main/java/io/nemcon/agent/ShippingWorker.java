@@ -51,7 +51,7 @@ final class ShippingWorker implements AutoCloseable {
         this.shipping = shipping;
         this.active = active;
         this.vitals = vitals;
-        this.failure = new RepeatedFailure(host, LOG, "the redo log of resource " + resource);
+        this.failure = new RepeatedFailure(host, LOG, "copying changes to the redo log of resource " + resource);
     }
 
     /** Returns null if nothing is to be copied out of this resource. */
@@ -73,7 +73,7 @@ final class ShippingWorker implements AutoCloseable {
                 host.sleep(step());
             }
         } catch (InterruptedException closing) {
-            LOG.debug("{} ends", name);
+            LOG.debug("thread {} is stopping", name);
         } finally {
             shipping.close();
         }

@@ -75,7 +75,8 @@ final class UnreportedCommits {
         Gtrid key = session.key();
         if (!session.suspicion().isEmpty()) {
             String evidence = "session " + key.session() + " ended before it had reported its last commits, and "
-                    + session.suspicion() + ": transactions of its last seconds may be missing in this database";
+                    + session.suspicion()
+                    + ": transactions that it committed in its last seconds may be missing from this database";
             group.report(
                     new SessionCommand.OpenIncident(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence), evidence);
         }
@@ -112,8 +113,8 @@ final class UnreportedCommits {
         });
         group.report(
                 new DeciderCommand.Unreported(resource, first.session(), DeciderCommand.Committed.marksOf(marks)),
-                "the last commits of session " + first.session()
-                        + " are reported, because another database was restarted");
+                "reporting the latest commits of session " + first.session() + " to the group, because another database"
+                        + " was restarted and must be checked for lost commits");
     }
 
     private List<Committed> unknownToGroup(List<Committed> commits)
@@ -147,7 +148,8 @@ final class UnreportedCommits {
         if (!events.isEmpty()) {
             group.report(
                     DeciderCommand.Committed.of(events, marks),
-                    "it committed " + events.size() + " transactions that their application has not reported");
+                    "as the last resource it committed " + events.size() + " transactions that their application has"
+                            + " not reported to the group; reporting them now");
         }
     }
 }

@@ -2,6 +2,7 @@ package io.nemcon.agent;
 
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -146,7 +147,7 @@ final class Vitals {
             LOG.warn("resource {}: {}", resource, tooManyPrepared(use));
         } else if (warned && !reached) {
             LOG.info(
-                    "resource {}: {} transactions prepared, below {} % again",
+                    "resource {}: {} prepared transactions are in use, which is below {} % again",
                     resource, use, watching.preparedWarningPercent());
         }
         warned = reached;
@@ -196,7 +197,7 @@ final class Vitals {
     }
 
     private String tooManyPrepared(PreparedUse use) {
-        return use + " prepared transactions of its server are in use, the warning is at "
+        return use + " prepared transactions of its server are in use, and the warning threshold is "
                 + watching.preparedWarningPercent()
                 + " %; at the limit every prepare fails: see which branches wait (nemcon tx list), and raise the"
                 + " server's limit";
@@ -260,18 +261,18 @@ final class Vitals {
         }
         long idleMs = idleMs(now, nowNanos);
         if (idleMs > SCAN_AGE_MAX_MS) {
-            faults.add("this agent is active, but has not scanned the database for " + idleMs + " ms");
+            faults.add("this agent is active, but has not scanned the database for " + Durations.rounded(idleMs));
         }
         long oldestMs = ageMs(now.oldestNanos, nowNanos);
         if (oldestMs > DECISION_AGE_MAX_MS) {
             faults.add(now.unfinished + " branches of decided transactions are not finished, the oldest decided "
-                    + oldestMs + " ms ago");
+                    + Durations.rounded(oldestMs) + " ago");
         }
         long preparedMs = ageMs(now.preparedNanos, nowNanos);
         if (preparedMs > PREPARED_AGE_MAX_MS) {
-            faults.add("a branch has been prepared for " + preparedMs
-                    + " ms, and holds its locks: its owner has not decided, or the decision can't be carried"
-                    + " out (nemcon tx list)");
+            faults.add("a branch has been prepared for " + Durations.rounded(preparedMs) + ", and holds its locks: its"
+                    + " application has not decided to commit or roll back, or the decision can't be carried out"
+                    + " (nemcon tx list)");
         }
         PreparedUse use = now.prepared;
         if (use != null && use.reaches(watching.preparedWarningPercent())) {
@@ -279,7 +280,7 @@ final class Vitals {
         }
         String stopped = notCopied;
         if (!stopped.isEmpty()) {
-            faults.add("committed changes are not copied for the redo log: " + stopped);
+            faults.add("committed changes are not being copied to the redo log: " + stopped);
         }
         if (!damageOf(now.undo).isEmpty()) {
             faults.add(damaged(damageOf(now.undo)));

@@ -13,8 +13,8 @@ public record Watching(int preparedWarningPercent) {
 
     public Watching {
         if (preparedWarningPercent < 1 || preparedWarningPercent > 100) {
-            throw new IllegalArgumentException("a warning at " + preparedWarningPercent
-                    + " % of the prepared transactions: preparedWarningPercent takes 1 to 100");
+            throw new IllegalArgumentException(
+                    "preparedWarningPercent must be between 1 and 100, but is " + preparedWarningPercent);
         }
     }
 }

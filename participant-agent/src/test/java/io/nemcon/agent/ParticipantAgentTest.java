@@ -119,7 +119,7 @@ class ParticipantAgentTest {
         orders.position.set(1000L);
         awaitIncident(IncidentKind.RESOURCE_SET_BACK, "");
         Answer.IncidentInfo incident = other.incidents().get(0);
-        assertThat(incident.evidence()).contains("has number 1000, but").contains("COMMIT had number 1000");
+        assertThat(incident.evidence()).contains("has number 1000, but").contains("already had number 1000");
         assertThat(agent.refusal(orders.name(), () -> 2000))
                 .as("it was set back all the same")
                 .contains("orders is suspended by incident " + incident.incident());

@@ -115,7 +115,7 @@ class VitalsTest {
         assertThat(published().isHealthy()).isTrue();
 
         passes(1);
-        assertThat(vitals.signs().faults()).singleElement().asString().contains("1 branches", "60001 ms");
+        assertThat(vitals.signs().faults()).singleElement().asString().contains("1 branches", "60 s ago");
 
         vitals.unfinished(unfinished(2));
         assertThat(published().isHealthy()).isTrue();
@@ -131,7 +131,7 @@ class VitalsTest {
 
         passes(1);
         assertThat(vitals.signs().oldestPreparedMs()).isEqualTo(60_001);
-        assertThat(vitals.signs().faults()).singleElement().asString().contains("prepared for 60001 ms");
+        assertThat(vitals.signs().faults()).singleElement().asString().contains("prepared for 60 s");
 
         vitals.oldestPrepared(-1);
         assertThat(published().isHealthy()).isTrue();
@@ -146,7 +146,7 @@ class VitalsTest {
         assertThat(vitals.signs().faults())
                 .singleElement()
                 .asString()
-                .contains("has not scanned the database for 30001 ms");
+                .contains("has not scanned the database for 30 s");
 
         vitals.registered(false);
         assertThat(published().isHealthy()).isTrue();
@@ -220,7 +220,7 @@ class VitalsTest {
 
         assertThat(published().faults())
                 .containsExactly(
-                        "1 branches of decided transactions are not finished, the oldest decided 120000 ms ago");
+                        "1 branches of decided transactions are not finished, the oldest decided 2 min ago");
     }
 
     @Test

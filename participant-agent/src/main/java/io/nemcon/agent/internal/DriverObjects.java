@@ -53,7 +53,7 @@ public final class DriverObjects {
     public static <T> T make(Class<T> kind, String className, String url, Map<String, String> properties) {
         Class<?> type = load(className);
         if (!kind.isAssignableFrom(type)) {
-            throw new IllegalArgumentException("class " + className + " is no " + kind.getName());
+            throw new IllegalArgumentException("class " + className + " is not a " + kind.getName());
         }
         T made = kind.cast(made(type, url));
         new TreeMap<>(properties).forEach((name, value) -> {
@@ -108,7 +108,8 @@ public final class DriverObjects {
             } catch (ClassNotFoundException missing) {
                 throw new IllegalArgumentException(
                         "there is no class " + className
-                                + " on the class path: add the driver's jar; the command nemcon takes it from NEMCON_CLASSPATH",
+                                + " on the class path: add the driver's jar; for the nemcon command, add it to"
+                                + " NEMCON_CLASSPATH",
                         missing);
             } catch (LinkageError broken) {
                 throw unusable(className, broken);
@@ -154,7 +155,8 @@ public final class DriverObjects {
     private static void setUrl(Object made, String url) {
         String name = urlSetter(made.getClass())
                 .orElseThrow(() -> new IllegalArgumentException("class "
-                        + made.getClass().getName() + " takes no URL: say by its properties where the server is. "
+                        + made.getClass().getName()
+                        + " has no URL property: specify the server with its other properties. "
                         + known(made.getClass())));
         set(made, name, url);
     }
@@ -165,7 +167,7 @@ public final class DriverObjects {
                         + made.getClass().getName() + " has no property '" + name + "'. " + known(made.getClass())));
         Class<?> type = setter.getParameterTypes()[0];
         Object argument = SetterValue.read(type, value)
-                .orElseThrow(() -> refused(made, name, "it takes " + SetterValue.wanted(type)));
+                .orElseThrow(() -> refused(made, name, "expected " + SetterValue.wanted(type)));
         try {
             setter.invoke(made, argument);
         } catch (InvocationTargetException failed) {
@@ -209,7 +211,7 @@ public final class DriverObjects {
     }
 
     private static String known(Class<?> type) {
-        return "It has: "
+        return "Its properties are: "
                 + setters(type).map(DriverObjects::nameOf).distinct().sorted().collect(Collectors.joining(", "));
     }
 }

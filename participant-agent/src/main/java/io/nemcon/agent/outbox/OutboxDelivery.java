@@ -181,7 +181,7 @@ public final class OutboxDelivery implements AutoCloseable {
             health = new OutboxHealth(resource, true, 0, 0, 0, deliveredCount, "");
         } else {
             guarded = messages.isGuarded(found);
-            LOG.info("delivers the messages of outbox {}", resource);
+            LOG.info("this process now delivers the messages of outbox {}", resource);
         }
         table = found;
         return found;
@@ -252,7 +252,7 @@ public final class OutboxDelivery implements AutoCloseable {
         results.delivered().forEach(one -> paused.accepted(one.message().topic()));
         messages.failed(from, results.failed(), paused, nowMs);
         for (WaitingMessages.Failed one : results.failed()) {
-            tellNowAndThen(one.message().message() + " is not delivered, and tried again: " + one.why());
+            tellNowAndThen(one.message().message() + " could not be delivered, and will be retried: " + one.why());
         }
     }
 
@@ -284,12 +284,13 @@ public final class OutboxDelivery implements AutoCloseable {
             return stuck;
         }
         if (count.failing() > 0) {
-            return count.failing() + " messages in " + in.table() + " are refused, and later ones of their keys wait:"
-                    + " nemcon outbox list says why";
+            return count.failing() + " messages in " + in.table() + " could not be delivered, and block later messages"
+                    + " with the same keys: nemcon outbox list shows why";
         }
         return count.waiting() < WAITING_WARNING
                 ? ""
-                : count.waiting() + " messages wait in " + in.table() + ", the warning is at " + WAITING_WARNING;
+                : count.waiting() + " messages wait in " + in.table() + " for delivery, and the warning threshold is "
+                        + WAITING_WARNING;
     }
 
     private void failed(String why) {

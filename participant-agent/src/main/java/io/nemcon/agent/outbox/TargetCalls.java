@@ -1,6 +1,7 @@
 package io.nemcon.agent.outbox;
 
 import io.nemcon.agent.outbox.WaitingMessages.Failed;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.host.Host;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,7 +94,9 @@ final class TargetCalls {
         this.target = target;
         this.timeout = target.timeout();
         if (timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException("the timeout of an outbox's target must be positive, but is " + timeout);
+            throw new IllegalArgumentException(
+                    "the timeout of an outbox's target must be positive, but is "
+                            + Durations.exact(timeout.toMillis()));
         }
     }
 
@@ -157,7 +160,7 @@ final class TargetCalls {
         long nowNanos = host.nanoTime();
         for (Call call : open()) {
             if (Duration.ofNanos(nowNanos - call.sinceNanos).compareTo(timeout) > 0) {
-                end(call, "the target did not answer within its timeout of " + timeout.toMillis() + " ms");
+                end(call, "the target did not answer within its timeout of " + Durations.exact(timeout.toMillis()));
                 interrupt(call);
             }
         }
@@ -247,8 +250,10 @@ final class TargetCalls {
         long waitedNanos = open.isEmpty() ? 0 : host.nanoTime() - open.get(0).sinceNanos;
         return waitedNanos < STUCK_NANOS
                 ? ""
-                : "the target has not answered for " + TimeUnit.NANOSECONDS.toSeconds(waitedNanos) + " s about "
-                        + open.get(0).message.message() + ", and later messages of its key wait: check the receiver";
+                : "the target has not answered for " + Durations.rounded(TimeUnit.NANOSECONDS.toMillis(waitedNanos))
+                        + " about "
+                        + open.get(0).message.message()
+                        + ", and later messages with the same key are blocked: check the receiver";
     }
 
     /** Returns the message of a failure, followed by that of its root cause, which clients tend to hide. */

@@ -52,7 +52,8 @@ final class WaitingMessages {
             OutboxTable table = OutboxTable.of(connection);
             if (table == OutboxTable.MARIADB && isEmpty(connection.getCatalog())) {
                 throw new SQLException(
-                        "the URL names no database: add the one that has " + table.table() + ", as applications do");
+                        "the URL names no database: add the database that contains " + table.table()
+                                + ", as in the applications' URL");
             }
             if (!table.exists(connection)) {
                 return null;

@@ -104,9 +104,10 @@ class DriverObjectsTest {
     void whatIsWrongIsNamedWithoutTheValue() {
         assertThatThrownBy(() -> make("", Map.of("port", "1")))
                 .hasMessageContaining("has no property 'port'")
-                .hasMessageContaining("It has: URL, portNumber, secret, serverName, ssl, timeout, unit, user");
+                .hasMessageContaining(
+                        "Its properties are: URL, portNumber, secret, serverName, ssl, timeout, unit, user");
         assertThatThrownBy(() -> make("", Map.of("portNumber", "swordfish")))
-                .hasMessageContaining("'portNumber': it takes a number of type Integer")
+                .hasMessageContaining("'portNumber': expected a number of type Integer")
                 .message()
                 .doesNotContain("swordfish");
         assertThatThrownBy(() -> make("", Map.of("serverName", "swordfish")))
@@ -117,7 +118,7 @@ class DriverObjectsTest {
     @Test
     void aClassOfAnotherKindOrNoneAtAllIsRefused() {
         assertThatThrownBy(() -> DriverObjects.make(Runnable.class, Source.class.getName(), "", Map.of()))
-                .hasMessageContaining("is no java.lang.Runnable");
+                .hasMessageContaining("is not a java.lang.Runnable");
         assertThatThrownBy(() -> DriverObjects.make(Runnable.class, "org.example.Missing", "", Map.of()))
                 .hasMessageContaining("no class org.example.Missing on the class path: add the driver's jar");
         assertThat(DriverObjects.isA(Comparable.class, Source.class.getName())).isTrue();

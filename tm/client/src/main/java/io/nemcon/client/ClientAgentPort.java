@@ -79,7 +79,9 @@ final class ClientAgentPort implements AgentPort {
     public void inquire(List<Gtrid> gtrids) {
         channel.inquire(gtrids).whenComplete((passedOn, failure) -> {
             if (failure != null) {
-                LOG.debug("the owners of {} transactions were not asked: {}", gtrids.size(), failure.getMessage());
+                LOG.debug(
+                        "the applications that own {} transactions could not be asked about them: {}", gtrids.size(),
+                                failure.getMessage());
             }
         });
     }
@@ -110,14 +112,14 @@ final class ClientAgentPort implements AgentPort {
         lock.lock();
         try {
             if (closed) {
-                throw new IllegalStateException("the client is closed, so it takes no agent");
+                throw new IllegalStateException("no recovery agent can be added, because the client is closed");
             }
             if (agent == null) {
                 agent = make.apply(this);
             }
             if (!type.isInstance(agent)) {
-                throw new IllegalStateException("the client has an agent already, a "
-                        + agent.getClass().getName() + " and no " + type.getName());
+                throw new IllegalStateException("the client already has an agent of type "
+                        + agent.getClass().getName() + ", which is not a " + type.getName());
             }
             return type.cast(agent);
         } finally {

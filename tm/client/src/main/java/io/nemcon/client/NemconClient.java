@@ -117,7 +117,7 @@ final class NemconClient implements Nemcon {
         try {
             Sessions sessions = Sessions.open(host, channel, sessionConfig(config));
             NemconClient client = new NemconClient(host, config, channel, sessions);
-            LOG.info("client {} works with {}", config.name(), client.describe());
+            LOG.info("client {} uses {}", config.name(), client.describe());
             return client;
         } catch (GroupException failed) {
             channel.close();
@@ -209,11 +209,11 @@ final class NemconClient implements Nemcon {
     @Override
     public String describe() {
         if (config.isInMemory()) {
-            return "a ledger in memory, which ends with it";
+            return "a ledger in memory, which is lost when the client closes";
         }
         return config.folder() == null
                 ? "the group at " + String.join(", ", config.endpoints())
-                : "a ledger of its own in " + config.folder();
+                : "an embedded ledger in " + config.folder();
     }
 
     @Override
@@ -236,7 +236,7 @@ final class NemconClient implements Nemcon {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (Exception failed) { // a failing agent must not keep the client open
-            LOG.warn("the agent of client {} did not close", config.name(), failed);
+            LOG.warn("the recovery agent of client {} failed to close", config.name(), failed);
         }
     }
 }

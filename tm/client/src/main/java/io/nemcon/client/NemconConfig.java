@@ -2,9 +2,11 @@ package io.nemcon.client;
 
 import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.core.protocol.SessionKind;
+import io.nemcon.core.text.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,10 +115,10 @@ public record NemconConfig(
         readFrom = List.copyOf(readFrom);
         if (!endpoints.isEmpty() && folder != null) {
             throw new IllegalArgumentException(
-                    "a client has either endpoints of a group or a folder for its own ledger");
+                    "set either the endpoints of a group or the folder of an embedded ledger, but not both");
         }
         if (name.isBlank() || name.length() > NAME_LENGTH_MAX) {
-            throw new IllegalArgumentException("a client's name has 1 to " + NAME_LENGTH_MAX + " characters");
+            throw new IllegalArgumentException("a client's name must have 1 to " + NAME_LENGTH_MAX + " characters");
         }
         if ((certificate == null) != (privateKey == null)) {
             throw new IllegalArgumentException("a client certificate and its private key must both be set");
@@ -125,7 +127,8 @@ public record NemconConfig(
         aboveZero("requestTimeout", requestTimeout);
         aboveZero("sessionTtl", sessionTtl);
         if (closeTimeout.isNegative()) {
-            throw new IllegalArgumentException("closeTimeout must not be negative: " + closeTimeout);
+            throw new IllegalArgumentException(
+                    "closeTimeout must not be negative, but is " + text(closeTimeout));
         }
         within("transactionsMax", transactionsMax, Integer.MAX_VALUE);
         within("branchesMax", branchesMax, BRANCHES_LIMIT);
@@ -301,8 +304,9 @@ public record NemconConfig(
                         ? ", in memory"
                         : folder == null ? ", endpoints=" + endpoints + ", readFrom=" + readFrom : ", folder=" + folder)
                 + ", secret=" + (secret == null ? "none" : "***") + ", trust=" + trust + ", certificate=" + certificate
-                + ", transactionTimeout=" + transactionTimeout + ", requestTimeout=" + requestTimeout + ", sessionTtl="
-                + sessionTtl + ", closeTimeout=" + closeTimeout + ", transactionsMax=" + transactionsMax
+                + ", transactionTimeout=" + text(transactionTimeout) + ", requestTimeout=" + text(requestTimeout)
+                + ", sessionTtl=" + text(sessionTtl) + ", closeTimeout=" + text(closeTimeout)
+                + ", transactionsMax=" + transactionsMax
                 + ", branchesMax=" + branchesMax + ", threadsMax=" + threadsMax + ", decidedBy=" + decidedBy + "]";
     }
 
@@ -381,15 +385,20 @@ public record NemconConfig(
         }
     }
 
+    private static String text(Duration duration) {
+        return Durations.exact(TimeUnit.MILLISECONDS.convert(duration)); // saturates, where toMillis() would throw
+    }
+
     private static void aboveZero(String setting, Duration value) {
         if (value.isNegative() || value.isZero()) {
-            throw new IllegalArgumentException(setting + " must be above zero: " + value);
+            throw new IllegalArgumentException(
+                    setting + " must be above zero, but is " + text(value));
         }
     }
 
     private static void within(String setting, int value, int max) {
         if (value < 1 || value > max) {
-            throw new IllegalArgumentException(setting + " must be 1 to " + max + ": " + value);
+            throw new IllegalArgumentException(setting + " must be 1 to " + max + ", but is " + value);
         }
     }
 }

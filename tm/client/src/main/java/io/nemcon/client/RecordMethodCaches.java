@@ -31,7 +31,9 @@ final class RecordMethodCaches {
                 ObjectMethods.bootstrap(lookup, method, MethodHandle.class, File.class, "path", getter);
             }
         } catch (Throwable refused) { // which is what the JDK's method declares
-            LOG.debug("the JDK may keep this class loader until it links another record", refused);
+            LOG.debug(
+                    "the JDK's caches of record methods could not be cleared, so they may keep this class loader in"
+                            + " memory", refused);
         }
     }
 }

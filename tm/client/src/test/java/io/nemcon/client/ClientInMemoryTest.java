@@ -14,7 +14,7 @@ class ClientInMemoryTest {
                 Nemcon other = Nemcon.open(NemconConfig.inMemory().name("other"))) {
             assertThat(one.locks().lock("order").tryLock()).isTrue();
             assertThat(other.locks().lock("order").tryLock(1, TimeUnit.SECONDS)).isTrue();
-            assertThat(one.describe()).isEqualTo("a ledger in memory, which ends with it");
+            assertThat(one.describe()).isEqualTo("a ledger in memory, which is lost when the client closes");
         }
     }
 

@@ -109,7 +109,7 @@ public interface Branch {
      * @param ended receives the result, once and on any thread; does not block
      */
     default void commitLater(Consumer<BranchEnd> ended) {
-        throw new UnsupportedOperationException(describe() + " does not commit later");
+        throw new UnsupportedOperationException(describe() + " does not support asynchronous commit");
     }
 
     /**
@@ -154,7 +154,7 @@ public interface Branch {
      * @return ROLLED_BACK only if neither can appear any more; UNKNOWN if the database can't be asked
      */
     default OnePhaseEnd decide() {
-        throw new UnsupportedOperationException(describe() + " can't decide its transaction");
+        throw new UnsupportedOperationException(describe() + " can't be the last resource of its transaction");
     }
 
     /**

@@ -83,7 +83,7 @@ public interface Propagation {
             throw new JoinRefusedException(
                     JoinRefusedException.Kind.MISSING,
                     "the header " + TransactionContext.HEADER
-                            + " is missing, and this work is required to be part of its caller's transaction");
+                            + " is missing, but this request must run in its caller's transaction");
         }
         return join(TransactionContext.parse(header));
     }

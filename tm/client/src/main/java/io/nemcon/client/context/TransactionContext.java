@@ -28,7 +28,7 @@ public record TransactionContext(Gtrid gtrid, long millisLeft) {
 
     public TransactionContext {
         if (millisLeft < 0) {
-            throw new IllegalArgumentException("a transaction's context needs time left, not " + millisLeft + " ms");
+            throw new IllegalArgumentException("millisLeft must not be negative, but is " + millisLeft);
         }
     }
 
@@ -44,15 +44,15 @@ public record TransactionContext(Gtrid gtrid, long millisLeft) {
      */
     public static TransactionContext parse(String header) {
         if (header.length() > HEADER_LENGTH_MAX) {
-            throw malformed("it has " + header.length() + " characters, limit " + HEADER_LENGTH_MAX);
+            throw malformed("it has " + header.length() + " characters, but the limit is " + HEADER_LENGTH_MAX);
         }
         Matcher parts = FORMAT.matcher(header.strip().toLowerCase(Locale.ROOT));
         if (!parts.matches()) {
-            throw malformed("'" + printable(header) + "' is not version-gtrid-milliseconds");
+            throw malformed("'" + printable(header) + "' does not have the form version-gtrid-milliseconds");
         }
         if (!VERSION.equals(parts.group(1))) {
-            throw malformed("it is of version " + parts.group(1) + ", this process reads " + VERSION
-                    + ": upgrade the process that reads it first");
+            throw malformed("it has format version " + parts.group(1) + ", but this process supports only " + VERSION
+                    + ": upgrade Nemcon in the called service before you upgrade its callers");
         }
         Gtrid gtrid = Gtrid.parse(parts.group(2));
         if (gtrid == null) {

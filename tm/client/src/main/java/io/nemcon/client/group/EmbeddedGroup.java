@@ -1,5 +1,6 @@
 package io.nemcon.client.group;
 
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.ForwardingGroupChannel;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.GroupException;
@@ -55,7 +56,9 @@ public final class EmbeddedGroup extends ForwardingGroupChannel {
         AtomicReference<@Nullable Throwable> stopped = new AtomicReference<>();
         LedgerNode node = new LedgerNode(host, LedgerNodeConfig.embedded(), log, cause -> {
             stopped.set(cause);
-            LOG.error("the ledger in {} has stopped, so no transaction can be decided", where, cause);
+            LOG.error(
+                    "the ledger in {} has stopped, so it can no longer record whether transactions commit or roll"
+                            + " back", where, cause);
         });
         try {
             node.start();
@@ -71,14 +74,14 @@ public final class EmbeddedGroup extends ForwardingGroupChannel {
             Throwable cause = stopped.get();
             throw new GroupException(
                     GroupException.Knowledge.UNKNOWN,
-                    "the ledger in " + where + " was not ready within " + timeout.toMillis() + " ms"
+                    "the ledger in " + where + " was not ready within " + Durations.exact(timeout.toMillis())
                             + (cause == null ? "" : ": " + cause.getMessage()),
                     cause == null ? late : cause);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             node.close();
             throw new GroupException(
-                    GroupException.Knowledge.UNKNOWN, "interrupted while the ledger in " + where + " was opened");
+                    GroupException.Knowledge.UNKNOWN, "interrupted while opening the ledger in " + where);
         }
         return new EmbeddedGroup(node, node.channel(name));
     }

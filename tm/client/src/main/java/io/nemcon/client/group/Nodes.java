@@ -96,7 +96,7 @@ final class Nodes {
     void leads(NodeConnection line) {
         if (leader != line) {
             leader = line;
-            LOG.debug("{} leads", line.endpoint());
+            LOG.debug("{} is the leader", line.endpoint());
         }
         if (confirmed.get() != line && confirmed.getAndSet(line) != line) {
             onLeaderFound.run();
@@ -134,7 +134,8 @@ final class Nodes {
             leader = hinted;
             return hinted.isUp();
         } catch (IllegalArgumentException noEndpoint) {
-            LOG.warn("{} names a leader whose address can't be used: {}", line.endpoint(), noEndpoint.getMessage());
+            LOG.warn(
+                    "node {} reported an invalid address for the leader: {}", line.endpoint(), noEndpoint.getMessage());
             return false;
         }
     }

@@ -26,7 +26,7 @@ public record RemoteGroupConfig(
         endpoints = List.copyOf(endpoints);
         readFrom = List.copyOf(readFrom);
         if (endpoints.isEmpty()) {
-            throw new IllegalArgumentException("a group has at least one endpoint");
+            throw new IllegalArgumentException("at least one endpoint of the group must be given");
         }
     }
 

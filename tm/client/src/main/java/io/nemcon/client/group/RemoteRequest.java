@@ -1,6 +1,7 @@
 package io.nemcon.client.group;
 
 import io.nemcon.core.codec.MalformedBytesException;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.Reply;
@@ -150,7 +151,7 @@ final class RemoteRequest<T> {
 
     /** Fails the request, because its time is over or the client is closed. */
     void giveUp() {
-        String message = "no answer within " + timeoutNanos / 1_000_000 + " ms: "
+        String message = "no answer within " + Durations.exact(timeoutNanos / 1_000_000) + ": "
                 + group.nodes().describe();
         fail(maybeDone ? GroupException.Knowledge.UNKNOWN : GroupException.Knowledge.NOT_DONE, message);
     }

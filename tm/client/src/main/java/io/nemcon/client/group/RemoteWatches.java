@@ -90,7 +90,8 @@ final class RemoteWatches {
         } else {
             close(told.watch());
             watch.listener.lost(
-                    watch.line.endpoint() + " sent part " + told.part() + ", but part " + watch.heard + " is missing",
+                    watch.line.endpoint() + " sent notification " + told.part() + " of this watch, but notification "
+                            + watch.heard + " is missing",
                     false);
         }
     }
@@ -110,7 +111,7 @@ final class RemoteWatches {
     void down(@Nullable NodeConnection line) {
         open.forEach((number, watch) -> {
             if (line == null || watch.line == line) {
-                lost(number, "the connection to " + watch.line.endpoint() + " is gone", false);
+                lost(number, "the connection to " + watch.line.endpoint() + " was lost", false);
             }
         });
     }

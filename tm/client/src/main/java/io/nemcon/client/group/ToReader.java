@@ -1,5 +1,6 @@
 package io.nemcon.client.group;
 
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.ReadAnswer;
 import io.nemcon.node.ReadCodec;
 import io.nemcon.node.ReadLevel;
@@ -37,7 +38,8 @@ record ToReader(Host host, Readers readers, ReadLevel level) implements Route<Re
         if (level.kind() == ReadLevel.Kind.BOUNDED && ageMs > level.value()) {
             readers.canNot(line);
             throw new NoUseException(
-                    "its answer was " + ageMs + " ms old when it came, and " + level.value() + " ms are allowed");
+                    "its data was " + Durations.exact(ageMs) + " old on arrival, but the read level allows at most "
+                            + Durations.exact(level.value()));
         }
         return read;
     }

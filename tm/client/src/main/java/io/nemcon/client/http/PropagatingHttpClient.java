@@ -156,7 +156,7 @@ public final class PropagatingHttpClient extends HttpClient {
             } catch (RuntimeException failed) {
                 throw failed;
             } catch (Exception undeclared) {
-                throw new IllegalStateException("the HTTP client did not close", undeclared);
+                throw new IllegalStateException("the HTTP client failed to close", undeclared);
             }
         }
     }

@@ -21,11 +21,11 @@ record Announcement(Step.Answers protocol, TransactionDeadline deadline) {
         } catch (TimeoutException over) {
             return protocol.notAnnounced(
                     Reason.TIMEOUT,
-                    deadline.describe() + ", before its branches in undo mode were announced to the group");
+                    deadline.describe() + ", before its branches in undo mode were registered with the group");
         } catch (ExecutionException broken) {
             return protocol.notAnnounced(
                     Reason.OWNER_FAILED,
-                    "its branches in undo mode could not be announced to the group: " + broken.getCause());
+                    "its branches in undo mode could not be registered with the group: " + broken.getCause());
         } finally {
             answer.cancel(false); // ends the repeating
         }
@@ -37,14 +37,15 @@ record Announcement(Step.Answers protocol, TransactionDeadline deadline) {
         } else if (result instanceof Result.NotApplicable) {
             return protocol.notAnnounced(Reason.LOCK_LOST, "a lock that it relies on was lost");
         } else if (result instanceof Result.Decided decided) {
-            return protocol.notAnnounced(decided.reason(), "decided " + decided.outcome() + ": " + decided.reason());
+            return protocol.notAnnounced(decided.reason(), "the group has already recorded it as " + decided.outcome()
+                    + ": " + decided.reason());
         } else if (result instanceof Result.SessionEnded ended) {
-            return protocol.notAnnounced(Reason.SESSION_ENDED, ended.session() + " has ended");
+            return protocol.notAnnounced(Reason.SESSION_ENDED, "session " + ended.session() + " has ended");
         } else if (result instanceof Result.Refused refused) {
             return protocol.notAnnounced(
                     Reason.LIMIT_REACHED,
-                    "its branches in undo mode could not be announced to the group: " + refused.why());
+                    "its branches in undo mode could not be registered with the group: " + refused.why());
         }
-        throw new IllegalStateException("an announcement was answered with " + result);
+        throw new IllegalStateException("unexpected answer to the registration of undo branches: " + result);
     }
 }

@@ -25,10 +25,13 @@ record BranchIncidents(Sessions sessions, Gtrid gtrid) {
     void note(Enlistment branch, Phase phase, BranchEnd end) {
         IncidentKind against = against(phase == Phase.COMMIT, end.ended());
         if (against != null) {
-            String decided = phase == Phase.COMMIT ? "decided COMMIT, and " : "it was to be rolled back, and ";
+            String decided = phase == Phase.COMMIT ? "the decision was COMMIT, but "
+                    : "the decision was to roll back, but ";
             callAPerson(against, branch, decided + description(branch, end));
         } else if (!end.why().isEmpty()) {
-            LOG.warn("tx {}: {} of {}: {} ({})", gtrid, phase, branch.describe(), end.ended(), end.why());
+            LOG.warn(
+                    "tx {}: {} of {} ended with the status {} ({})", gtrid, phase, branch.describe(), end.ended(),
+                            end.why());
         }
     }
 
@@ -57,7 +60,7 @@ record BranchIncidents(Sessions sessions, Gtrid gtrid) {
      * partly each way, or can't say how.
      */
     void mixedInOnePhase(Enlistment branch, String why) {
-        callAPerson(IncidentKind.HEURISTIC_MIXED, branch, "it was to be committed in one phase, and " + why);
+        callAPerson(IncidentKind.HEURISTIC_MIXED, branch, "the outcome of its one-phase commit may be mixed: " + why);
     }
 
     /**
@@ -67,7 +70,8 @@ record BranchIncidents(Sessions sessions, Gtrid gtrid) {
     String partCommitted(Enlistment branch) {
         String part = branch.partCommitted();
         if (!part.isEmpty()) {
-            callAPerson(IncidentKind.HEURISTIC_MIXED, branch, "its transaction is rolled back, but not all of " + part);
+            callAPerson(IncidentKind.HEURISTIC_MIXED, branch,
+                    "the transaction was rolled back, but the rollback may not cover all the work of " + part);
         }
         return part;
     }

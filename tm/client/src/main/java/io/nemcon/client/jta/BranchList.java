@@ -136,7 +136,7 @@ final class BranchList {
         if (branches.size() + opening.size() >= branchesMax) {
             throw new SQLNonTransientException(
                     "tx " + gtrid + ": limit branchesMax of " + branchesMax + " reached, resource " + resource
-                            + " is not enlisted; NemconConfig.branchesMax allows more",
+                            + " is not enlisted; raise NemconConfig.branchesMax to allow more",
                     "54000");
         }
         if (numbers.areUsedUp()) {

@@ -63,8 +63,8 @@ final class CallClaims {
     void requireFirst(LockClaim claim, NemconTransaction transaction, NumberedCall call, String target) {
         Result result = await(claim, call, target);
         if (result instanceof Result.LockTaken) {
-            String why = target + " was sent twice, by a library or proxy that repeats calls, and its work may be"
-                    + " done already";
+            String why = target + " was sent twice, by a library or proxy that repeats calls, and its work may have"
+                    + " been done already";
             transaction.markForRollback(new RollbackCause(Reason.APPLICATION, why));
             throw new JoinRefusedException(
                     Kind.OVER, why + ": " + transaction + " can only roll back, so repeat the whole transaction");
@@ -94,6 +94,6 @@ final class CallClaims {
     }
 
     private static String unchecked(String target) {
-        return "it can't be checked whether " + target + " is a repeated call: ";
+        return "Nemcon can't check whether " + target + " is a repeated call: ";
     }
 }

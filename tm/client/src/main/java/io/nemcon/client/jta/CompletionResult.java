@@ -46,7 +46,7 @@ record CompletionResult(Gtrid gtrid, Told told, @Nullable Throwable thrown) {
                 // as asked for
             }
             case COMMITTED ->
-                throw new IllegalStateException("tx " + gtrid + " can't be rolled back: its commit came first");
+                throw new IllegalStateException("tx " + gtrid + " can't be rolled back: it has already been committed");
             case MIXED -> throw heuristic(new HeuristicMixedException(message()));
             case HEURISTIC_COMMIT -> throw heuristic(new HeuristicCommitException(message()));
             case UNKNOWN -> throw new OutcomeUnknownException(gtrid, told.why(), thrown);

@@ -93,7 +93,7 @@ final class Enlistment {
 
     /** Returns why its database can't decide, as text; empty if it is ready to. */
     String readyToDecide() {
-        return said(branch::readyToDecide, "readyToDecide", "it is not known why");
+        return said(branch::readyToDecide, "readyToDecide", "the check failed unexpectedly, see the log");
     }
 
     OnePhaseEnd decide(List<DecidedBranch> prepared) {
@@ -109,7 +109,7 @@ final class Enlistment {
         try {
             branch.decisionCarriedOut();
         } catch (RuntimeException broken) {
-            LOG.error("{}: decisionCarriedOut threw", branch.describe(), broken);
+            LOG.error("{}: decisionCarriedOut threw an exception", branch.describe(), broken);
         }
     }
 
@@ -119,7 +119,7 @@ final class Enlistment {
         try {
             return call.get();
         } catch (RuntimeException broken) {
-            LOG.error("{}: {} threw", branch.describe(), name, broken);
+            LOG.error("{}: {} threw an exception", branch.describe(), name, broken);
             return otherwise;
         } finally {
             calls.unlock();
@@ -147,7 +147,7 @@ final class Enlistment {
         try {
             branch.commitLater(end -> committed(end, answered, ended));
         } catch (RuntimeException | Error broken) {
-            LOG.error("{}: commitLater threw", branch.describe(), broken);
+            LOG.error("{}: commitLater threw an exception", branch.describe(), broken);
             ended.accept(BranchEnd.unsettled("commitLater threw " + broken));
         }
     }
@@ -163,7 +163,7 @@ final class Enlistment {
             String part = branch.partCommitted();
             return part.isEmpty() ? "" : branch.describe() + ": " + part;
         } catch (RuntimeException broken) {
-            LOG.error("{}: partCommitted threw", branch.describe(), broken);
+            LOG.error("{}: partCommitted threw an exception", branch.describe(), broken);
             return "";
         } finally {
             calls.unlock();
@@ -218,7 +218,7 @@ final class Enlistment {
             call.run();
             return true;
         } catch (RuntimeException broken) {
-            LOG.error("{}: {} threw", branch.describe(), name, broken);
+            LOG.error("{}: {} threw an exception", branch.describe(), name, broken);
             return false;
         } finally {
             calls.unlock();
@@ -236,7 +236,7 @@ final class Enlistment {
                 branch.release();
             }
         } catch (RuntimeException broken) {
-            LOG.error("{}: release threw", branch.describe(), broken);
+            LOG.error("{}: release threw an exception", branch.describe(), broken);
         } finally {
             cancels.unlock();
             calls.unlock();
@@ -251,7 +251,7 @@ final class Enlistment {
                 branch.cancel();
             }
         } catch (RuntimeException broken) {
-            LOG.error("{}: cancel threw", branch.describe(), broken);
+            LOG.error("{}: cancel threw an exception", branch.describe(), broken);
         } finally {
             cancels.unlock();
         }
@@ -279,7 +279,7 @@ final class Enlistment {
             ending = true;
             return measured(name, step);
         } catch (RuntimeException | Error broken) {
-            LOG.error("{}: {} threw", branch.describe(), name, broken);
+            LOG.error("{}: {} threw an exception", branch.describe(), name, broken);
             return notKnown.apply(name + " threw " + broken);
         } finally {
             busy = false;

@@ -170,7 +170,7 @@ final class JoinedCommitDriver implements Terminator {
     }
 
     private static RollbackCause decidedSo(Outcome known) {
-        return new RollbackCause(Reason.NONE, "it was decided " + known);
+        return new RollbackCause(Reason.NONE, "its outcome is already " + known);
     }
 
     private void goOn() {
@@ -213,7 +213,9 @@ final class JoinedCommitDriver implements Terminator {
         try {
             step.run();
         } catch (RuntimeException | Error broken) { // the outer edge: the group and the agents end what this one can't
-            LOG.error("{}: its part here failed unexpectedly while {}", transaction, protocol.phase(), broken);
+            LOG.error(
+                    "{}: the work of this process in it failed unexpectedly in phase {}", transaction,
+                            protocol.phase(), broken);
             fail(); // a second attempt would fail too, at once
         } finally {
             stopRunning();
@@ -239,7 +241,7 @@ final class JoinedCommitDriver implements Terminator {
             return;
         }
         RollbackCause cause = parts.lifecycle().cause();
-        BranchCalls begun = begin("its vote is asked for");
+        BranchCalls begun = begin("the process that began it has started to commit it");
         if (cause == null) {
             run(begun, protocol.prepare(begun.participants()));
         } else {
@@ -271,7 +273,7 @@ final class JoinedCommitDriver implements Terminator {
         TransactionParts parts = parts();
         parts.branches().all().forEach(Enlistment::cancel); // so that no rollback waits for a statement
         RollbackCause first = parts.lifecycle().cause();
-        String why = first == null ? "it was given up" : first.why();
+        String why = first == null ? "this process has abandoned its work in it" : first.why();
         BranchCalls begun = begin(why);
         run(begun, protocol.giveUp(begun.participants(), why));
         voted(begun);
@@ -280,7 +282,9 @@ final class JoinedCommitDriver implements Terminator {
     private void giveUp() {
         Outcome known = known();
         if (known == Outcome.COMMITTED) {
-            LOG.error("{} was committed without the vote of {}; its work here is rolled back", transaction, session);
+            LOG.error(
+                    "{} was committed without the vote of this process (session {}), so the work that this process did"
+                            + " in it is rolled back", transaction, session);
         }
         parts().lifecycle().claimRollback(known == null ? timeIsUp() : decidedSo(known));
         rollBack();
@@ -311,7 +315,7 @@ final class JoinedCommitDriver implements Terminator {
     private void voted(BranchCalls ending) {
         JoinedVote vote = protocol.vote();
         if (vote == null) {
-            throw new IllegalStateException(transaction + ": its part here has no vote");
+            throw new IllegalStateException(transaction + ": this process has not voted yet");
         }
         if (vote.vote() != Vote.YES) {
             ending.release();
@@ -331,7 +335,8 @@ final class JoinedCommitDriver implements Terminator {
         all.send(
                 vote == null
                         ? new JoinedVote(
-                                session, transaction.gtrid(), Vote.NO, List.of(), "its part here failed unexpectedly")
+                                session, transaction.gtrid(), Vote.NO, List.of(),
+                                        "its work in the transaction failed unexpectedly")
                         : vote);
     }
 
@@ -339,7 +344,7 @@ final class JoinedCommitDriver implements Terminator {
         Outcome known = known();
         BranchCalls ending = end;
         if (known == null || ending == null) {
-            throw new IllegalStateException(transaction + ": its part here can't be finished yet");
+            throw new IllegalStateException(transaction + ": the branches of this process can't be finished yet");
         }
         run(ending, protocol.decided(known));
         over(known);
@@ -362,7 +367,7 @@ final class JoinedCommitDriver implements Terminator {
     private void release() {
         BranchCalls ending = end;
         if (ending == null) {
-            ending = begin("it is over");
+            ending = begin("it has ended");
         }
         ending.release();
     }
@@ -393,8 +398,9 @@ final class JoinedCommitDriver implements Terminator {
     private static Told told(Outcome known) {
         return switch (known) {
             case COMMITTED -> Told.COMMITTED;
-            case ABORTED -> new Told(Told.Kind.ROLLED_BACK, Reason.NONE, "decided ABORT");
-            case FORGOTTEN, PENDING -> new Told(Told.Kind.UNKNOWN, Reason.NONE, "its outcome is not known here");
+            case ABORTED -> new Told(Told.Kind.ROLLED_BACK, Reason.NONE, "the decision was ABORT");
+            case FORGOTTEN, PENDING -> new Told(Told.Kind.UNKNOWN, Reason.NONE,
+                    "this process does not know its outcome");
         };
     }
 
@@ -410,7 +416,7 @@ final class JoinedCommitDriver implements Terminator {
     private TransactionParts parts() {
         TransactionParts parts = made;
         if (parts == null) {
-            throw new IllegalStateException("a part of a transaction that is still being made");
+            throw new IllegalStateException("the joined transaction is not initialized yet");
         }
         return parts;
     }
@@ -418,12 +424,12 @@ final class JoinedCommitDriver implements Terminator {
     /** Never called: the part ends by its vote and the outcome. */
     @Override
     public Told commit() {
-        throw new IllegalStateException(transaction + " is not committed here");
+        throw new IllegalStateException(transaction + " can only be committed by the process that began it");
     }
 
     @Override
     public Told rollback(RollbackCause why) {
-        throw new IllegalStateException(transaction + " is not rolled back here");
+        throw new IllegalStateException(transaction + " can only be rolled back by the process that began it");
     }
 
     @Override
@@ -431,8 +437,8 @@ final class JoinedCommitDriver implements Terminator {
         throw new LockException(
                 LockException.Kind.REFUSED,
                 transaction
-                        + " was begun by another process, and only that one can lock for it: lock there before the"
-                        + " call");
+                        + " was begun by another process, and only that process can take locks for it: take the lock"
+                        + " there, before calling this service");
     }
 
     @Override

@@ -30,7 +30,7 @@ final class JoinedTransaction extends NemconTransaction {
 
     private IllegalStateException notHere(String what) {
         return new IllegalStateException("tx " + gtrid() + " was begun by another process, session "
-                + gtrid().session() + ", and ends there: no " + what
-                + "() here; setRollbackOnly() makes it roll back");
+                + gtrid().session() + ", and only that process may call " + what
+                + "(); call setRollbackOnly() to make it roll back");
     }
 }

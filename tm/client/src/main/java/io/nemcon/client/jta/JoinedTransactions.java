@@ -116,7 +116,7 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
     /** Waits for the part that another thread is joining; null if that fails. */
     private @Nullable JoinedCommitDriver awaitOthers(
             CompletableFuture<JoinedCommitDriver> others, TransactionContext context) {
-        String notJoined = "tx " + context.gtrid() + " is not joined: ";
+        String notJoined = "tx " + context.gtrid() + " can't be joined: ";
         try {
             return environment.host().await(others, TimeUnit.MILLISECONDS.toNanos(bounded(context)));
         } catch (CancellationException | ExecutionException failed) {
@@ -144,7 +144,8 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
         int partsMax = environment.config().resolvingMax();
         if (parts.size() >= partsMax) {
             throw new JoinRefusedException(
-                    Kind.REFUSED, "tx " + gtrid + " is not joined: limit transactionsMax of " + partsMax + " reached");
+                    Kind.REFUSED, "tx " + gtrid + " can't be joined: limit transactionsMax of " + partsMax
+                            + " reached");
         }
         TransactionContext bounded = new TransactionContext(gtrid, bounded(context));
         JoinRequests.Joining joining = ask(bounded);
@@ -158,7 +159,7 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
     }
 
     private JoinRequests.Joining ask(TransactionContext context) {
-        String notJoined = "tx " + context.gtrid() + " is not joined: ";
+        String notJoined = "tx " + context.gtrid() + " can't be joined: ";
         try {
             return environment
                     .host()
@@ -177,7 +178,7 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
     }
 
     private static JoinRefusedException refused(Gtrid gtrid, Result result) {
-        String notJoined = "tx " + gtrid + " is not joined: ";
+        String notJoined = "tx " + gtrid + " can't be joined: ";
         if (result instanceof Result.Decided decided) {
             return new JoinRefusedException(
                     Kind.OVER,

@@ -200,7 +200,7 @@ final class LastResource {
         for (Enlistment branch : branches) {
             if (branches.size() > 1 && !branch.branch().twoPhase() && branch != last) {
                 return Optional.of("branch of " + branch.resource()
-                        + " can't be prepared, so its own commit would have to decide the transaction, and it can't: "
+                        + " can't be prepared, so it would have to commit as the last resource, which is not possible: "
                         + obstacle.orElse("its database can't be used as the last resource at the moment"));
             }
         }
@@ -271,8 +271,8 @@ final class LastResource {
         return certain
                 ? end
                 : OnePhaseEnd.unknown(
-                        "its database has no record of the decision, but may have had one, and the group does not"
-                                + " know either: "
+                        "the last resource has no record of a commit, but the record may have been purged, and the"
+                                + " group does not know the outcome either: "
                                 + end.why(),
                         end.cause());
     }

@@ -187,7 +187,7 @@ final class Lifecycle {
         host.awaitDone(done());
         Told ended = told();
         if (ended == null) {
-            throw new IllegalStateException("tx " + gtrid + " has ended without a verdict");
+            throw new IllegalStateException("tx " + gtrid + " has ended without a result");
         }
         return ended;
     }
@@ -352,12 +352,12 @@ final class Lifecycle {
                     ? "tx " + gtrid + " takes no more work: it was ended by thread " + nameOf(endedBy)
                             + "; finish all work before the transaction ends"
                     : "tx " + gtrid + " takes no more work: its commit has begun, on thread " + nameOf(endedBy)
-                            + "; other threads must finish their work for it before";
+                            + "; other threads must finish their work in it before the commit";
         }
     }
 
     private static String nameOf(@Nullable Thread thread) {
-        return thread == null || thread.getName().isEmpty() ? "without a name" : thread.getName();
+        return thread == null || thread.getName().isEmpty() ? "(unnamed)" : thread.getName();
     }
 
     /** Whether it is marked for rollback, rolls back or has rolled back. */

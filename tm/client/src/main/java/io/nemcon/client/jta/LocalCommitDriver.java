@@ -145,7 +145,7 @@ final class LocalCommitDriver {
         run(first);
         Told verdict = told;
         if (verdict == null) {
-            throw new IllegalStateException("tx " + slot.gtrid() + " ended without a verdict");
+            throw new IllegalStateException("tx " + slot.gtrid() + " ended without a result");
         }
         if (late != null) {
             status.accept(Status.STATUS_COMMITTED);
@@ -193,7 +193,9 @@ final class LocalCommitDriver {
         try {
             run(rest.get());
         } catch (RuntimeException | Error broken) { // the outer edge: it is decided, and the agents end its branches
-            LOG.error("tx {}: committed, and its end failed unexpectedly here", slot.gtrid(), broken);
+            LOG.error(
+                    "tx {} is committed, but phase two failed unexpectedly in this process; recovery agents will finish"
+                            + " its branches", slot.gtrid(), broken);
         } finally {
             close();
         }
@@ -306,7 +308,9 @@ final class LocalCommitDriver {
         } catch (TimeoutException over) {
             unanswered = answer;
         } catch (ExecutionException closed) {
-            LOG.warn("tx {}: the client was closed before the group answered DECIDE", slot.gtrid(), closed);
+            LOG.warn(
+                    "tx {}: the client was closed before the group confirmed the commit or rollback decision",
+                            slot.gtrid(), closed);
         }
         return protocol.timeOver();
     }
@@ -318,14 +322,17 @@ final class LocalCommitDriver {
             decided = answer.outcome();
             return protocol.decided(answer.outcome(), answer.reason());
         }
-        throw new IllegalStateException("tx " + slot.gtrid() + ": DECIDE was answered with " + result);
+        throw new IllegalStateException(
+                "tx " + slot.gtrid() + ": unexpected answer to the request to record its decision: " + result);
     }
 
     /** Hands the late answer over to a resolving thread. Runs on the channel's thread, which must not block. */
     private void resolveLater(@Nullable Result result, @Nullable Throwable closed) {
         boolean accepted = environment.workers().resolve(() -> resolve(result, closed));
         if (!accepted) {
-            LOG.warn("tx {}: agents finish its branches, because this client is closed or overloaded", slot.gtrid());
+            LOG.warn(
+                    "tx {}: recovery agents will finish its branches, because this client is closed or overloaded",
+                            slot.gtrid());
             close();
         }
     }
@@ -334,7 +341,7 @@ final class LocalCommitDriver {
         unanswered = null;
         if (result == null) {
             LOG.warn(
-                    "tx {}: this client no longer resolves its outcome: {}",
+                    "tx {}: this client has stopped trying to find out whether it was committed: {}",
                     slot.gtrid(),
                     closed == null ? "" : closed.getMessage());
             close();
@@ -346,7 +353,7 @@ final class LocalCommitDriver {
         } catch (RuntimeException
                 | Error broken) { // the outer edge: it is decided, and the agents end what is prepared
             LOG.error(
-                    "tx {}: {}, but finishing it failed unexpectedly; agents finish its branches",
+                    "tx {} is {}, but finishing it failed unexpectedly; recovery agents will finish its branches",
                     slot.gtrid(),
                     decided,
                     broken);

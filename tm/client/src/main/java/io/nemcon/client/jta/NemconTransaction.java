@@ -167,14 +167,14 @@ public class NemconTransaction implements Transaction {
     }
 
     private IllegalStateException isOverAlready() {
-        return new IllegalStateException("tx " + gtrid() + " is over already: " + told().kind()
+        return new IllegalStateException("tx " + gtrid() + " has already ended: " + told().kind()
                 + "; end a transaction only once, where it was begun");
     }
 
     private Told told() {
         Told told = lifecycle.told();
         if (told == null) {
-            throw new IllegalStateException("tx " + gtrid() + " is not over");
+            throw new IllegalStateException("tx " + gtrid() + " has not ended yet");
         }
         return told;
     }
@@ -287,13 +287,13 @@ public class NemconTransaction implements Transaction {
      * @throws IllegalStateException if its end has begun
      */
     boolean lock(List<LockWant> wants, long nanos) throws InterruptedException {
-        requireBeforeEnd("it can't lock");
+        requireBeforeEnd("a lock can't be taken");
         return terminator.locks().lock(wants, nanos);
     }
 
     /** Makes it rely on a claim that this process holds. */
     void dependOn(HeldClaim held) {
-        requireBeforeEnd("it can't rely on a lock");
+        requireBeforeEnd("it can't be made dependent on a lock");
         terminator.locks().dependOn(held);
     }
 
@@ -301,7 +301,7 @@ public class NemconTransaction implements Transaction {
         if (!lifecycle.beforeEnd()) {
             RollbackCause cause = lifecycle.cause();
             throw new IllegalStateException("tx " + gtrid() + ": " + what + ": "
-                    + (cause == null ? "its commit or rollback has begun, or it is over" : cause.describe()));
+                    + (cause == null ? "its commit or rollback has begun, or it has ended" : cause.describe()));
         }
     }
 
@@ -364,7 +364,8 @@ public class NemconTransaction implements Transaction {
     private IllegalStateException cleared() {
         RollbackCause cause = lifecycle.cause();
         return new IllegalStateException(
-                "tx " + gtrid() + " no longer keeps values: " + (cause == null ? "it is over" : cause.describe()));
+                "tx " + gtrid() + " can no longer store values: "
+                        + (cause == null ? "it has ended" : cause.describe()));
     }
 
     /** Whether it is over and the application was told, so that no thread has it as its own any more. */

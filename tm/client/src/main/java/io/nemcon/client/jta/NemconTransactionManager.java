@@ -67,10 +67,9 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
     public void begin() throws NotSupportedException, SystemException {
         NemconTransaction there = threads.current();
         if (there != null) {
-            throw new NotSupportedException("the thread has " + there
-                    + (there.isRollingBack()
-                            ? " still, which can only roll back: call rollback() first"
-                            : " already, and transactions are not nested: end it first, or suspend() it"));
+            throw new NotSupportedException("the thread already has " + there + (there.isRollingBack()
+                            ? ", which can only roll back: call rollback() first"
+                            : ", and transactions can't be nested: end it first, or suspend() it"));
         }
         int seconds = threads.timeoutSeconds();
         TransactionDeadline deadline = TransactionDeadline.in(
@@ -127,7 +126,7 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
     @Override
     public void setTransactionTimeout(int seconds) throws SystemException {
         if (seconds < 0) {
-            throw new SystemException("a transaction timeout is 0 or more seconds, not " + seconds);
+            throw new SystemException("a transaction timeout must be 0 or more seconds, not " + seconds);
         }
         threads.timeoutSeconds(seconds);
     }
@@ -157,7 +156,7 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
             throw new InvalidTransactionException(transaction + " does not belong to this transaction manager");
         }
         if (resumed.isBehind()) {
-            throw new InvalidTransactionException(resumed + " is over and can't be resumed");
+            throw new InvalidTransactionException(resumed + " has ended and can't be resumed");
         }
         threads.set(resumed);
         resumed.associate();
@@ -173,8 +172,8 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
 
     static IllegalStateException withoutOne(String what) {
         return new IllegalStateException("the thread has no transaction " + what
-                + ": none was begun on it, or it was ended already. To move a transaction between threads,"
-                + " call suspend() there and resume() here");
+                + ": none was begun on it, or it was ended already. To move a transaction between threads, call"
+                + " suspend() on the old thread and resume() on the new one");
     }
 
     ThreadTransactions threads() {

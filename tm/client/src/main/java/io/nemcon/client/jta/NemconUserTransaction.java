@@ -77,7 +77,7 @@ public final class NemconUserTransaction implements LockingTransaction {
     }
 
     private void lockInTime(List<LockWant> wants) throws InterruptedException {
-        NemconTransaction own = manager.require("lock for");
+        NemconTransaction own = manager.require("take a lock for");
         if (!own.lock(wants, Long.MAX_VALUE)) {
             throw new LockException(
                     LockException.Kind.TRANSACTION_OVER,
@@ -87,7 +87,7 @@ public final class NemconUserTransaction implements LockingTransaction {
 
     @Override
     public boolean tryLock(Duration atMost, String... names) throws InterruptedException {
-        return manager.require("lock for").lock(wants(names, LockWant::exclusive), atMost.toNanos());
+        return manager.require("take a lock for").lock(wants(names, LockWant::exclusive), atMost.toNanos());
     }
 
     private static List<LockWant> wants(String[] names, Function<LockName, LockWant> want) {

@@ -43,12 +43,11 @@ final class RecoveryNotice {
     private void look(ResourceName name, String type) {
         if (!sessions.isAgentOf(name)) {
             LOG.warn(
-                    "resource {} ({}) has no agent in this process: if the process dies during a commit, the"
-                            + " resource's part stays in doubt, with its locks or messages, until somebody ends it"
-                            + " there by hand. Unless another process recovers it, register it at startup:"
-                            + " ParticipantAgent.of(nemcon).register(new XaRecoverableResource(\"{}\", sessions)),"
-                            + " where"
-                            + " sessions opens a connection for the agent alone",
+                    "resource {} ({}) has no agent in this process to recover it: if the process dies during a commit,"
+                            + " the resource's branch stays in doubt, and keeps its locks or messages, until an"
+                            + " operator finishes it manually. Unless another process recovers it, register it at"
+                            + " startup: ParticipantAgent.of(nemcon).register(new XaRecoverableResource(\"{}\","
+                            + " sessions)), where 'sessions' opens a dedicated connection for the agent",
                     name,
                     type,
                     name);

@@ -53,7 +53,7 @@ public final class SynchronizationRegistry implements TransactionSynchronization
 
     @Override
     public boolean getRollbackOnly() {
-        return require("to ask about").isRollingBack();
+        return require("to check for rollback-only").isRollingBack();
     }
 
     private NemconTransaction require(String what) {

@@ -30,7 +30,8 @@ final class Synchronizations {
     synchronized void add(Synchronization synchronization, boolean asInterposed) {
         if (ordinary.size() + interposed.size() >= SYNCHRONIZATIONS_MAX) {
             throw new IllegalStateException(
-                    "limit synchronizationsMax of " + SYNCHRONIZATIONS_MAX + " of one transaction reached");
+                    "limit synchronizationsMax of " + SYNCHRONIZATIONS_MAX
+                            + " reached: no more synchronizations can be registered with this transaction");
         }
         (asInterposed ? interposed : ordinary).add(synchronization);
         any = true;
@@ -79,7 +80,7 @@ final class Synchronizations {
             try {
                 synchronization.afterCompletion(status);
             } catch (RuntimeException | Error thrown) {
-                LOG.error("{}: afterCompletion of {} threw", transaction, synchronization, thrown);
+                LOG.error("{}: afterCompletion of {} threw an exception", transaction, synchronization, thrown);
             }
         }
     }

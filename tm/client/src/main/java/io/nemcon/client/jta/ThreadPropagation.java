@@ -96,7 +96,7 @@ final class ThreadPropagation implements Propagation {
             return scope(context, part.transaction(), now, part::leave);
         }
         if (begunHere.isOver()) {
-            throw new JoinRefusedException(JoinRefusedException.Kind.OVER, begunHere + " is over already");
+            throw new JoinRefusedException(JoinRefusedException.Kind.OVER, begunHere + " has already ended");
         }
         return scope(context, begunHere, now, () -> {});
     }

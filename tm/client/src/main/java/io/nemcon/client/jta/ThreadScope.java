@@ -56,7 +56,8 @@ final class ThreadScope implements JoinedScope {
         }
         if (Thread.currentThread() != thread) {
             throw new IllegalStateException(
-                    transaction + " was joined by thread " + thread.getName() + ", which has to leave it");
+                    transaction + " was joined by thread " + thread.getName()
+                            + ", and only that thread may close its JoinedScope");
         }
         closed = true;
         try {
@@ -78,7 +79,7 @@ final class ThreadScope implements JoinedScope {
             try {
                 there.rollback();
             } catch (SystemException | IllegalStateException itsEndIsKnownOtherwise) {
-                LOG.warn("{} was not rolled back", there, itsEndIsKnownOtherwise);
+                LOG.warn("{} was left open, and could not be rolled back", there, itsEndIsKnownOtherwise);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.host.Host;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -14,8 +15,6 @@ import java.util.concurrent.TimeoutException;
  * @param atNanos when it is over, by {@link Host#nanoTime}
  */
 record TransactionDeadline(Host host, long timeoutMs, long atNanos) {
-
-    private static final long MS_A_SECOND = 1_000;
 
     static TransactionDeadline in(long timeoutMs, Host host) {
         return new TransactionDeadline(host, timeoutMs, host.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs));
@@ -49,6 +48,6 @@ record TransactionDeadline(Host host, long timeoutMs, long atNanos) {
     /** Describes the timeout, for messages; follows a colon. */
     String describe() {
         return "it timed out after "
-                + (timeoutMs % MS_A_SECOND == 0 ? timeoutMs / MS_A_SECOND + " s" : timeoutMs + " ms");
+                + Durations.exact(timeoutMs);
     }
 }

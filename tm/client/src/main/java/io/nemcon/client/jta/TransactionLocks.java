@@ -99,16 +99,18 @@ final class TransactionLocks {
             if (branch.hasSnapshot()) {
                 throw new LockException(
                         LockException.Kind.TOO_LATE,
-                        "tx " + slot.gtrid() + ": lock " + wants.get(0).lock() + " comes too late: " + branch.describe()
-                                + " works at REPEATABLE READ or above, so it may read rows as they were before the"
-                                + " lock; lock first, then use the connection");
+                        "tx " + slot.gtrid() + ": lock " + wants.get(0).lock() + " is requested too late: "
+                                + branch.describe()
+                                + " already uses a snapshot (REPEATABLE READ or above), so it may read rows as they"
+                                + " were before the lock; lock first, then use the connection");
             }
         }
     }
 
     private String tooMany() {
-        return "limit tokensMax of " + CommandCodec.TOKENS_MAX + " locks reached, by those of tx " + slot.gtrid()
-                + " and of its thread: lock several at once, or commit more often";
+        return "limit tokensMax of " + CommandCodec.TOKENS_MAX + " locks reached, counting the locks of tx "
+                + slot.gtrid()
+                + " and of its thread: lock several names in one call, or commit more often";
     }
 
     /**

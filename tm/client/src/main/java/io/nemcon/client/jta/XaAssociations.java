@@ -83,7 +83,7 @@ final class XaAssociations {
         try {
             resource.setTransactionTimeout((int) Math.min(seconds, Integer.MAX_VALUE));
         } catch (XAException | RuntimeException notSupported) {
-            LOG.debug("{} takes no transaction timeout", resource, notSupported);
+            LOG.debug("{} does not support a transaction timeout", resource, notSupported);
         }
     }
 
@@ -104,7 +104,7 @@ final class XaAssociations {
     void again(XAResource resource) throws XAException {
         Member member = find(resource);
         if (member == null) {
-            throw new IllegalArgumentException(resource + " does not work for branch " + xid);
+            throw new IllegalArgumentException(resource + " is not associated with branch " + xid);
         }
         switch (member.state) {
             case WORKING -> {

@@ -194,7 +194,7 @@ final class XaBranch implements Branch {
                 return BranchEnd.ROLLED_BACK;
             }
             if (list == PreparedList.UNANSWERED) {
-                return BranchEnd.unsettled(said + " and the prepared list can't be read");
+                return BranchEnd.unsettled(said + " and XAResource.recover() failed");
             }
         }
         return BranchEnd.unsettled(said + " and it is still prepared");
@@ -294,7 +294,7 @@ final class XaBranch implements Branch {
     /** @param refused whether the resource itself said each time that it did not commit */
     private static BranchEnd notListed(PreparedList list, boolean refused, String said) {
         if (list == PreparedList.UNANSWERED) {
-            return BranchEnd.unsettled(said + ", and the prepared list can't be read");
+            return BranchEnd.unsettled(said + ", and XAResource.recover() failed");
         }
         return refused
                 ? new BranchEnd(Ended.LOST, said + ", and it is not prepared any more")

@@ -109,7 +109,7 @@ public final class Claiming {
             claim.release();
             return null;
         } catch (ExecutionException never) {
-            throw new IllegalStateException("a claim's answer never fails", never);
+            throw new IllegalStateException("a lock request failed unexpectedly", never);
         } catch (InterruptedException interrupted) {
             claim.release();
             throw interrupted;
@@ -133,7 +133,7 @@ public final class Claiming {
         }
         return new LockException(
                 LockException.Kind.LOST,
-                names(wants) + ": taken out of the queue by an operator, or by the end of its transaction");
+                names(wants) + ": the waiting request was cancelled by an operator, or because its transaction ended");
     }
 
     static String names(List<LockWant> wants) {

@@ -63,7 +63,7 @@ public interface DistributedLock extends Lock {
      */
     @Override
     default Condition newCondition() {
-        throw new UnsupportedOperationException("a distributed lock has no conditions");
+        throw new UnsupportedOperationException("a distributed lock does not support newCondition()");
     }
 
     /**

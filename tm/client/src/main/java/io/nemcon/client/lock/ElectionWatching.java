@@ -93,7 +93,7 @@ final class ElectionWatching implements AutoCloseable {
                 try {
                     listener.accept(told.leader());
                 } catch (RuntimeException failed) { // a failing listener is told the next change too
-                    LOG.error("a listener to an election failed", failed);
+                    LOG.error("a leader election listener threw an exception", failed);
                 }
             }
             running.set(false);

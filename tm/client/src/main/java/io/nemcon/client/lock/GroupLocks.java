@@ -102,7 +102,7 @@ public final class GroupLocks implements Locks, AutoCloseable {
     public static LockName named(String name) {
         if (name.startsWith(ELECTIONS)) {
             throw new IllegalArgumentException(
-                    "lock " + name + ": names that begin with " + ELECTIONS + " are those of elections");
+                    "lock " + name + ": names that begin with " + ELECTIONS + " are reserved for leader elections");
         }
         return new LockName(name);
     }

@@ -28,7 +28,7 @@ final class LastHolders {
         String start = "this thread, " + thread + ", does not hold " + Claiming.names(wants) + ": ";
         for (LockClaim claim : own) {
             if (haveOneInCommon(claim.acquire().wants(), wants)) {
-                return start + "it has " + Claiming.names(claim.acquire().wants())
+                return start + "it holds " + Claiming.names(claim.acquire().wants())
                         + ", locked in another way; unlock with the same method of Locks and the same names";
             }
         }

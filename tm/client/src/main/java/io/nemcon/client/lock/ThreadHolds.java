@@ -152,8 +152,8 @@ public final class ThreadHolds {
             throw new LockException(
                     LockException.Kind.REFUSED,
                     Claiming.names(wants) + ": limit tokensMax of " + CommandCodec.TOKENS_MAX + " locks of tx "
-                            + open.gtrid() + " reached, which keeps each until its end: lock several at once, or commit"
-                            + " more often");
+                            + open.gtrid() + " reached; a transaction keeps each lock until it ends, so lock several"
+                            + " names in one call, or commit more often");
         }
     }
 

@@ -113,8 +113,8 @@ final class ThreadLock implements DistributedLock {
 
     private LockLostException lost() {
         return new LockLostException(
-                Claiming.names(wants) + " was lost while this thread held it: its session ended, or an"
-                        + " operator took it away; somebody else may have held it since");
+                Claiming.names(wants) + " was lost while this thread held it: its session ended, or an operator"
+                        + " released it; another thread or process may have held it since");
     }
 
     private Hold own() {

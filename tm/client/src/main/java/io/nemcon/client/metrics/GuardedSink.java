@@ -31,7 +31,8 @@ public final class GuardedSink implements MetricSink {
         } catch (RuntimeException | LinkageError broken) {
             if (told.compareAndSet(false, true)) {
                 LOG.warn(
-                        "{} threw while it measured: transactions go on, and further failures of it are not logged",
+                        "the metric sink {} threw an exception; transactions are not affected, and its further failures"
+                                + " are not logged",
                         sink,
                         broken);
             }

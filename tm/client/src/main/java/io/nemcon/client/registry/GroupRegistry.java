@@ -7,6 +7,7 @@ import io.nemcon.core.protocol.RegisteredInstance;
 import io.nemcon.core.protocol.RegistryAnswer;
 import io.nemcon.core.protocol.RegistryQuery;
 import io.nemcon.core.protocol.Topics;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.ReadAnswer;
@@ -127,15 +128,17 @@ public final class GroupRegistry implements Registry, AutoCloseable {
             if (failed.getCause() instanceof GroupException known) {
                 throw known;
             }
-            throw new GroupException(GroupException.Knowledge.NOT_DONE, "services can't be read: " + failed);
+            throw new GroupException(
+                    GroupException.Knowledge.NOT_DONE, "the service registry can't be read: " + failed);
         } catch (TimeoutException late) {
             throw new GroupException(
                     GroupException.Knowledge.NOT_DONE,
-                    "no answer within " + means.timeout().toMillis() + " ms",
+                    "the service registry gave no answer within " + Durations.exact(means.timeout().toMillis()),
                     late);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new GroupException(GroupException.Knowledge.NOT_DONE, "interrupted while services were read");
+            throw new GroupException(
+                    GroupException.Knowledge.NOT_DONE, "interrupted while reading the service registry");
         }
     }
 
@@ -151,7 +154,9 @@ public final class GroupRegistry implements Registry, AutoCloseable {
 
     private Watch watch(Topics topics, ServiceListener listener) {
         if (watches.size() >= LISTENERS_MAX) {
-            throw new IllegalStateException("limit listenersMax of " + LISTENERS_MAX + " reached");
+            throw new IllegalStateException(
+                    "limit listenersMax of " + LISTENERS_MAX
+                            + " reached: close a watch of the service registry before you add another");
         }
         CompletableFuture<LastingWatch> begun = new CompletableFuture<>();
         ListenerCalls calls =
@@ -173,7 +178,8 @@ public final class GroupRegistry implements Registry, AutoCloseable {
         if (known == null) {
             if (directories.size() >= DIRECTORIES_MAX) {
                 throw new IllegalStateException(
-                        "limit directoriesMax of " + DIRECTORIES_MAX + " reached: keep directories of your own");
+                        "limit directoriesMax of " + DIRECTORIES_MAX + " reached: choose() can't cache more services;"
+                                + " use Registry.directory() for further ones");
             }
             known = directories.computeIfAbsent(service, name -> directory(name, ""));
         }

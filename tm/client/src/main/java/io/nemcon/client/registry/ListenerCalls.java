@@ -103,7 +103,7 @@ final class ListenerCalls {
             try {
                 call.run();
             } catch (RuntimeException failed) { // a failing listener is told the next change too
-                LOG.error("a listener to services failed", failed);
+                LOG.error("a service registry listener threw an exception", failed);
             }
         }
     }

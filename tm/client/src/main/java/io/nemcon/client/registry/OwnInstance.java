@@ -9,6 +9,7 @@ import io.nemcon.core.protocol.InstanceKey;
 import io.nemcon.core.protocol.Life;
 import io.nemcon.core.protocol.RegistryCommand;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
 import java.time.Duration;
@@ -116,7 +117,8 @@ public final class OwnInstance implements AutoCloseable {
     public void update(Registration registration) {
         if (!registration.instance().key().equals(key)) {
             throw new IllegalArgumentException(
-                    registration.instance().key() + " is not " + key + ": register it as an instance of its own");
+                    "instance " + key + " can't be updated to " + registration.instance().key()
+                            + ", which has another service or id: register that as a separate instance");
         }
         want(registration.instance());
     }
@@ -149,14 +151,14 @@ public final class OwnInstance implements AutoCloseable {
             leave();
             throw new GroupException(
                     GroupException.Knowledge.UNKNOWN,
-                    "instance " + key + " was not registered within " + timeout.toMillis()
-                            + " ms, so the registration is cancelled",
+                    "instance " + key + " was not registered within " + Durations.exact(timeout.toMillis())
+                            + ", so the registration is cancelled",
                     late);
         } catch (InterruptedException interrupted) {
             leave();
             Thread.currentThread().interrupt();
             throw new GroupException(
-                    GroupException.Knowledge.UNKNOWN, "interrupted while instance " + key + " was registered");
+                    GroupException.Knowledge.UNKNOWN, "interrupted while registering instance " + key);
         }
     }
 

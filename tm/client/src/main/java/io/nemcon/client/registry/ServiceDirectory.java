@@ -4,6 +4,7 @@ import io.nemcon.client.watch.LastingWatch;
 import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.protocol.RegisteredInstance;
 import io.nemcon.core.protocol.Topics;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.watch.WatchNews;
@@ -94,12 +95,13 @@ public final class ServiceDirectory implements AutoCloseable {
         } catch (ExecutionException | TimeoutException late) {
             throw new GroupException(
                     GroupException.Knowledge.NOT_DONE,
-                    "no node sent the instances of service " + service + " within " + timeout.toMillis() + " ms",
+                    "no node sent the instances of service " + service + " within "
+                            + Durations.exact(timeout.toMillis()),
                     late);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new GroupException(
-                    GroupException.Knowledge.NOT_DONE, "interrupted while the instances of " + service + " were read");
+                    GroupException.Knowledge.NOT_DONE, "interrupted while reading the instances of service " + service);
         }
         return known();
     }

@@ -104,8 +104,9 @@ final class CompletionReportBatcher<T> {
             count.decrementAndGet();
             if (warned.compareAndSet(false, true)) {
                 LOG.warn(
-                        "limit finishedMax of {} reached: reports of finished branches are dropped, and agents find"
-                                + " these branches by a scan",
+                        "limit finishedMax of {} reached: too many reports of finished branches are waiting to be sent"
+                                + " to the group, so further ones are dropped; recovery scans will establish that those"
+                                + " branches are finished",
                         waitingMax);
             }
             over.accept(report, false);

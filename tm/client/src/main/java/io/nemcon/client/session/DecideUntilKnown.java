@@ -140,7 +140,8 @@ final class DecideUntilKnown {
         if (!warned && failure != null) {
             warned = true;
             LOG.warn(
-                    "tx {}: the group has not answered DECIDE({}), asking again until it does: {}",
+                    "tx {}: the group has not answered the request to record the decision {}; retrying until it does:"
+                            + " {}",
                     command.gtrid(),
                     command.decision(),
                     Sessions.knowledgeOf(failure).getMessage());
@@ -150,8 +151,9 @@ final class DecideUntilKnown {
 
     /** Fails the outcome: the client is closed, so nobody here will know it. */
     void fail(@Nullable Throwable cause) {
-        String message = "tx " + command.gtrid() + ": the client was closed before the group answered DECIDE("
-                + command.decision() + ")";
+        String message = "tx " + command.gtrid()
+                + ": the client was closed before the group answered the request to record the decision "
+                + command.decision();
         GroupException.Knowledge unknown = GroupException.Knowledge.UNKNOWN;
         outcome.completeExceptionally(
                 cause == null ? new GroupException(unknown, message) : new GroupException(unknown, message, cause));

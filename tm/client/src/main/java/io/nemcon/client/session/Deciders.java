@@ -110,9 +110,11 @@ public final class Deciders {
         try {
             sessions.host().await(found, SOON_NANOS);
         } catch (TimeoutException later) {
-            LOG.info("the group decides all transactions until every node supports decisions by databases");
+            LOG.info(
+                    "last resource commit is not used until the group confirms that every node supports it; until then"
+                            + " the group records all commit decisions");
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("that can't fail", impossible);
+            throw new IllegalStateException("a future that should never fail has failed", impossible);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -134,7 +136,7 @@ public final class Deciders {
                     }
                     if (isRefused && !found.isDone()) {
                         LOG.info(
-                                "the group decides transactions: {}",
+                                "last resource commit is not available, so the group records all commit decisions: {}",
                                 Sessions.knowledgeOf(failure).getMessage());
                     }
                     if (known || isRefused) {
@@ -191,7 +193,8 @@ public final class Deciders {
             Consumer<Registration> confirmed) {
         Registration registration = session.deciders().register(resource, optional);
         if (registration == null) {
-            return CompletableFuture.completedFuture("this client is about to stop using it as a last resource");
+            return CompletableFuture.completedFuture(
+                    "this client is about to stop using this database as a last resource");
         }
         return propose(session.header(), new DeciderCommand.DecidesIn(List.of(resource), sequence))
                 .handle((result, failure) -> {
@@ -215,7 +218,7 @@ public final class Deciders {
             sessions.succession().ended(session);
             return "session " + session.id() + " has ended";
         }
-        return result instanceof Result.Done ? "" : "it was aborted meanwhile";
+        return result instanceof Result.Done ? "" : "the transaction has been aborted in the meantime";
     }
 
     /** Ends one use of a registration. The last use of a closed database has it withdrawn. */
@@ -266,9 +269,10 @@ public final class Deciders {
     private void logNotAllowed(ResourceName resource) {
         if (loggedAsNotAllowed.size() < REFUSED_MAX && loggedAsNotAllowed.add(resource)) {
             LOG.info(
-                    "resource {}: transactions are decided by the group or another database, not this one, because"
-                            + " after a crash this application's locks, or its XA, JMS or undo branches, would wait"
-                            + " for this database also where it takes no part",
+                    "resource {}: transactions are decided by the group or another database, not this one, because this"
+                            + " application uses locks, or XA, JMS or undo branches, which can't record their last"
+                            + " resource: after a crash they would wait for this database even if their transaction did"
+                            + " not use it",
                     resource);
         }
     }
@@ -295,7 +299,7 @@ public final class Deciders {
         } catch (TimeoutException late) {
             return "the group has not yet registered this database as a last resource";
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("that can't fail", impossible);
+            throw new IllegalStateException("a future that should never fail has failed", impossible);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return "interrupted while registering this database with the group as a last resource";
@@ -394,7 +398,8 @@ public final class Deciders {
     private void answered(Result result) {
         if (result instanceof Result.Suspended suspended) {
             LOG.warn(
-                    "resource {} was restored to an earlier state: the group decides its transactions again",
+                    "resource {} was restored to an earlier state: it is no longer used as a last resource, and the"
+                            + " group records the commit decisions again",
                     suspended.resource());
             sessions.succession().all().forEach(session -> session.deciders().suspend(suspended.resource()));
         }

@@ -50,7 +50,7 @@ final class Heartbeats {
         if (!silent && !sessions.channelClosed()) {
             silent = true;
             LOG.warn(
-                    "session {}: no heartbeat is acknowledged: {}",
+                    "session {}: the group does not acknowledge its heartbeats: {}",
                     session.id(),
                     Sessions.knowledgeOf(failure).getMessage());
         }

@@ -33,7 +33,9 @@ final class IncidentReports {
 
     void add(SessionCommand.OpenIncident incident) {
         if (unanswered.size() >= WAITING_MAX) {
-            LOG.error("limit incidentsWaitingMax of {} reached, not reported to the group: {}", WAITING_MAX, incident);
+            LOG.error(
+                    "limit incidentsWaitingMax of {} reached, so this incident is not reported to the group: {}",
+                            WAITING_MAX, incident);
         } else if (unanswered.putIfAbsent(incident, new CompletableFuture<>()) == null) {
             send(incident);
         }
@@ -46,7 +48,7 @@ final class IncidentReports {
     private void answered(SessionCommand.OpenIncident incident, @Nullable Result result) {
         if (result instanceof Result.IncidentOpened opened) {
             LOG.warn(
-                    "incident {} is opened, {} in resource {}: nemcon incident show {} says what to do",
+                    "incident {} was opened ({} in resource {}): run nemcon incident show {} to see what to do",
                     opened.incident(),
                     incident.kind(),
                     incident.resource(),

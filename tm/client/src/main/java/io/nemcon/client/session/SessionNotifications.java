@@ -116,7 +116,8 @@ final class SessionNotifications implements GroupNews {
         for (ClientSession session : sessions.succession().all()) {
             for (Gtrid unknown : session.unknownOf(asked)) {
                 LOG.info(
-                        "tx {} is no longer open here: the group is told to abort it, unless a database has committed it",
+                        "tx {} is no longer open in this process, which began it: asking the group to abort it, unless"
+                                + " its last resource has committed it",
                         unknown);
                 abort(session, unknown);
             }
@@ -130,7 +131,9 @@ final class SessionNotifications implements GroupNews {
         sessions.group()
                 .propose(new Command.FromSession(session.header(), abort))
                 .exceptionally(lost -> {
-                    LOG.debug("tx {}: not decided now: {}", unknown, lost.getMessage());
+                    LOG.debug(
+                            "tx {}: the request to abort it failed, and the group will ask about it again: {}",
+                                    unknown, lost.getMessage());
                     return new Result.NotApplicable();
                 });
     }

@@ -65,7 +65,7 @@ final class SessionOpener {
                 askGroup(done.session());
             } else if (result != null) {
                 GroupException.Knowledge refused = GroupException.Knowledge.REFUSED;
-                failed(new GroupException(refused, "the group opens no session: " + result));
+                failed(new GroupException(refused, "the group refused to open a session: " + result));
             } else {
                 failed(failure);
             }

@@ -124,8 +124,8 @@ public final class Sessions implements AutoCloseable {
         if (!session.sequences().open(slot)) {
             throw new SessionException(
                     "limit transactionsMax of " + config.transactionsMax() + " reached: session " + session.id()
-                            + " has as many transactions open: end each that begins, or allow more with"
-                            + " NemconConfig.transactionsMax");
+                            + " has that many transactions open: commit or roll back every transaction that you begin,"
+                            + " or allow more with NemconConfig.transactionsMax");
         }
         succession.begunUnder(session);
         return slot;
@@ -292,7 +292,7 @@ public final class Sessions implements AutoCloseable {
 
     private void warnOfOpenOnes() {
         LOG.warn(
-                "client {} closes with {} open transactions; the group aborts those that are undecided",
+                "client {} is closing with {} open transactions; the group aborts those that are undecided",
                 config.name(),
                 open());
     }
@@ -393,7 +393,7 @@ public final class Sessions implements AutoCloseable {
 
     void later(Runnable task, long millis) {
         if (!timer.schedule(task, TimeUnit.MILLISECONDS.toNanos(millis))) {
-            LOG.debug("client {} is closed: a task is dropped", config.name());
+            LOG.debug("client {} is closed, so a scheduled task is dropped", config.name());
         }
     }
 

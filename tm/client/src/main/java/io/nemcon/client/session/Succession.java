@@ -1,6 +1,7 @@
 package io.nemcon.client.session;
 
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.GroupException;
 import java.util.Collection;
 import java.util.Map;
@@ -103,13 +104,13 @@ final class Succession {
             Throwable last = underWay.lastFailure();
             throw new GroupException(
                     GroupException.Knowledge.UNKNOWN,
-                    "no session within " + timeoutMs + " ms"
+                    "no session could be opened within " + Durations.exact(timeoutMs)
                             + (last == null ? ": the group did not answer" : ": " + last.getMessage()),
                     last == null ? noAnswer : last);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new GroupException(
-                    GroupException.Knowledge.UNKNOWN, "interrupted while a session was opened", interrupted);
+                    GroupException.Knowledge.UNKNOWN, "interrupted while opening a session", interrupted);
         }
     }
 
@@ -121,7 +122,7 @@ final class Succession {
         if (before == null) {
             LOG.debug("session {} is open", session.id());
         } else {
-            LOG.info("session {} is open, in place of {}", session.id(), before.id());
+            LOG.info("session {} is open, and replaces session {}", session.id(), before.id());
             forgetIfIdle(before);
         }
         sessions.adopted(before != null);
@@ -136,7 +137,8 @@ final class Succession {
         sessions.claims().ended(session);
         if (!sessions.closing()) {
             LOG.warn(
-                    "session {} has ended; its {} open transactions that are undecided are aborted",
+                    "session {} with the group has ended; of its {} open transactions, those without a commit decision"
+                            + " are aborted",
                     session.id(),
                     session.sequences().size());
             forgetIfIdle(session);

@@ -87,7 +87,7 @@ public final class TransactionSlot extends NumberWindow.Slot {
             registration = session.deciders().use(resource, number(), confirmed);
         }
         chosen = registration;
-        return registration == null ? "this client has stopped using it as a last resource" : "";
+        return registration == null ? "this client has stopped using this database as a last resource" : "";
     }
 
     /**

@@ -3,6 +3,7 @@ package io.nemcon.client.watch;
 import io.nemcon.client.group.Backoff;
 import io.nemcon.core.protocol.Change;
 import io.nemcon.core.protocol.Topics;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.watch.Watch;
@@ -134,7 +135,7 @@ public final class LastingWatch implements AutoCloseable {
             lock.unlock();
         }
         if (silent != null) {
-            silent.lost("nothing was heard for " + SILENCE_NS / 1_000_000 + " ms", false);
+            silent.lost("the node has sent nothing for " + Durations.exact(SILENCE_NS / 1_000_000), false);
         }
         timer.schedule(this::look, leftNs);
     }
@@ -212,9 +213,9 @@ public final class LastingWatch implements AutoCloseable {
             }
             end();
             if (refused) {
-                LOG.warn("{} can't be watched now: {}", topics, why);
+                LOG.warn("the subscription to changes of {} was refused, and will be retried: {}", topics, why);
             } else {
-                LOG.debug("the watch of {} goes on at another node: {}", topics, why);
+                LOG.debug("the watch of {} was interrupted, and continues at another node: {}", topics, why);
             }
             timer.schedule(LastingWatch.this::attempt, TimeUnit.MILLISECONDS.toNanos(pauseMs));
         }

@@ -29,12 +29,12 @@ class TransactionContextTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', is not version-gtrid-milliseconds",
-        "01-abc-5, is not version-gtrid-milliseconds",
-        "01-ID, is not version-gtrid-milliseconds",
-        "01-ID--5, is not version-gtrid-milliseconds",
-        "01-ID-5;admin=1, is not version-gtrid-milliseconds",
-        "02-ID-5, 'of version 02, this process reads 01: upgrade'",
+        "'', does not have the form version-gtrid-milliseconds",
+        "01-abc-5, does not have the form version-gtrid-milliseconds",
+        "01-ID, does not have the form version-gtrid-milliseconds",
+        "01-ID--5, does not have the form version-gtrid-milliseconds",
+        "01-ID-5;admin=1, does not have the form version-gtrid-milliseconds",
+        "02-ID-5, 'format version 02, but this process supports only 01: upgrade'",
         "01-ZEROS-5, is not a transaction id"
     })
     void whatIsNoContextIsRefusedInWords(String header, String why) {
@@ -49,7 +49,7 @@ class TransactionContextTest {
     @Test
     void aLongHeaderIsRefusedUnread() {
         assertThatThrownBy(() -> TransactionContext.parse("0".repeat(97)))
-                .hasMessageContaining("it has 97 characters, limit 96");
+                .hasMessageContaining("it has 97 characters, but the limit is 96");
         assertThatThrownBy(() -> new TransactionContext(GTRID, -1)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -331,8 +331,8 @@ class JoinedTransactionsTest {
             assertThatThrownBy(manager::commit)
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("begun by another process")
-                    .hasMessageContaining("no commit() here");
-            assertThatThrownBy(manager::rollback).hasMessageContaining("no rollback() here");
+                    .hasMessageContaining("only that process may call commit()");
+            assertThatThrownBy(manager::rollback).hasMessageContaining("only that process may call rollback()");
             assertThat(manager.getStatus()).isEqualTo(Status.STATUS_ACTIVE);
             assertThatThrownBy(manager::begin).hasMessageContaining("already");
             work(stock, "shelf", shelf);
@@ -395,7 +395,8 @@ class JoinedTransactionsTest {
             }
         });
         other.start();
-        assertThat(elsewhere.get(20, TimeUnit.SECONDS)).hasMessageContaining("which has to leave it");
+        assertThat(elsewhere.get(20, TimeUnit.SECONDS)).hasMessageContaining(
+                "only that thread may close its JoinedScope");
         scope.close();
         scope.close();
         assertThat(manager.getTransaction()).isNull();

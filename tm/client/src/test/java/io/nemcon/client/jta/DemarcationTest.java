@@ -260,7 +260,7 @@ class DemarcationTest {
 
         assertThatThrownBy(own::rollback)
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("commit came first");
+                .hasMessageContaining("has already been committed");
         assertThat(commit.get(30, TimeUnit.SECONDS)).isEqualTo("committed");
         letGo.join();
     }

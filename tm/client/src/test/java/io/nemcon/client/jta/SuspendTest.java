@@ -117,7 +117,7 @@ class SuspendTest {
 
         assertThatThrownBy(() -> manager.resume(own))
                 .isInstanceOf(InvalidTransactionException.class)
-                .hasMessageContaining("is over");
+                .hasMessageContaining("has ended");
         assertThat(manager.getTransaction()).isNull();
     }
 

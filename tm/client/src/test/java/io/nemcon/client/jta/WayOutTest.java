@@ -25,7 +25,7 @@ class WayOutTest {
         assertThatThrownBy(manager::commit)
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("no transaction to commit")
-                .hasMessageContaining("suspend() there and resume() here");
+                .hasMessageContaining("suspend() on the old thread and resume() on the new one");
     }
 
     @Test
@@ -49,7 +49,7 @@ class WayOutTest {
                 .hasMessageContaining("it was ended by thread a library's");
         assertThatThrownBy(own::commit)
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("is over already")
+                .hasMessageContaining("has already ended")
                 .hasMessageContaining("end a transaction only once, where it was begun");
     }
 

@@ -105,7 +105,7 @@ class ThreadLockTest {
                 .hasMessageContaining("semaphore(name, 1)");
         assertThatThrownBy(() -> one.locks().shared("x").unlock())
                 .isInstanceOf(IllegalMonitorStateException.class)
-                .hasMessageContaining("it has lock x, locked in another way");
+                .hasMessageContaining("it holds lock x, locked in another way");
         lock.unlock();
     }
 

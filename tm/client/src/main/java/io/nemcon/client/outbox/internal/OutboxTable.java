@@ -233,7 +233,8 @@ public enum OutboxTable {
             case "h2" -> H2;
             default ->
                 throw new SQLException(
-                        "there is no outbox for " + product + ": it takes PostgreSQL, MariaDB, MySQL and H2", "0A000");
+                        "there is no outbox for " + product
+                                + ": the outbox supports only PostgreSQL, MariaDB, MySQL and H2", "0A000");
         };
     }
 
@@ -262,8 +263,8 @@ public enum OutboxTable {
         }
         if ("unguarded".equals(state)) {
             throw new SQLException(
-                    "can't send messages in undo mode: " + table + " is not guarded, so they would be sent even if the"
-                            + " transaction rolls back; run nemcon undo install --tables " + table,
+                    "can't send messages in undo mode: " + table + " is not guarded by undo triggers, so messages would"
+                            + " be sent even if the transaction rolls back; run nemcon undo install --tables " + table,
                     UNFIT);
         }
         return state != null;

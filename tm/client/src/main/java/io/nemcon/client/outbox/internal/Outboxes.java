@@ -2,6 +2,7 @@ package io.nemcon.client.outbox.internal;
 
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.outbox.Outbox;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.host.Host;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -74,7 +75,8 @@ public final class Outboxes {
     private static void requireSeen(OutboxTable table, Connection connection) throws SQLException {
         if (!table.isThere(connection)) {
             throw new SQLException(
-                    table.table() + " was created just now, and this transaction's snapshot is older: repeat it",
+                    table.table() + " was created just now, and is not visible in this transaction's snapshot: retry"
+                            + " the transaction",
                     "40001");
         }
     }
@@ -97,10 +99,12 @@ public final class Outboxes {
             throw new SQLException(
                     cause.getMessage(), cause instanceof SQLException sql ? sql.getSQLState() : null, cause);
         } catch (TimeoutException slow) {
-            throw new SQLException("the table " + table.table() + " was not created within a minute", "57014", slow);
+            throw new SQLException(
+                    "the table " + table.table() + " was not created within "
+                            + Durations.exact(TimeUnit.NANOSECONDS.toMillis(MAKE_NANOS)), "57014", slow);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new SQLException("interrupted while " + table.table() + " was created", "57014", interrupted);
+            throw new SQLException("interrupted while creating " + table.table(), "57014", interrupted);
         }
     }
 }

@@ -49,8 +49,8 @@ final class TableOutbox implements Outbox {
         boolean inTransaction = client.inTransaction();
         if (!inTransaction && !alone) {
             throw new SQLException(
-                    "a message to " + topic + " is sent with a transaction, and this thread has none: begin one, or use"
-                            + " outbox.alsoWithoutTransaction()",
+                    "a message to " + topic + " must be sent in a transaction, and this thread has none: begin one, or"
+                            + " use outbox.alsoWithoutTransaction()",
                     NO_TRANSACTION);
         }
         Host host = client.host();
@@ -149,7 +149,8 @@ final class TableOutbox implements Outbox {
             String topic, @Nullable String key, byte @Nullable [] body, Map<String, String> headers, String encoded) {
         if (topic.isBlank() || topic.length() > TOPIC_MAX) {
             throw new IllegalArgumentException(
-                    "a topic has 1 to " + TOPIC_MAX + " characters (TOPIC_MAX), and not " + topic.length());
+                    "a topic must not be blank, and must have 1 to " + TOPIC_MAX + " characters (TOPIC_MAX), but has "
+                            + topic.length());
         }
         limit("the key of a message to " + topic, key == null ? 0 : key.length(), KEY_MAX, "characters (KEY_MAX)");
         limit("the headers of a message to " + topic, encoded.length(), HEADERS_MAX, "characters (HEADERS_MAX)");
@@ -164,14 +165,15 @@ final class TableOutbox implements Outbox {
         for (String name : headers.keySet()) {
             if (name.isEmpty() || name.startsWith(RESERVED)) {
                 throw new IllegalArgumentException("a header of a message to " + topic + " is named '" + name
-                        + "': names are not empty, and those that begin with " + RESERVED + " are reserved");
+                        + "': names must not be empty, and those that begin with " + RESERVED + " are reserved");
             }
         }
     }
 
     private static void limit(String what, long length, long max, String unit) {
         if (length > max) {
-            throw new IllegalArgumentException(what + " has " + length + " of at most " + max + " " + unit);
+            throw new IllegalArgumentException(
+                    "the size of " + what + " is " + length + ", but the limit is " + max + " " + unit);
         }
     }
 
@@ -183,7 +185,7 @@ final class TableOutbox implements Outbox {
     @Override
     public Outbox bodyMax(int bytes) {
         if (bytes < 1) {
-            throw new IllegalArgumentException("a limit of " + bytes + " bytes: bodyMax takes 1 or more");
+            throw new IllegalArgumentException("bodyMax must be at least 1 byte, but is " + bytes);
         }
         return new TableOutbox(client, dataSource, alone, bytes);
     }
