@@ -55,11 +55,11 @@ final class DemoWithoutServers implements IDefaultValueProvider, IExecutionStrat
             CommandLine command = demo.commandSpec().commandLine();
             if (!demo.hasMatchedOption(DATABASE)) {
                 PrintWriter err = command.getErr();
-                err.println("nemcon demo: on H2 in undo mode, for " + WHY);
+                err.println("nemcon demo: on H2 in undo mode, because " + WHY);
                 err.flush();
             } else if (!String.valueOf((Object) demo.matchedOptionValue(DATABASE, H2))
                     .equals(H2)) {
-                throw new ParameterException(command, "here the demo takes --db h2: " + WHY);
+                throw new ParameterException(command, "only --db h2 is available: " + WHY);
             }
         }
         return new RunLast().execute(parsed);

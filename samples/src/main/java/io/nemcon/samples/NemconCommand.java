@@ -73,7 +73,7 @@ import picocli.CommandLine.HelpCommand;
             "Only in a checkout:",
             "  nemcon bench --help      compares Nemcon's speed with other products",
             "  nemcon torture --help    tests it with killed processes and a faulty network",
-            "  nemcon simulate --help   tests it in simulated worlds"
+            "  nemcon simulate --help   tests it in a deterministic simulation"
         })
 public final class NemconCommand implements UserSettings.Heeded {
 

@@ -11,7 +11,7 @@ import picocli.CommandLine.HelpCommand;
 @Command(
         name = "sample",
         mixinStandardHelpOptions = true,
-        description = "Runs a sample application and explains what happens. Its code is there to copy.",
+        description = "Runs a sample application and explains what happens. You can use its code as a template.",
         synopsisSubcommandLabel = "SAMPLE",
         subcommands = {
             ServicesCommand.class,

@@ -18,14 +18,14 @@ class SamplesTest {
     void everyCallIsAnsweredWhileInstancesComeDrainAndDie() {
         assertThat(play("discovery"))
                 .contains("bob is DRAINING", "cid is gone", "dan is UP")
-                .doesNotContain("NOT AS PROMISED");
+                .doesNotContain("NOT AS EXPECTED");
     }
 
     @Test
     void aLeaderThatOversleptItsTermCannotPublish() {
         assertThat(play("election"))
                 .contains("By its own clock: no.", "refused: ")
-                .doesNotContain("NOT AS PROMISED");
+                .doesNotContain("NOT AS EXPECTED");
     }
 
     /** On a real database, with a process that is really stopped. */

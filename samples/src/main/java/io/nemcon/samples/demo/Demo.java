@@ -1,6 +1,7 @@
 package io.nemcon.samples.demo;
 
 import io.nemcon.client.DecidedBy;
+import io.nemcon.core.text.Durations;
 import io.nemcon.harness.Screen;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankDatabase;
@@ -132,7 +133,9 @@ final class Demo {
     private DemoResult run(BankDatabases databases, DemoGroup group, List<TransferProcess> apps)
             throws IOException, SQLException, InterruptedException {
         long moneyBefore = databases.money();
-        screen.say("They move money between random accounts of the two databases for " + options.seconds() + " s.");
+        screen.say(
+                "They move money between random accounts of the two databases for "
+                        + Durations.exact(options.seconds() * 1_000L) + ".");
         boolean killLeader = killsLeader();
         boolean killApp = killsApp(databases);
         long beganNs = System.nanoTime();
@@ -168,7 +171,7 @@ final class Demo {
 
     private boolean killsLeader() {
         if (options.kill().leader() && options.group() != null) {
-            screen.say("The leader is not killed, because the group is yours.");
+            screen.say("The leader is not killed, because the demo did not start this group.");
             return false;
         }
         if (options.kill().leader() && options.nodes() == 1) {
@@ -191,8 +194,9 @@ final class Demo {
         apps.forEach(TransferProcess::stop);
         for (TransferProcess app : apps) {
             if (!app.process().awaitEnd(STOP_TIMEOUT)) {
-                throw new IOException(app.name() + " was told to stop and did not within " + STOP_TIMEOUT.toSeconds()
-                        + " s: " + app.process().obituary());
+                throw new IOException(
+                        app.name() + " did not stop within " + Durations.exact(STOP_TIMEOUT.toMillis()) + ": "
+                                + app.process().obituary());
             }
         }
     }

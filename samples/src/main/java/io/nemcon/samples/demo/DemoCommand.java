@@ -30,16 +30,17 @@ import picocli.CommandLine.Spec;
         description = {
             "Moves money between two databases, kills the leader and an application, and counts the money.",
             "",
-            "Starts two databases, coordinator nodes and applications, each as a process of its own. Uses only the loopback"
-                    + " address, cleans up at the end, and takes about 15 seconds more than --seconds.",
+            "Starts two databases, coordinator nodes and applications, each as a process of its own. Uses only the"
+                    + " loopback address, cleans up at the end, and takes about 15 s more than --seconds.",
             "",
-            "With --nodes HOST:PORT,... or --context it tests the group that you have: starts and kills no node, and"
-                    + " leaves nothing behind but outcomes, which the group forgets in time. There the group decides"
-                    + " all transfers, so each one is an entry in its log."
+            "With --nodes HOST:PORT,... or --context it tests your existing group. It then neither starts nor kills a"
+                    + " node, and leaves only transaction outcomes behind, which the group purges later. Last resource"
+                    + " commit is not used, so each transfer is an entry in the group's log."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:no money was lost or made, every transfer ended as its application was told, no branch is left prepared",
+            "0:no money was lost or created, every transfer ended as reported to its application, no branch is left"
+                    + " prepared",
             "1:one of these is not true, or a process did not start",
             "2:wrong usage"
         },
@@ -71,9 +72,10 @@ public final class DemoCommand implements Callable<Integer> {
             names = "--db",
             defaultValue = "postgresql",
             description =
-                    "Databases: ${COMPLETION-CANDIDATES} (default ${DEFAULT-VALUE}). Outside of a checkout there is only"
-                            + " h2, by default in undo mode. Otherwise no application is killed with h2. For mysql set"
-                            + " NEMCON_MYSQL to the folder of an installed server, and NEMCON_CLASSPATH to the jar of Connector/J.")
+                    "Databases: ${COMPLETION-CANDIDATES} (default ${DEFAULT-VALUE}). Outside of a checkout there is"
+                            + " only h2, by default in undo mode. With h2, an application is killed only in undo mode."
+                            + " For mysql set NEMCON_MYSQL to the folder of an installed server, and NEMCON_CLASSPATH"
+                            + " to the jar of Connector/J.")
     private Db db = Db.postgresql;
 
     @Mixin
@@ -134,7 +136,7 @@ public final class DemoCommand implements Callable<Integer> {
             boolean number = nodes != null && NUMBER.matcher(nodes).matches();
             if (number && security.namesContext()) {
                 throw new IllegalArgumentException(
-                        "--nodes " + nodes + " starts a group, and --context names one: take one of them");
+                        "--nodes " + nodes + " starts a group, and --context names one: use only one of them");
             }
             GivenGroup group = number ? null : givenGroup();
             return new DemoOptions(

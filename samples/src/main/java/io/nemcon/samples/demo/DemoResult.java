@@ -95,7 +95,7 @@ record DemoResult(
     List<String> faults() {
         List<String> faults = new ArrayList<>();
         if (verdict.moneyBefore() != verdict.moneyAfter()) {
-            faults.add("money was " + (verdict.moneyAfter() < verdict.moneyBefore() ? "lost" : "made"));
+            faults.add("money was " + (verdict.moneyAfter() < verdict.moneyBefore() ? "lost" : "created"));
         }
         fault(faults, verdict.toldCommittedMissing(), "reported committed, but missing from a database");
         fault(faults, verdict.toldRolledBackPresent(), "reported rolled back, but in a database");
@@ -114,7 +114,7 @@ record DemoResult(
             faults.add("no commit was acknowledged after the leader was killed");
         }
         if (resolveMs.size() < appKills.size()) {
-            faults.add(voted() + " branches of the killed app were left too long");
+            faults.add(voted() + " branches of the killed app were not recovered in time");
         }
         return faults;
     }

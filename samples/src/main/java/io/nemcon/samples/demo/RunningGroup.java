@@ -59,7 +59,7 @@ final class RunningGroup implements DemoGroup {
         try {
             client.query(new Query.Status(), Answer.Status.class);
             RunningGroup group = new RunningGroup(given, screen, client);
-            screen.say("Using your group: " + group.leader().orElse("none of its nodes named here") + " leads.");
+            screen.say("Using your group: the leader is " + group.leader().orElse("not among the given nodes") + ".");
             return group;
         } catch (AskFailedException failed) {
             client.close();
@@ -107,7 +107,8 @@ final class RunningGroup implements DemoGroup {
                 }
                 if (!refusal.isEmpty()) {
                     screen.say("The group still lists " + resource + " (" + refusal
-                            + "). Later: nemcon resource remove " + resource + " --settled --reason \"demo\"");
+                            + "). Remove it later with: nemcon resource remove " + resource
+                            + " --settled --reason \"demo\"");
                 }
             }
         } catch (InterruptedException hurry) {

@@ -1,5 +1,6 @@
 package io.nemcon.samples.demo;
 
+import io.nemcon.core.text.Durations;
 import io.nemcon.samples.demo.bank.BankVerdict;
 import io.nemcon.xa.spi.Mode;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ final class Summary {
         lines.add("");
         lines.add(
                 result.ok()
-                        ? "OK: every transfer is in both databases or in none, as its application was told."
+                        ? "OK: every transfer is in both databases or in none, as reported to its application."
                         : notOk());
         return lines;
     }
@@ -59,9 +60,9 @@ final class Summary {
     private String money() {
         long difference = verdict.moneyAfter() - verdict.moneyBefore();
         if (difference == 0) {
-            return "none lost, none made";
+            return "none lost, none created";
         }
-        return String.format(Locale.ROOT, "%,d %s", Math.abs(difference), difference < 0 ? "LOST" : "MADE OF NOTHING");
+        return String.format(Locale.ROOT, "%,d %s", Math.abs(difference), difference < 0 ? "LOST" : "CREATED");
     }
 
     private String failover() {
@@ -69,24 +70,23 @@ final class Summary {
             return "; no commit was acknowledged after that";
         }
         long ms = result.failoverMs().get(0);
-        return String.format(
-                Locale.ROOT, "; next commit acknowledged after %,d ms (%s)", ms, target(ms, FAILOVER_TARGET_MS));
+        return "; next commit acknowledged after " + Durations.exact(ms) + " (" + target(ms, FAILOVER_TARGET_MS) + ")";
     }
 
     private String appKilled(AppKill kill) {
         String resolved = kill.resolveMs().isEmpty()
-                ? result.voted() + " branches of it stayed"
+                ? "its " + result.voted() + " branches were not recovered in time"
                 : String.format(
                         Locale.ROOT,
-                        "no %s branch left after %,d ms (%s)",
+                        "no %s branch left after %s (%s)",
                         result.voted(),
-                        kill.resolveMs().getAsLong(),
-                        target(kill.resolveMs().getAsLong(), RESOLVE_TARGET_MS));
+                        Durations.exact(kill.resolveMs().getAsLong()), target(kill.resolveMs().getAsLong(),
+                                RESOLVE_TARGET_MS));
         return row("App", "%s killed during %,d transfers; %s", kill.app(), kill.unanswered(), resolved);
     }
 
     private static String target(long ms, long belowMs) {
-        return String.format(Locale.ROOT, "target: below %,d%s", belowMs, ms < belowMs ? "" : ", MISSED");
+        return "target: below " + Durations.exact(belowMs) + (ms < belowMs ? "" : ", MISSED");
     }
 
     private String notOk() {

@@ -1,5 +1,6 @@
 package io.nemcon.samples.demo;
 
+import io.nemcon.core.text.Durations;
 import io.nemcon.harness.Screen;
 import io.nemcon.harness.database.BankDatabases;
 import io.nemcon.harness.group.TmNodeProcess;
@@ -88,7 +89,8 @@ final class Timeline {
             }
             requireAllAlive();
         }
-        throw new IOException("no coordinator node said within " + LEADER_TIMEOUT.toSeconds() + " s that it leads");
+        throw new IOException(
+                "no coordinator node became the leader within " + Durations.exact(LEADER_TIMEOUT.toMillis()));
     }
 
     private void killApp(TransferProcess app) throws IOException, SQLException, InterruptedException {
@@ -98,7 +100,7 @@ final class Timeline {
         AppNotes notes = app.notes();
         OptionalLong resolveMs = awaitNothingLeft(app.name(), notes.sessionPrefixes(), sentNs);
         appKills.add(new AppKill(app.name(), notes.unanswered().size(), resolveMs));
-        resolveMs.ifPresent(ms -> tell("nothing of " + app.name() + " is left undecided"));
+        resolveMs.ifPresent(ms -> tell("no transaction of " + app.name() + " is left in doubt"));
     }
 
     private OptionalLong awaitNothingLeft(String app, Set<String> sessionPrefixes, long sentNs)
@@ -125,7 +127,7 @@ final class Timeline {
         apps.forEach(app -> all.add(app.process()));
         for (ChildProcess process : all) {
             if (process.endedByItself()) {
-                throw new IOException("a process ended that nobody had killed: " + process.obituary());
+                throw new IOException("a process exited unexpectedly: " + process.obituary());
             }
         }
     }

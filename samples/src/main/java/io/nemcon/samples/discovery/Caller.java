@@ -44,7 +44,7 @@ final class Caller {
      * @throws IOException if no instance answers
      */
     String call() throws IOException, InterruptedException {
-        IOException nobody = new IOException("nobody answers");
+        IOException nobody = new IOException("no instance of the service answers");
         for (int i = 0; i < ATTEMPTS; i++) {
             RegisteredInstance chosen = choose();
             URI address = URI.create(chosen.instance().address());

@@ -4,6 +4,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.registry.ServiceDirectory;
 import io.nemcon.core.protocol.RegisteredInstance;
+import io.nemcon.core.text.Durations;
 import io.nemcon.harness.group.TmGroup;
 import io.nemcon.harness.process.ChildProcess;
 import io.nemcon.harness.process.JvmLaunch;
@@ -55,11 +56,11 @@ public final class DiscoveryCommand extends SampleTask {
                 .add(nemcon.registry()
                         .watch(
                                 GreetingProcess.SERVICE,
-                                new EventDescriptions(message -> stage.say("    heard: " + message))));
+                                new EventDescriptions(message -> stage.say("    event: " + message))));
         ServiceDirectory directory = stage.teardown().add(nemcon.registry().directory(GreetingProcess.SERVICE, ""));
         Caller caller = new Caller(directory, silent -> {
             unanswered.incrementAndGet();
-            stage.say("    " + silent.key().id() + " does not answer; another one is asked");
+            stage.say("    " + silent.key().id() + " does not answer; trying another instance");
         });
 
         stage.say("Starting Ann, Bob and Cid, three instances of one service ...");
@@ -72,7 +73,7 @@ public final class DiscoveryCommand extends SampleTask {
         boolean asPromised = call(stage, caller, "ann", "bob", "cid");
 
         stage.say("");
-        stage.say("Bob is to be shut down. He drains first, so that nobody sends him anything new:");
+        stage.say("Bob is to be shut down. He drains first, so that he gets no new calls:");
         bob.tell(GreetingProcess.DRAIN);
         callUntil(caller, directory, true, instances -> !isUp(instances, "bob"));
         asPromised &= call(stage, caller, "ann", "cid");
@@ -84,11 +85,12 @@ public final class DiscoveryCommand extends SampleTask {
         cid.kill();
         int calls = callUntil(caller, directory, true, instances -> !isThere(instances, "cid"));
         stage.say(
-                "  " + calls + " calls were answered until the group knew, " + unanswered + " at the second attempt.");
+                "  " + calls + " calls were answered before the group removed Cid, " + unanswered
+                        + " of them at the second attempt.");
         asPromised &= call(stage, caller, "ann");
 
         stage.say("");
-        stage.say("Dan comes:");
+        stage.say("A new instance, Dan, starts:");
         start(stage, group, "dan");
         callUntil(caller, directory, true, instances -> isUp(instances, "dan"));
         return call(stage, caller, "ann", "dan") && asPromised;
@@ -118,7 +120,9 @@ public final class DiscoveryCommand extends SampleTask {
         int answered = 0;
         while (!known.test(directory.instances())) {
             if (System.nanoTime() - beganNs > TIMEOUT.toNanos()) {
-                throw new IOException("after " + TIMEOUT.toSeconds() + " s there still are " + directory.instances());
+                throw new IOException(
+                        "the expected change did not happen within " + Durations.exact(TIMEOUT.toMillis())
+                                + "; the instances are " + directory.instances());
             }
             if (calls) {
                 caller.call();
@@ -142,7 +146,7 @@ public final class DiscoveryCommand extends SampleTask {
         }
         boolean asPromised = answers.keySet().equals(Set.of(expected)) && unanswered.get() == before;
         stage.say(
-                "  " + CALLS + " calls, answered by " + answers + (asPromised ? ", as promised" : ", NOT AS PROMISED"));
+                "  " + CALLS + " calls, answered by " + answers + (asPromised ? ", as expected" : ", NOT AS EXPECTED"));
         return asPromised;
     }
 }

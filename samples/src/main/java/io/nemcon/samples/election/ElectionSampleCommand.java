@@ -3,6 +3,7 @@ package io.nemcon.samples.election;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.lock.Election.Leader;
+import io.nemcon.core.text.Durations;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.database.PlainSql;
@@ -97,7 +98,8 @@ public final class ElectionSampleCommand extends SampleTask {
             leader = leaders.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (leader == null) {
                 throw new IOException(
-                        "nobody leads with a term above " + term + " after " + TIMEOUT.toSeconds() + " s");
+                        "no leader with a term above " + term + " was elected within "
+                                + Durations.exact(TIMEOUT.toMillis()));
             }
         } while (leader.term() <= term);
         stage.say("  " + leader.address() + " leads, in term " + leader.term() + ".");
@@ -125,18 +127,19 @@ public final class ElectionSampleCommand extends SampleTask {
         write(sleeper);
         stage.say(sleeper.address()
                 + " writes an issue. Before the commit the process is stopped (SIGSTOP), for longer than the "
-                + EditorProcess.SESSION_TTL.toSeconds() + " s after which a silent leader loses its term:");
+                + Durations.exact(EditorProcess.SESSION_TTL.toMillis())
+                + " after which a leader without heartbeats loses its leadership:");
         Signals.STOP.send(List.of(editor(sleeper).process().pid()));
         Leader next = next(stage, sleeper.term());
         publish(stage, next);
 
         stage.say("");
-        stage.say(sleeper.address() + " wakes up (SIGCONT) amid its work:");
+        stage.say(sleeper.address() + " wakes up (SIGCONT) in the middle of its transaction:");
         Signals.CONT.send(List.of(editor(sleeper).process().pid()));
         String leads = ask(sleeper, EditorProcess.LEADS, "");
         stage.say("  Does " + sleeper.address() + " lead? By its own clock: " + leads + ".");
         String told = ask(sleeper, EditorProcess.PUBLISH, "");
-        stage.say("  It commits all the same, and is told: " + told);
+        stage.say("  It tries to commit anyway, and gets: " + told);
         return leads.equals(EditorProcess.NO) && told.startsWith(EditorProcess.REFUSED);
     }
 
@@ -146,7 +149,7 @@ public final class ElectionSampleCommand extends SampleTask {
         boolean asPromised = found.equals(published);
         stage.say("");
         stage.say("Published: " + String.join(", ", found)
-                + (asPromised ? ", as promised." : ". NOT AS PROMISED: " + String.join(", ", published)));
+                + (asPromised ? ", as expected." : ". NOT AS EXPECTED: " + String.join(", ", published)));
         return asPromised;
     }
 }

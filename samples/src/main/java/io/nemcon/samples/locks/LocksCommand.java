@@ -1,5 +1,6 @@
 package io.nemcon.samples.locks;
 
+import io.nemcon.core.text.Durations;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.group.TmGroup;
@@ -75,8 +76,9 @@ public final class LocksCommand extends SampleTask {
         stage.say("Ann locks the account, reads " + before + " and writes " + ann.hear(CashierProcess.WROTE, TIMEOUT)
                 + ". Before she commits, her process is stopped (SIGSTOP).");
         Signals.STOP.send(List.of(ann.process().pid()));
-        stage.say("Bob wants the account too, and waits for the lock. Ann may be silent for "
-                + CashierProcess.SESSION_TTL.toSeconds() + " s ...");
+        stage.say(
+                "Bob wants the account too, and waits for the lock. Ann's session expires after "
+                        + Durations.exact(CashierProcess.SESSION_TTL.toMillis()) + " without heartbeats ...");
         bob.tell(CashierProcess.WITHDRAW + 1);
         stage.say("  Now the lock is Bob's. He reads " + before + ", writes and commits "
                 + bob.hear(CashierProcess.COMMITTED, TIMEOUT) + ".");
@@ -98,7 +100,7 @@ public final class LocksCommand extends SampleTask {
         try (Connection connection = bank.bank().plain().getConnection()) {
             int balance = Cashier.balance(connection, CashierProcess.ACCOUNT);
             stage.say(
-                    "  The account holds " + balance + (balance == expected ? ", as promised." : ", NOT " + expected));
+                    "  The account holds " + balance + (balance == expected ? ", as expected." : ", NOT " + expected));
             return balance == expected;
         }
     }

@@ -71,11 +71,11 @@ final class OrderService implements RequestHandler {
                 }
             }
             transaction.commit();
-            return "order " + id + " is taken";
+            return "order " + id + " is accepted";
         } catch (RollbackException rolledBack) {
-            throw new ServiceException(CONFLICT, "order " + id + " is not taken: " + rolledBack.getMessage());
+            throw new ServiceException(CONFLICT, "order " + id + " is not accepted: " + rolledBack.getMessage());
         } catch (OutcomeUnknownException unknown) {
-            throw new ServiceException(UNKNOWN, "order " + id + " may be taken: " + unknown.getMessage());
+            throw new ServiceException(UNKNOWN, "order " + id + " may have been accepted: " + unknown.getMessage());
         } catch (NotSupportedException
                 | SystemException
                 | HeuristicMixedException

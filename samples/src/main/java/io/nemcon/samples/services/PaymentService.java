@@ -39,7 +39,7 @@ final class PaymentService implements RequestHandler {
             pay.setInt(2, customer);
             pay.setInt(3, CENTS);
             if (pay.executeUpdate() == 0) {
-                throw new ServiceException(409, "customer " + customer + " has not enough money");
+                throw new ServiceException(409, "customer " + customer + " does not have enough money");
             }
             note.setInt(1, id);
             note.setInt(2, customer);

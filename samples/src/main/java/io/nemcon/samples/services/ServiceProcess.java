@@ -68,7 +68,7 @@ public final class ServiceProcess {
                         List.of());
             case "stock" -> HttpService.start("/take", new StockService(database), joined);
             case "payment" -> HttpService.start("/pay", new PaymentService(database), joined);
-            default -> throw new IllegalArgumentException("no service " + kind + ": order, stock or payment");
+            default -> throw new IllegalArgumentException("unknown service " + kind + ": use order, stock or payment");
         };
     }
 }

@@ -26,13 +26,13 @@ import picocli.CommandLine.Option;
         description = {
             "Services: an order is written by three services in three databases, or in none.",
             "",
-            "Starts databases, coordinator nodes, an agent, and the services order, stock and payment. Places orders, has one"
-                    + " refused, kills the payment service while orders run, and counts. The code:"
+            "Starts databases, coordinator nodes, an agent, and the services order, stock and payment. Places orders,"
+                    + " has one refused, kills the payment service while orders run, and counts the rows. The code:"
                     + " samples/src/main/java/io/nemcon/samples/services."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:each order is in all databases or in none, as its caller was told",
+            "0:each order is in all databases or in none, as reported to its caller",
             "1:this is not true, or a process did not start",
             "2:wrong usage"
         })
@@ -53,7 +53,7 @@ public final class ServicesCommand extends SampleTask {
     @Override
     protected boolean play(SampleStage stage) throws IOException, SQLException, InterruptedException {
         stage.say("Starting " + DatabaseKind.describe(DatabaseKind.POSTGRESQL, DatabaseKind.POSTGRESQL)
-                + ", a MariaDB server, 3 coordinator nodes and an agent beside the databases ...");
+                + ", a MariaDB server, 3 coordinator nodes and a standalone recovery agent ...");
         ShopProcesses shop =
                 new ShopProcesses(stage.folder(), 2, JvmLaunch.SMALL, ServiceProcess.class.getName(), stage.teardown());
         stage.say("Starting payment, stock and order, each a process with a database of its own ...");
@@ -64,7 +64,7 @@ public final class ServicesCommand extends SampleTask {
         asPromised &= killPayment(stage, shop);
         if (stay) {
             stage.say("");
-            stage.say("Everything runs until you press Enter. An order: curl '" + shop.order(1_000, 1) + "'");
+            stage.say("Everything runs until you press Enter. To place an order: curl '" + shop.order(1_000, 1) + "'");
             int pressed = System.in.read();
             stage.say(pressed < 0 ? "Standard input has ended." : "Ending.");
         }
@@ -74,7 +74,7 @@ public final class ServicesCommand extends SampleTask {
     private boolean takeOne(SampleStage stage, ShopProcesses shop)
             throws IOException, SQLException, InterruptedException {
         stage.say("");
-        stage.say("An order. The order service writes it, calls the two others, and commits for all three:");
+        stage.say("Placing an order. The order service writes it, calls the two others, and commits for all three:");
         HttpResponse<String> answer = order(stage, shop.order(1, 1));
         return count(stage, shop, 1) && answer.statusCode() == TAKEN;
     }
@@ -83,7 +83,8 @@ public final class ServicesCommand extends SampleTask {
             throws IOException, SQLException, InterruptedException {
         PlainSql.execute(shop.database("payment").bank().plain(), "UPDATE customer SET cents = 0 WHERE id = 2");
         stage.say("");
-        stage.say("Customer 2 has no money. Payment refuses when the order is written and the piece taken from stock:");
+        stage.say(
+                "Customer 2 has no money. Payment refuses after the order was written and the item taken from stock:");
         HttpResponse<String> answer = order(stage, shop.order(2, 2));
         return count(stage, shop, 1) && answer.statusCode() == REFUSED;
     }
@@ -102,7 +103,9 @@ public final class ServicesCommand extends SampleTask {
     private boolean killPayment(SampleStage stage, ShopProcesses shop)
             throws SQLException, IOException, InterruptedException {
         stage.say("");
-        stage.say(ORDERS + " more orders, " + AT_A_TIME + " at a time. Amid them payment is killed with SIGKILL:");
+        stage.say(
+                ORDERS + " more orders, " + AT_A_TIME
+                        + " at a time. Meanwhile the payment service is killed with SIGKILL:");
         AtomicInteger taken = new AtomicInteger();
         AtomicInteger unknown = new AtomicInteger();
         for (int first = 0; first < ORDERS; first += AT_A_TIME) {
@@ -125,7 +128,7 @@ public final class ServicesCommand extends SampleTask {
         while (shop.prepared() > 0 && System.nanoTime() - beganNs < TIMEOUT.toNanos()) {
             Thread.sleep(50);
         }
-        stage.say("  " + taken + " callers were told that their order is taken, " + unknown + " that it may be, "
+        stage.say("  " + taken + " callers were told that their order is accepted, " + unknown + " that it may be, "
                 + (ORDERS - taken.get() - unknown.get()) + " that it is not.");
         int prepared = shop.prepared();
         stage.say("  " + prepared + " branches are left prepared.");
@@ -141,7 +144,7 @@ public final class ServicesCommand extends SampleTask {
         int paid = shop.count("payment", "SELECT COUNT(*) FROM paid");
         boolean asPromised = orders == expected && taken == orders && paid == orders;
         stage.say("  order-db: " + orders + " written   stock-db: " + taken + " taken   payment-db: " + paid
-                + " paid   " + (asPromised ? "as promised" : "NOT AS PROMISED"));
+                + " paid   " + (asPromised ? "as expected" : "NOT AS EXPECTED"));
         return asPromised;
     }
 }

@@ -91,7 +91,7 @@ class DemoEndToEndTest {
 
             assertThat(exit).as("exit code; it said: %s", demo.err()).isZero();
             assertThat(demo.out()).contains("\"leaderKills\":0,", "\"appKills\":1,", "\"ok\":true}");
-            assertThat(demo.err()).contains("Using your group: " + group.endpoints() + " leads.", "OK: ");
+            assertThat(demo.err()).contains("Using your group: the leader is " + group.endpoints() + ".", "OK: ");
             assertThat(group.leader()).as("it still leads").isPresent();
 
             CommandRun nemcon = new CommandRun(NemconCommand::commandLine);

@@ -79,10 +79,10 @@ class DemoResultTest {
     @Test
     void theSummarySaysWhatHappenedInWords() {
         assertThat(String.join("\n", new Summary(Results.good()).lines()))
-                .contains("2,000 before, 2,000 after: none lost, none made")
+                .contains("2,000 before, 2,000 after: none lost, none created")
                 .contains("6: 4 reported committed, 1 reported rolled back, 1 without an answer")
-                .contains("tm-2 killed; next commit acknowledged after 640 ms (target: below 1,000)")
-                .contains("app-2 killed during 8 transfers; no prepared branch left after 1,730 ms")
+                .contains("tm-2 killed; next commit acknowledged after 640 ms (target: below 1 s)")
+                .contains("app-2 killed during 8 transfers; no prepared branch left after 1730 ms")
                 .contains("OK: every transfer");
     }
 
@@ -96,8 +96,8 @@ class DemoResultTest {
                 List.of(new AppKill("app-2", 8, OptionalLong.of(3_000))));
 
         assertThat(String.join("\n", new Summary(result).lines()))
-                .contains("after 1,030 ms (target: below 1,000, MISSED)")
-                .contains("after 3,000 ms (target: below 3,000, MISSED)");
+                .contains("after 1030 ms (target: below 1 s, MISSED)")
+                .contains("after 3 s (target: below 3 s, MISSED)");
         assertThat(result.ok()).isTrue();
     }
 }

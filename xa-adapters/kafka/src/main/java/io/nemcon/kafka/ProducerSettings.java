@@ -71,12 +71,12 @@ final class ProducerSettings {
         FIXED.forEach((name, value) -> {
             if (!value.equals(given.getOrDefault(name, value))) {
                 throw new IllegalArgumentException("Kafka's setting " + name + "=" + given.get(name)
-                        + " is not possible here: messages could be lost or change their order; leave it out");
+                        + " is not allowed for an outbox: messages could be lost or change their order; leave it out");
             }
         });
         if (given.containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG)) {
             throw new IllegalArgumentException("Kafka's setting " + ProducerConfig.TRANSACTIONAL_ID_CONFIG
-                    + " is not possible here: an outbox sends without Kafka's transactions; leave it out");
+                    + " is not allowed: an outbox sends without Kafka's transactions; leave it out");
         }
     }
 
@@ -102,7 +102,9 @@ final class ProducerSettings {
             if (!mayPass(root)) {
                 throw new IllegalArgumentException("Kafka's settings: " + root, failed);
             }
-            LOG.warn("Kafka's settings can't be checked now, and are tried with each message: {}", root.toString());
+            LOG.warn(
+                    "Kafka's settings can't be checked now; creating the producer is retried with each message: {}",
+                            root.toString());
         }
     }
 

@@ -117,8 +117,8 @@ final class BrokerConnection extends PooledConnection {
         Transaction transaction = current();
         if (transaction == null && transactionRequired) {
             throw new jakarta.jms.IllegalStateException("resource " + name
-                    + " is used inside transactions only (transactionRequired), and this thread has none: begin one,"
-                    + " or join the caller's");
+                    + " may only be used inside a transaction (transactionRequired), and this thread has none: begin"
+                    + " one, or join the caller's");
         }
         if (transaction == null) {
             return borrow(transacted, ackMode);
@@ -171,7 +171,7 @@ final class BrokerConnection extends PooledConnection {
         try {
             place.transaction().registerSynchronization(session);
             if (!place.transaction().enlistResource(new NamedXa(name.toString(), session.resource()))) {
-                throw new SystemException("its session was not enlisted");
+                throw new SystemException("the JMS session could not be enlisted");
             }
             return session;
         } catch (RollbackException | SystemException | RuntimeException refused) {
@@ -183,7 +183,8 @@ final class BrokerConnection extends PooledConnection {
     JMSException notEnlisted(Exception refused) {
         return caused(
                 new TransactionInProgressException(
-                        "resource " + name + ": the transaction takes no message: " + refused.getMessage()),
+                        "resource " + name + ": the JMS session could not join the transaction: "
+                                + refused.getMessage()),
                 refused);
     }
 

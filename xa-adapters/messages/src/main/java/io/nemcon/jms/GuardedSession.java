@@ -131,8 +131,10 @@ final class GuardedSession {
                 return Proxies.call(consumer, method, arguments);
             };
             if (joining != null && name.equals("setMessageListener")) {
-                throw new IllegalStateException("a MessageListener is called outside of transactions: call receive in a"
-                        + " transaction, as Spring's DefaultMessageListenerContainer does");
+                throw new IllegalStateException(
+                        "a MessageListener can't be set on this session, because it would be called outside of"
+                                + " transactions: call receive in a transaction, as Spring's"
+                                + " DefaultMessageListenerContainer does");
             }
             return joining != null && name.startsWith("receive") ? inTransaction(call) : call.run();
         });

@@ -35,7 +35,8 @@ final class KeptSession implements KeyedObjectPool<PooledSessionKey, PooledSessi
     }
 
     private static UnsupportedOperationException notLent() {
-        return new UnsupportedOperationException("handles are made, not borrowed");
+        return new UnsupportedOperationException(
+                "this pool wraps a single JMS session, and does not support borrowing or adding sessions");
     }
 
     @Override

@@ -67,7 +67,7 @@ final class ListenerSession {
             branch = next;
             guard.open();
             if (!transaction.enlistResource(NamedXa.apart(name.toString(), next.resource))) {
-                throw new SystemException("its session was not enlisted");
+                throw new SystemException("the JMS session could not be enlisted");
             }
         } catch (RollbackException | SystemException | RuntimeException refused) {
             guard.shut();
@@ -79,7 +79,7 @@ final class ListenerSession {
         try {
             physical.close();
         } catch (JMSException gone) {
-            LOG.debug("a session was closed with its connection", gone);
+            LOG.debug("a JMS session failed to close, probably because its connection is already closed", gone);
         }
     }
 
@@ -100,7 +100,7 @@ final class ListenerSession {
             try {
                 guard.shut();
             } catch (JMSException gone) {
-                LOG.debug("a session was closed with its connection", gone);
+                LOG.debug("a JMS session failed to close, probably because its connection is already closed", gone);
             }
         }
 

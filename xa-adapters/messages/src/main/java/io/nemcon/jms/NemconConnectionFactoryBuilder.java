@@ -3,6 +3,7 @@ package io.nemcon.jms;
 import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.client.Nemcon;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.text.Durations;
 import io.nemcon.jms.internal.BrokerRecovery;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.XAConnectionFactory;
@@ -105,7 +106,8 @@ public final class NemconConnectionFactoryBuilder {
      */
     public NemconConnectionFactoryBuilder sessionTimeout(Duration timeout) {
         if (timeout.toMillis() < 1) {
-            throw new IllegalArgumentException("sessionTimeout is at least 1 ms, not " + timeout);
+            throw new IllegalArgumentException(
+                    "sessionTimeout must be at least 1 ms, not " + Durations.exact(timeout.toMillis()));
         }
         pool.setBlockIfSessionPoolIsFullTimeout(timeout.toMillis());
         return this;
@@ -133,7 +135,7 @@ public final class NemconConnectionFactoryBuilder {
 
     private static int atLeastOne(String setting, int value) {
         if (value < 1) {
-            throw new IllegalArgumentException(setting + " is at least 1, not " + value);
+            throw new IllegalArgumentException(setting + " must be at least 1, not " + value);
         }
         return value;
     }
@@ -148,11 +150,12 @@ public final class NemconConnectionFactoryBuilder {
         XAConnectionFactory factory = broker;
         if (factory == null) {
             throw new IllegalStateException("resource " + name
-                    + ": there is no broker: call broker(...) with your vendor's XAConnectionFactory, such as"
+                    + ": no broker is configured: call broker(...) with your vendor's XAConnectionFactory, such as"
                     + " ActiveMQXAConnectionFactory");
         }
         if (given) {
-            throw new IllegalStateException("resource " + name + ": this builder has built its connection factory");
+            throw new IllegalStateException(
+                    "resource " + name + ": this builder has already built its connection factory");
         }
         ParticipantAgent agent = ParticipantAgent.of(nemcon);
         if (clientId == null) { // before the agent connects, which makes some factories read-only

@@ -34,7 +34,8 @@ final class SessionHandle extends JmsPoolSession {
 
     private static TransactionInProgressException refused(String call) {
         return new TransactionInProgressException(call
-                + " is refused on a session that was created in a transaction: it ends with that, by UserTransaction."
+                + " is refused on a session that was created in a transaction: its work ends with that transaction, so"
+                + " call UserTransaction."
                 + call);
     }
 }

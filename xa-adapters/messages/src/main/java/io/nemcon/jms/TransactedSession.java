@@ -82,7 +82,7 @@ final class TransactedSession implements Synchronization {
             closeHandles();
         } catch (JMSException gone) {
             broken = true;
-            LOG.debug("a session was closed with its connection", gone);
+            LOG.debug("a JMS session is no longer usable, probably because its connection is closed", gone);
         }
     }
 
@@ -113,7 +113,7 @@ final class TransactedSession implements Synchronization {
             }
             closeHandles();
         } catch (JMSException gone) {
-            LOG.debug("a session was closed with its connection", gone);
+            LOG.debug("a JMS session is no longer usable, probably because its connection is closed", gone);
         } finally {
             giveBack(discarded || broken);
             connection.ended(place, this);
@@ -124,7 +124,7 @@ final class TransactedSession implements Synchronization {
         try {
             pooled.internalClose(discarded);
         } catch (JMSException gone) {
-            LOG.debug("a session was closed with its pool", gone);
+            LOG.debug("a JMS session is no longer usable, probably because its pool is closed", gone);
         }
     }
 

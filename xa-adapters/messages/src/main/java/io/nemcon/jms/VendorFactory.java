@@ -34,8 +34,8 @@ final class VendorFactory {
             LOG.debug("{} has no property clientID", factory.getClass().getName());
         } catch (ReflectiveOperationException refused) {
             LOG.warn(
-                    "{} keeps its client id, so the broker may refuse all connections but one. Give Nemcon a factory"
-                            + " that has not been used yet, or set the id on the connection instead",
+                    "the client id could not be removed from {}, so the broker may refuse all connections but one. Give"
+                            + " Nemcon a factory that has not been used yet, or set the id on the connection instead",
                     factory.getClass().getName(),
                     refused);
         }

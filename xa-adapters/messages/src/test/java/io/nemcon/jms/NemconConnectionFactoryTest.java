@@ -170,13 +170,13 @@ class NemconConnectionFactoryTest {
     void whatCanNotBeIsRefusedWithTheReason() {
         assertThatThrownBy(() -> builder("jobs").build()).hasMessageContaining("'jobs' is registered already");
         assertThatThrownBy(() -> NemconConnectionFactory.builder(nemcon, "none").build())
-                .hasMessageContaining("there is no broker: call broker(...)");
+                .hasMessageContaining("no broker is configured: call broker(...)");
         assertThatThrownBy(() -> builder("two words")).isInstanceOf(IllegalArgumentException.class);
         try (NemconConnectionFactory inside =
                         builder("inside").transactionRequired(true).build();
                 JMSContext context = inside.createContext()) {
             assertThatThrownBy(() -> context.createTextMessage("outside"))
-                    .hasMessageContaining("resource inside is used inside transactions only");
+                    .hasMessageContaining("resource inside may only be used inside a transaction");
         }
     }
 

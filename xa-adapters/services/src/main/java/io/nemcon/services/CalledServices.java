@@ -69,8 +69,9 @@ public final class CalledServices {
         for (String name : names) {
             String one = name.strip().toLowerCase(Locale.ROOT);
             if (!NAME.matcher(one).matches()) {
-                throw new IllegalArgumentException("'" + name + "' names no service that could take part in"
-                        + " transactions: write host or host:port, without http:// and without wildcards");
+                throw new IllegalArgumentException(
+                        "'" + name + "' is not a valid name for a service that takes part in transactions: write host"
+                                + " or host:port, without http:// and without wildcards");
             }
             all.add(one);
         }
@@ -160,7 +161,7 @@ public final class CalledServices {
         try {
             return transactions.getTransaction();
         } catch (SystemException broken) {
-            throw new IllegalStateException("the thread's transaction is not known", broken);
+            throw new IllegalStateException("the thread's transaction could not be determined", broken);
         }
     }
 
@@ -178,7 +179,7 @@ public final class CalledServices {
             return new CarriedTransaction(own, contextOf(own));
         } catch (InvalidTransactionException over) {
             throw new IllegalStateException(
-                    "the call of " + service + " was made in a transaction that is over now: wait for the answer"
+                    "the call of " + service + " was made in a transaction that has already ended: wait for the answer"
                             + " before the commit",
                     over);
         } catch (SystemException broken) {

@@ -127,7 +127,8 @@ public final class CarriedTransaction {
                     why);
         } catch (SystemException | IllegalStateException itsEndHasBegun) {
             LOG.warn(
-                    "{} has failed when the end of tx {} had begun, which it does not change: {}",
+                    "{} failed after the commit or rollback of tx {} had begun, so the failure does not affect the"
+                            + " outcome: {}",
                     call,
                     context.gtrid(),
                     why);

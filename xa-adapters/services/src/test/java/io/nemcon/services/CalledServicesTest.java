@@ -93,7 +93,7 @@ class CalledServicesTest extends OneLedger {
         assertThatThrownBy(() -> CompletableFuture.supplyAsync(() -> sender.carriedTo(STOCK))
                         .get())
                 .isInstanceOf(ExecutionException.class)
-                .hasMessageContaining("the call of http://stock/take was made in a transaction that is over");
+                .hasMessageContaining("the call of http://stock/take was made in a transaction that has already ended");
     }
 
     @Test

@@ -42,7 +42,7 @@ record JoinedAsyncContext(AsyncContext container, Propagation propagation, Trans
                 answer.sendError(TransactionFilter.statusOf(refused.kind()), refused.getMessage());
             }
         } catch (IOException | IllegalStateException alreadyAnswered) {
-            LOG.debug("the refusal is not told", alreadyAnswered);
+            LOG.debug("the error response for the refused join could not be sent", alreadyAnswered);
         }
         container.complete();
     }

@@ -52,9 +52,9 @@ final class JoinedRequest extends HttpServletRequestWrapper {
         if (!mayGoOn) {
             throw new IllegalStateException(getMethod() + " " + getRequestURI()
                     + " can't continue asynchronously: it is part of its caller's tx " + transaction.gtrid()
-                    + ", and work on other threads would commit by itself. Do the work before the servlet"
-                    + " returns, or allow it with TransactionFilter.allowingAsync(); its documentation says"
-                    + " what is part of the transaction then");
+                    + ", and work on other threads would commit independently. Do the work before the servlet returns,"
+                    + " or allow it with TransactionFilter.allowingAsync(); its documentation says what is part of the"
+                    + " transaction then");
         }
     }
 }

@@ -29,7 +29,7 @@ interface JoinedWork<X extends Exception, Y extends Exception> {
             joined.setRollbackOnly();
         } catch (IllegalStateException itsEndHasBegun) {
             Logger log = LoggerFactory.getLogger(JoinedWork.class);
-            log.debug("not marked for rollback: {}", itsEndHasBegun.getMessage());
+            log.debug("the transaction could not be marked for rollback: {}", itsEndHasBegun.getMessage());
         }
     }
 }

@@ -72,7 +72,9 @@ public final class TransactionFilter implements Filter {
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         if (!(request instanceof HttpServletRequest http) || !(response instanceof HttpServletResponse answer)) {
-            throw new ServletException("a transaction travels in a header of HTTP, and this is no HTTP request");
+            throw new ServletException(
+                    "TransactionFilter supports only HTTP requests, because the transaction is propagated in an HTTP"
+                            + " header");
         }
         JoinedScope joined;
         try {

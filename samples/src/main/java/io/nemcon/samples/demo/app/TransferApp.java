@@ -93,7 +93,7 @@ public final class TransferApp {
                 transferOnce(transfers);
             }
         } catch (IOException | NotSupportedException | RuntimeException | InterruptedException e) {
-            LOG.error("this app cannot go on", e);
+            LOG.error("this app stops because of an error", e);
             Runtime.getRuntime().halt(1); // without its notes nothing that this app does can be checked
         }
     }

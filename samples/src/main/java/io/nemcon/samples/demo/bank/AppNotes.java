@@ -41,7 +41,7 @@ public record AppNotes(List<Note> told, Set<Gtrid> unanswered) {
                 }
             } catch (IllegalArgumentException notOurs) {
                 throw new IOException(
-                        "notes in " + file + " cannot be believed, this line is not one of ours: " + line, notOurs);
+                        "the transfer records in " + file + " contain a malformed line: " + line, notOurs);
             }
         }
         return new AppNotes(told, unanswered);

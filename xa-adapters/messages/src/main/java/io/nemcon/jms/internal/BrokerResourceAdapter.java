@@ -26,7 +26,7 @@ public final class BrokerResourceAdapter implements ResourceAdapter {
         String type = address.driverClass();
         if (type == null) {
             throw new IllegalArgumentException(
-                    "resource " + address.name() + " has no class of an XAConnectionFactory");
+                    "resource " + address.name() + " does not specify an XAConnectionFactory class");
         }
         XAConnectionFactory broker =
                 DriverObjects.make(XAConnectionFactory.class, type, address.url(), address.properties());

@@ -92,8 +92,8 @@ public final class JoiningDubboFilter implements Filter {
             done = !goesOn && !result.hasException();
             return goesOn
                     ? refused(
-                            call + " goes on after it has returned, so it can't be part of a transaction: what other"
-                                    + " threads do would commit by itself",
+                            call + " continues asynchronously after it has returned, so it can't be part of a"
+                                    + " transaction: work on other threads would commit independently",
                             invocation)
                     : result;
         } finally {

@@ -72,8 +72,9 @@ public final class PropagatingDubboFilter implements ClusterFilter {
     private static void refuseWhatNobodyCanWaitFor(URL service, Invocation invocation, String call) {
         String cluster = service.getParameter(CommonConstants.CLUSTER_KEY, "");
         if (RpcUtils.isOneway(service, invocation)) {
-            throw new RpcException(call + " is not answered (return=false), so it can't be part of a transaction:"
-                    + " nobody would know whether its work was done before the commit");
+            throw new RpcException(
+                    call + " is a one-way call (return=false), so it can't be part of a transaction: the caller would"
+                            + " not know whether its work was done before the commit");
         }
         if (Streams.takesRequests(invocation)) {
             throw new RpcException(Streams.requestsRefused(call));

@@ -21,8 +21,8 @@ final class Streams {
     }
 
     static String requestsRefused(String call) {
-        return call + " takes a stream of requests, so it can't be part of a transaction: their work would commit by"
-                + " itself. Send them in one request, or call it outside of the transaction";
+        return call + " takes a stream of requests, so it can't be part of a transaction: their work would commit"
+                + " independently. Send them in one request, or call it outside of the transaction";
     }
 
     /**

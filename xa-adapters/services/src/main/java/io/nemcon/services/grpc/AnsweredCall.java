@@ -72,7 +72,7 @@ final class AnsweredCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     private Status late() {
         return Status.FAILED_PRECONDITION.withDescription(getMethodDescriptor().getFullMethodName()
                 + " answers from another thread, so it can't be part of a transaction: what that thread does would"
-                + " commit by itself. Do the work and answer before the method returns");
+                + " commit independently. Do the work and answer before the method returns");
     }
 
     @Override

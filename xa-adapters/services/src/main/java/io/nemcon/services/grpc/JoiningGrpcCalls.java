@@ -87,8 +87,8 @@ public final class JoiningGrpcCalls implements ServerInterceptor {
 
     private static @Nullable String refusal(ServerCall<?, ?> call, Metadata headers) {
         if (!headers.containsKey(PropagatingGrpcCalls.HEADER)) {
-            return call.getMethodDescriptor().getFullMethodName() + " is required to be called in a transaction, and "
-                    + TransactionContext.HEADER + " is missing: its work would commit by itself";
+            return call.getMethodDescriptor().getFullMethodName() + " must be called in a transaction, but the header "
+                    + TransactionContext.HEADER + " is missing: its work would commit independently";
         }
         if (!call.getMethodDescriptor().getType().clientSendsOneMessage()) {
             return PropagatingGrpcCalls.streamRefused(call.getMethodDescriptor());

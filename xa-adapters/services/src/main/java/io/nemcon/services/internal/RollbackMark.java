@@ -16,7 +16,7 @@ public final class RollbackMark {
         try {
             joined.setRollbackOnly();
         } catch (IllegalStateException itsEndHasBegun) {
-            LOG.debug("not marked for rollback: {}", itsEndHasBegun.getMessage());
+            LOG.debug("the transaction could not be marked for rollback: {}", itsEndHasBegun.getMessage());
         }
     }
 }

@@ -190,7 +190,7 @@ class DubboFiltersTest extends OneLedger {
         propagating.invoke(next(DubboFiltersTest::done), call);
         CompletableFuture<AppResponse> later = new CompletableFuture<>();
         Result answer = joining.invoke(next(sent -> new AsyncRpcResult(later, sent)), call);
-        assertThat(answer.getException()).hasMessageContaining("take goes on after it has returned");
+        assertThat(answer.getException()).hasMessageContaining("take continues asynchronously after it has returned");
         assertThat(rollsBack()).isTrue();
     }
 

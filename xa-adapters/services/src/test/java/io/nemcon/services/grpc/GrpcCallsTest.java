@@ -138,7 +138,7 @@ class GrpcCallsTest extends OneLedger {
     @Test
     void aCallWithoutATransactionIsRefusedOnlyWhereOneIsRequired() throws Exception {
         assertThatThrownBy(() -> take(channel))
-                .hasMessageContaining("FAILED_PRECONDITION: shop.Stock/take is required to be called in a");
+                .hasMessageContaining("FAILED_PRECONDITION: shop.Stock/take must be called in a");
         stop();
         start(JoinedCalls.supported(NEMCON));
         assertThat(take(channel)).isEqualTo("none");

@@ -71,7 +71,7 @@ final class AbandonedLedgers implements SmartLifecycle {
                 Thread.sleep(LOOK_EVERY_MS);
             }
         } catch (InterruptedException stopped) {
-            LOG.debug("the application ends", stopped);
+            LOG.debug("the search for abandoned ledgers stops, because the application is shutting down", stopped);
         }
     }
 
@@ -81,7 +81,9 @@ final class AbandonedLedgers implements SmartLifecycle {
         } catch (InterruptedException stopped) {
             throw stopped;
         } catch (Exception failed) { // a bad folder must not end the search
-            LOG.warn("transactions that another instance left could not be finished, trying again", failed);
+            LOG.warn(
+                    "transactions that a stopped instance of this application left behind could not be recovered;"
+                            + " trying again", failed);
         }
     }
 
@@ -92,7 +94,8 @@ final class AbandonedLedgers implements SmartLifecycle {
                     folders.settled(left);
                 } else {
                     LOG.warn(
-                            "another instance left transactions that are not finished yet: its ledger is in {}",
+                            "a stopped instance of this application left transactions that are not finished yet: its"
+                                    + " ledger is in {}",
                             left.folder());
                 }
             }

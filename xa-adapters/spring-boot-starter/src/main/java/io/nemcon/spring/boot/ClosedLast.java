@@ -40,7 +40,7 @@ public final class ClosedLast implements DisposableBean {
             try {
                 resource.close();
             } catch (Exception broken) { // the others have to be closed all the same
-                LOG.warn("{} did not close", resource, broken);
+                LOG.warn("{} failed to close", resource, broken);
             }
         }
     }

@@ -85,7 +85,7 @@ final class DataSourceEnlister {
         try {
             return isEnlisted(source) ? source : replace(source, name, wanted.getMode() == Mode.LOCAL);
         } catch (DatabaseRefusedException | SQLException refused) {
-            throw notEnlisted(name, source, String.valueOf(refused.getMessage()), "Correct that.");
+            throw notEnlisted(name, source, String.valueOf(refused.getMessage()), "Fix this error.");
         }
     }
 
@@ -145,8 +145,8 @@ final class DataSourceEnlister {
         throw notEnlisted(
                 name,
                 source,
-                "Nemcon does not know where its connections lead",
-                "Declare the pool behind it as a bean. If all its connections lead to one database and may be shared"
+                "Nemcon can't determine which database it connects to",
+                "Declare the pool behind it as a bean. If all its connections go to one database and may be shared"
                         + " between threads, set " + prefix + ".mode=local instead.");
     }
 
@@ -217,7 +217,8 @@ final class DataSourceEnlister {
         return new UnsafeBeanException(
                 "The data source '" + name + "' (" + source.getClass().getName()
                         + ") takes no part in transactions, so no rollback would undo its work: " + why + ".",
-                remedy + " If it is meant to stay outside, such as a read replica, set " + NamedDatabases.prefixOf(name)
+                remedy + " If it is meant to stay outside of transactions, such as a read replica, set "
+                        + NamedDatabases.prefixOf(name)
                         + ".enlist=false.");
     }
 }

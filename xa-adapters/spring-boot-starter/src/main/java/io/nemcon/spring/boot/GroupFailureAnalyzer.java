@@ -11,9 +11,9 @@ final class GroupFailureAnalyzer extends AbstractFailureAnalyzer<GroupException>
     protected FailureAnalysis analyze(Throwable rootFailure, GroupException failure) {
         return new FailureAnalysis(
                 "Nemcon could not start: " + failure.getMessage(),
-                "With a group: check nemcon.group (host:port of its nodes, comma-separated), and that these nodes"
-                        + " run. Without one: only one process at a time can use the ledger in nemcon.folder; give"
-                        + " each application on this machine a folder of its own.",
+                "With a group: check nemcon.group (host:port of its nodes, comma-separated), and that these nodes are"
+                        + " running. Without a group: only one process at a time can use the ledger in nemcon.folder;"
+                        + " give each application on this machine a folder of its own.",
                 failure);
     }
 }

@@ -30,7 +30,8 @@ final class GuardedTables {
             undo.makeWay();
             wayIsMade = true;
         } catch (SQLException failed) {
-            throw new IllegalStateException("the undo log is in the way of migrations: " + failed.getMessage(), failed);
+            throw new IllegalStateException(
+                    "the undo log could not be prepared for the schema migrations: " + failed.getMessage(), failed);
         }
     }
 

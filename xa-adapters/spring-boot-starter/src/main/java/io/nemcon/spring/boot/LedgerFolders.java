@@ -133,8 +133,8 @@ final class LedgerFolders implements DisposableBean {
         } catch (IOException unusable) {
             System.clearProperty(mark);
             throw new UncheckedIOException(
-                    "no ledger can be kept in " + folder + ": " + unusable.getMessage()
-                            + "; set nemcon.folder to one that this application may write to, or nemcon.group",
+                    "the ledger can't be stored in " + folder + ": " + unusable.getMessage()
+                            + "; set nemcon.folder to a folder that this application may write to, or set nemcon.group",
                     unusable);
         }
     }

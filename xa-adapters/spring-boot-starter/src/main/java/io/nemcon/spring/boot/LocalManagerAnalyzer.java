@@ -31,7 +31,8 @@ final class LocalManagerAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefin
             return null;
         }
         return new FailureAnalysis(
-                "A bean asks for a " + type.getSimpleName() + ", and Nemcon's transaction manager has taken its place. "
+                "A bean asks for a " + type.getSimpleName()
+                        + ", but Nemcon's transaction manager has replaced that bean. "
                         + rootFailure.getMessage(),
                 "Change the type of that parameter or field to PlatformTransactionManager.",
                 missing);

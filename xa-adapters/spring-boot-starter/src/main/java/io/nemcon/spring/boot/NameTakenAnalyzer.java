@@ -36,7 +36,8 @@ final class NameTakenAnalyzer implements FailureAnalyzer {
     private static FailureAnalysis rename(NameTakenException taken) {
         return new FailureAnalysis(
                 String.valueOf(taken.getMessage()),
-                "Give one of them another name: the database by its properties, or the other bean, such as @Repository(\"orderRepository\").",
+                "Rename either the database in its properties, or the other bean, for example with"
+                        + " @Repository(\"orderRepository\").",
                 taken);
     }
 }

@@ -36,7 +36,7 @@ record NeedlessLedger(Nemcon nemcon, ConfiguredDatabases databases, LedgerFolder
                 folders.deleteAtShutdown();
             }
         } catch (ExecutionException | TimeoutException unanswered) {
-            LOG.debug("the ledger's folder stays", unanswered);
+            LOG.debug("the ledger's folder is not deleted, because its resources could not be listed", unanswered);
         }
     }
 }

@@ -185,7 +185,7 @@ public class NemconProperties {
             config = config.clientCertificate(certificate, privateKey);
         } else if (certificate != null || privateKey != null) {
             throw new IllegalArgumentException(
-                    "nemcon.certificate and nemcon.private-key come together, and one of them is not set");
+                    "nemcon.certificate and nemcon.private-key must be set together, but only one of them is set");
         }
         return config;
     }

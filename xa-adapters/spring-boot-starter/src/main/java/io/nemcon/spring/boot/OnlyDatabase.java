@@ -55,7 +55,9 @@ class OnlyDatabase {
                 .distinct()
                 .toList();
         if (!ignored.isEmpty()) {
-            LOG.warn("{} have no effect: Nemcon creates this pool, by the URL and {}.hikari.*", ignored, PREFIX);
+            LOG.warn(
+                    "{} have no effect: Nemcon creates this pool itself, from the URL and {}.hikari.*", ignored,
+                            PREFIX);
         }
         return databases.open(names.database(), PREFIX);
     }

@@ -70,7 +70,8 @@ final class OwnDataSources implements BeanPostProcessor, PriorityOrdered, SmartI
         if (managers.length > 0 && !left.isEmpty()) {
             throw new UnsafeBeanException(
                     "The DataSource beans " + left + " take no part in the transactions of '" + managers[0] + "'.",
-                    "Remove that bean, so that Nemcon's is used, or declare its type as JtaTransactionManager.");
+                    "Remove that transaction manager bean, so that Nemcon's is used, or declare its type as"
+                            + " JtaTransactionManager.");
         }
     }
 

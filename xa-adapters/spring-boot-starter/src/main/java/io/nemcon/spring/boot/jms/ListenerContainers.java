@@ -134,9 +134,9 @@ final class ListenerContainers implements BeanPostProcessor, SmartLifecycle {
             set.transactions().accept(null);
             set.cacheLevel().accept(CACHE_CONSUMER);
             LOG.warn(
-                    "the listeners of {} receive in local transactions, as they do without Nemcon, so a message may come"
-                            + " again after its work has committed. To make both atomic, give them a bean that is an"
-                            + " XAConnectionFactory, without a wrapper, instead of {}",
+                    "the listeners of {} receive in local transactions, as they do without Nemcon, so a message may be"
+                            + " redelivered after its work has committed. To make both atomic, give them a bean that is"
+                            + " an XAConnectionFactory, without a wrapper, instead of {}",
                     name,
                     container.getConnectionFactory());
         }
@@ -169,7 +169,7 @@ final class ListenerContainers implements BeanPostProcessor, SmartLifecycle {
     private static @Nullable Object transactionManagerOf(DefaultMessageListenerContainer container) {
         Method getter = Objects.requireNonNull(
                 ReflectionUtils.findMethod(DefaultMessageListenerContainer.class, "getTransactionManager"),
-                "this version of Spring does not show the transaction manager of a listener container");
+                "this version of Spring does not expose the transaction manager of a listener container");
         ReflectionUtils.makeAccessible(getter);
         return ReflectionUtils.invokeMethod(getter, container);
     }

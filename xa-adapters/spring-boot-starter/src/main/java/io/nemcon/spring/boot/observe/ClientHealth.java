@@ -38,7 +38,8 @@ final class ClientHealth implements MetricSink {
         if (!isUp()) {
             details.put(
                     "session",
-                    "the group has not answered for too long: transactions over several databases wait until it does");
+                    "the group has not answered for too long: transactions that span several databases wait until it"
+                            + " does");
         }
         details.put("resources", resources);
         return details;

@@ -29,8 +29,9 @@ final class TransactionMeters implements MeterBinder, MetricSink {
 
     static final String PREFIX = "nemcon.";
 
-    private static final String HEURISTIC = "Transactions that a database ended against the decision";
-    private static final String DEADLOCKS = "Waits for locks that a deadlock ended";
+    private static final String HEURISTIC =
+            "Transactions with a heuristic outcome: a database committed or rolled back contrary to the decision";
+    private static final String DEADLOCKS = "Lock requests that failed because of a deadlock";
 
     private final Supplier<Nemcon> nemcon;
     private final List<MeterRegistry> registries = new CopyOnWriteArrayList<>();
@@ -60,7 +61,7 @@ final class TransactionMeters implements MeterBinder, MetricSink {
         gauge(
                 registry,
                 "session",
-                "1 while the group keeps this application's session",
+                "1 while this application has a live session with the group",
                 one -> one.of(state -> state.hasSession() ? 1 : 0));
         Gauge.builder(PREFIX + "incidents", incidents, IncidentCount::open)
                 .description("Open incidents of the whole group, which need an operator")
@@ -131,7 +132,7 @@ final class TransactionMeters implements MeterBinder, MetricSink {
     public Answered lockAsked() {
         long sinceNanos = System.nanoTime();
         return how -> {
-            took("locks.wait", "Waits for locks", sinceNanos, "outcome", how);
+            took("locks.wait", "Time spent waiting for locks", sinceNanos, "outcome", how);
             if (how.equals("deadlock")) {
                 count("locks.deadlocks", DEADLOCKS);
             }
@@ -157,7 +158,8 @@ final class TransactionMeters implements MeterBinder, MetricSink {
                         case "rollback" -> "branches.rollback";
                         default -> "branches.commit";
                     };
-            return how -> took(name, "This step of a branch", begunNanos, "resource", resource.value(), "outcome", how);
+            return how -> took(name, "Duration of this step of a transaction branch", begunNanos, "resource",
+                    resource.value(), "outcome", how);
         }
 
         @Override
@@ -175,7 +177,7 @@ final class TransactionMeters implements MeterBinder, MetricSink {
             }
             took(
                     "transactions",
-                    "Transactions that began here, from begin to end",
+                    "Duration of the transactions that this application began",
                     sinceNanos,
                     "outcome",
                     Outcomes.inWord(told),

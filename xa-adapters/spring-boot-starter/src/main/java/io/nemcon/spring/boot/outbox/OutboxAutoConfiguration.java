@@ -55,7 +55,8 @@ public class OutboxAutoConfiguration {
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        TARGET + "=" + name + ": no library here delivers there; for" + " kafka add nemcon-kafka"))
+                        TARGET + "=" + name + ": no library on the class path provides this outbox target; for kafka"
+                                + " add nemcon-kafka"))
                 .open(settings);
     }
 

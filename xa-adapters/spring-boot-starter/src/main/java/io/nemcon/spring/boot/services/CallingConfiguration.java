@@ -30,7 +30,8 @@ class CallingConfiguration {
         try {
             CalledServices called = CalledServices.named(nemcon, properties.getCalled());
             LOG.info(
-                    "Transactions span {}. These have to be clients of the same group as this application, which has {}",
+                    "Transactions span {}. Those services must use the same coordinator group as this application,"
+                            + " which uses {}",
                     called,
                     nemcon.describe());
             return called;

@@ -98,7 +98,7 @@ final class PropagatingCircuitBreakers implements BeanPostProcessor, SmartInitia
         return new UnsafeBeanException(
                 "The circuit breakers of the bean '" + name + "' may call services from other threads. Nemcon can't"
                         + " carry the transaction there, because " + why
-                        + ", so the work of these services would commit by itself.",
+                        + ", so the work of these services would commit independently.",
                 remedy);
     }
 

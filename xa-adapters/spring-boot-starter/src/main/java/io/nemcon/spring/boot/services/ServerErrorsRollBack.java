@@ -29,7 +29,7 @@ record ServerErrorsRollBack(UserTransaction transaction) implements Filter {
                     transaction.setRollbackOnly();
                 }
             } catch (SystemException notKnown) {
-                throw new ServletException("the caller's transaction is not marked for rollback", notKnown);
+                throw new ServletException("the caller's transaction could not be marked for rollback", notKnown);
             }
         }
     }

@@ -108,9 +108,11 @@ public class ServicesAutoConfiguration {
     static class ReactiveServers {
 
         ReactiveServers() {
-            LOG.warn("nemcon.services.join is not for the HTTP requests of this application, which are handled by"
-                    + " WebFlux: their work commits by itself, whatever they send. Handle them by Spring MVC, or join by"
-                    + " nemcon.propagation() on the thread that does the work");
+            LOG.warn(
+                    "nemcon.services.join has no effect on the HTTP requests of this application, because WebFlux"
+                            + " handles them: their work commits independently, even if they carry a transaction."
+                            + " Handle them with Spring MVC, or join with nemcon.propagation() on the thread that does"
+                            + " the work");
         }
     }
 

@@ -150,7 +150,7 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         try {
             return nemcon.transactionManager().getTransaction();
         } catch (SystemException failed) {
-            throw new TransactionSystemException("the transaction of this thread is not known", failed);
+            throw new TransactionSystemException("the transaction of this thread could not be determined", failed);
         }
     }
 }

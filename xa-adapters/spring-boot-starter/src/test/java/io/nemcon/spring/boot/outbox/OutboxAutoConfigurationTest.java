@@ -100,7 +100,7 @@ class OutboxAutoConfigurationTest {
 
                     assertThat(indicator.health().getDetails().get("orders"))
                             .asString()
-                            .contains("are refused");
+                            .contains("could not be delivered, and block");
                     MeterRegistry meters = context.getBean(MeterRegistry.class);
                     assertThat(meters.get("nemcon.outbox.healthy").gauge().value())
                             .isZero();

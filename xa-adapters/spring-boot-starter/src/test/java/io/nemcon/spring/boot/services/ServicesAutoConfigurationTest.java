@@ -86,7 +86,7 @@ class ServicesAutoConfigurationTest {
     void aNameThatCanNotBeOneStopsTheApplication() {
         application.withPropertyValues("nemcon.services.called=http://stock").run(context -> assertThat(context)
                 .getFailure()
-                .hasStackTraceContaining("nemcon.services.called: 'http://stock' names no service"));
+                .hasStackTraceContaining("nemcon.services.called: 'http://stock' is not a valid name for a service"));
     }
 
     static class OwnManagerWithJpa {
