@@ -162,7 +162,7 @@ public final class CommitProtocol implements Step.Answers {
         for (BranchState branch : branches.all()) {
             Invariant.check(
                     branch.participant.twoPhase() || branch.participant.canDecide(),
-                    "tx %s: branch of %s can't be prepared and stands beside others",
+                    "tx %s: branch of %s can't be prepared, but it is not the transaction's only branch",
                     gtrid,
                     branch.participant.resource());
         }
@@ -175,9 +175,8 @@ public final class CommitProtocol implements Step.Answers {
             if (!branch.participant.twoPhase() && !decides) {
                 return rollBackLocally(
                         Reason.VOTED_NO,
-                        "branch of " + branch.participant.resource()
-                                + " can't be prepared, and "
-                                + (propagated
+                        "branch of " + branch.participant.resource() + " can't be prepared, but two-phase"
+                                + " commit is required because " + (propagated
                                         ? "other processes may have joined the transaction"
                                         : "the transaction relies on a lock"));
             }
@@ -342,7 +341,7 @@ public final class CommitProtocol implements Step.Answers {
                 if (cause == Reason.LOCK_LOST && decider != null) {
                     verdict.noteLockLost();
                 }
-                verdict.noteFailure(cause, "decided ABORT: " + cause);
+                verdict.noteFailure(cause, "the group decided ABORT: " + cause);
                 become(Phase.ABORTING);
                 branches.addAnnouncedTo(named);
                 yield carryOut(Step.Rollback::new);
@@ -351,8 +350,10 @@ public final class CommitProtocol implements Step.Answers {
                 finish(new Told(
                         Told.Kind.UNKNOWN,
                         Reason.NONE,
-                        "the group no longer has its outcome; an operator must decide"));
-            case PENDING -> throw new IllegalArgumentException("tx " + gtrid + ": PENDING is no answer to DECIDE");
+                        "the group no longer remembers its outcome; an operator must commit or roll back its"
+                                + " branches"));
+            case PENDING -> throw new IllegalArgumentException("tx " + gtrid + ": PENDING is not a valid answer"
+                    + " to DECIDE");
         };
     }
 
@@ -376,7 +377,8 @@ public final class CommitProtocol implements Step.Answers {
                     new Told(
                             Told.Kind.UNKNOWN,
                             Reason.NONE,
-                            "the group has not answered DECIDE, and is asked again until it does"));
+                            "the group has not answered the commit request in time; the request is retried in"
+                                    + " the background until it does"));
         } else {
             verdict.tell(steps, verdict.rolledBack()); // only this side could have asked for COMMIT, and it never will
         }
@@ -391,7 +393,8 @@ public final class CommitProtocol implements Step.Answers {
     @Override
     public List<Step> branchEnded(int number, Ended ended, String description) {
         if (phase != Phase.ROLLING_BACK && phase != Phase.COMMITTING && phase != Phase.ABORTING) {
-            throw new IllegalStateException("tx " + gtrid + " is " + phase + ", no branch is about to end");
+            throw new IllegalStateException("tx " + gtrid + " is " + phase + ", so no branch can be committed"
+                    + " or rolled back now");
         }
         BranchState branch = branches.answered(number);
         branch.ended(ended, phase == Phase.COMMITTING ? Decision.COMMIT : Decision.ABORT, description);

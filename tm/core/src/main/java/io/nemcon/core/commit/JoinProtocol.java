@@ -87,7 +87,8 @@ public final class JoinProtocol implements Step.Answers {
         for (BranchState branch : branches.all()) {
             if (!branch.participant.twoPhase()) {
                 return giveUp("branch of " + branch.participant.resource()
-                        + " can't be prepared, and other processes take part in the transaction");
+                        + " can't be prepared, but two-phase commit is required because other processes take"
+                        + " part in the transaction");
             }
         }
         List<Step> announce = branches.announce(List.of());
@@ -176,7 +177,8 @@ public final class JoinProtocol implements Step.Answers {
 
     /** Takes the outcome from the ledger. */
     public List<Step> decided(Outcome outcome) {
-        Invariant.check(outcome != Outcome.PENDING, "tx %s: PENDING is no outcome to finish by", gtrid);
+        Invariant.check(outcome != Outcome.PENDING, "tx %s: branches can't be finished while the outcome is"
+                + " PENDING", gtrid);
         if (phase == Phase.GIVEN_UP) {
             Invariant.check(
                     outcome != Outcome.COMMITTED, "tx %s was committed though %s voted no: %s", gtrid, session, why);
@@ -226,7 +228,8 @@ public final class JoinProtocol implements Step.Answers {
 
     private void require(boolean expected) {
         if (!expected) {
-            throw new IllegalStateException("the part of " + session + " in tx " + gtrid + " is " + phase);
+            throw new IllegalStateException("this step is not allowed while the work of session " + session
+                    + " in tx " + gtrid + " is " + phase);
         }
     }
 }

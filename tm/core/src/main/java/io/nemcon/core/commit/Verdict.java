@@ -84,7 +84,7 @@ final class Verdict {
             return committed ? asDecided : unlessInPartCommitted(asDecided);
         }
         String message =
-                " ended against the decision (decided " + asDecided.kind() + ")" + all(branch -> branch.against);
+                " ended contrary to the transaction's outcome " + asDecided.kind() + all(branch -> branch.against);
         if (against + branches.count(State.READ_ONLY) == branches.size()) {
             return new Told(
                     committed ? Told.Kind.HEURISTIC_ROLLBACK : Told.Kind.HEURISTIC_COMMIT,
@@ -104,7 +104,8 @@ final class Verdict {
         return new Told(
                 Told.Kind.MIXED,
                 rolledBack.reason(),
-                "rolled back" + cause + ", but not what a statement had committed before" + parts);
+                "it was rolled back" + cause + ", except for work that a statement had already committed"
+                        + " implicitly" + parts);
     }
 
     /** Joins the words of all branches after a colon; empty if there are none. */

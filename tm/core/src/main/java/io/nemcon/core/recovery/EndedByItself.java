@@ -40,7 +40,8 @@ final class EndedByItself {
     }
 
     String evidence() {
-        return "decided " + decision + ", and the resource had ended it by itself: " + message;
+        return "the decision was " + decision + ", but the resource had already completed the branch"
+                + " heuristically: " + message;
     }
 
     /** Whether the resource should be asked now to forget the branch, for the first time or again. */

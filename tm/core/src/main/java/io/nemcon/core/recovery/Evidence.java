@@ -1,39 +1,41 @@
 package io.nemcon.core.recovery;
 
 import io.nemcon.core.protocol.Answer.UnfinishedBranch;
+import io.nemcon.core.text.Durations;
 
 /** Words of incidents about branches, for the person who settles them. */
 final class Evidence {
 
-    static final String NO_WITNESS = "there is no witness";
+    static final String NO_WITNESS = "it has no commit marker";
 
     private Evidence() {}
 
     static String forgotten(Listed one) {
         String where = one.known() != null && one.known().mayBeDecidedElsewhere()
-                ? "; one of its databases may have committed it by its own decision, so look there first (table"
-                        + " nemcon_decision)"
+                ? "; one of its databases may have committed the transaction as the last resource, so"
+                        + " check their tables nemcon_decision first"
                 : "";
-        return "prepared as '" + one.text() + "' for " + one.preparedAgoMs() / 1_000
-                + " s, and the group no longer has the decision; an operator must commit or roll it back" + where;
+        return "branch '" + one.text() + "' has been prepared for " + Durations.rounded(one.preparedAgoMs())
+                + ", but the group no longer has the decision; an operator must commit or roll it back" + where;
     }
 
     static String committed(UnfinishedBranch one) {
-        return "decided ABORT, and the database committed it: witness '"
+        return "the decision was ABORT, but the database committed the branch, according to commit marker '"
                 + one.witness().evidence() + "'";
     }
 
     static String rolledBack(UnfinishedBranch one) {
-        return "decided COMMIT, and the database rolled it back: witness '"
+        return "the decision was COMMIT, but the database rolled the branch back, according to commit marker '"
                 + one.witness().evidence() + "'";
     }
 
     static String unknown(UnfinishedBranch one) {
-        return "the database does not know its witness '" + one.witness().evidence() + "'";
+        return "the database does not know its commit marker '" + one.witness().evidence() + "'";
     }
 
     static String lost(String because) {
-        return "decided COMMIT, no longer prepared, and not proved committed: " + because
+        return "the decision was COMMIT and the branch is no longer prepared, but there is no proof"
+                + " that it committed: " + because
                 + "; was the database restored or failed over?";
     }
 }

@@ -4,6 +4,7 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.IncidentKind;
+import io.nemcon.core.text.Durations;
 import java.util.List;
 
 /** Rules for branches that another transaction manager or another group has prepared. */
@@ -42,11 +43,14 @@ final class ForeignBranch {
     }
 
     private static String evidence(Listed one, boolean maybeOfLostGroup) {
-        String since = "prepared for " + one.preparedAgoMs() / 1_000 + " s by another ";
+        String since = "the branch was prepared at least " + Durations.rounded(one.preparedAgoMs())
+                + " ago by another ";
         return since
                 + (maybeOfLostGroup
-                        ? "group under this resource's name; if that group has lost its log, for example with a"
-                                + " container's disk, nobody else ends it: an operator must commit or roll it back"
-                        : "transaction manager or group, which must end it; it holds its locks until then");
+                        ? "Nemcon group that uses the same resource name; if that group has lost its log, for"
+                                + " example with a container's disk, it will never finish the branch, and an"
+                                + " operator must commit or roll it back"
+                        : "transaction manager or group, which must commit or roll it back; it holds its locks"
+                                + " until then");
     }
 }
