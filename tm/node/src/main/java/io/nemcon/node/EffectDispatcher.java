@@ -81,7 +81,7 @@ final class EffectDispatcher {
         } else if (effect instanceof Effect.LockForced forced) {
             tellOfLock(forced.session(), forced.claim(), LockNews.Kind.LOST, 0);
             LOG.warn(
-                    "operator {} took lock {} from session {}: {}",
+                    "operator {} forcibly released lock {}, which session {} held: {}",
                     shown(forced.who()),
                     shown(forced.lock().value()),
                     forced.session(),
@@ -97,7 +97,7 @@ final class EffectDispatcher {
                     shown(incident.evidence()));
         } else if (effect instanceof Effect.IncidentClosed closed) {
             LOG.warn(
-                    "incident {} on resource {} is closed by {}: {}",
+                    "incident {} on resource {} was closed by {}: {}",
                     closed.incident().incident(),
                     closed.incident().resource(),
                     shown(closed.closing().who()),

@@ -1,7 +1,7 @@
 package io.nemcon.node;
 
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.host.Host;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
@@ -129,7 +129,7 @@ final class EntryTime {
             LOG.warn(
                     "this machine's clock is {} ahead of the previous leader's: the ledger's time runs 10 % faster"
                             + " until it has caught up; check the clocks",
-                    Duration.ofSeconds(TimeUnit.MILLISECONDS.toSeconds(aheadMs)));
+                    Durations.rounded(aheadMs));
         }
         reading.set(Reading.of(millis, nanos));
     }
@@ -145,7 +145,7 @@ final class EntryTime {
             LOG.warn(
                     "this machine's clock is {} behind the time of the newest log entry: the ledger's time runs at"
                             + " half speed until the clock has caught up; check the clocks",
-                    Duration.ofSeconds(TimeUnit.MILLISECONDS.toSeconds(aheadMs)));
+                    Durations.rounded(aheadMs));
         }
         return reading.updateAndGet(last -> last.at(nanos) >= millis ? last : Reading.of(millis, nanos))
                 .at(nanos);

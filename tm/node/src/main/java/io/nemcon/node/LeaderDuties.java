@@ -8,6 +8,7 @@ import io.nemcon.core.protocol.Answer.SessionInfo;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.EndReason;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.host.Host;
 import java.util.ArrayList;
 import java.util.List;
@@ -200,7 +201,7 @@ final class LeaderDuties {
                     silent.inheritedNs(session.session()),
                     nowNs);
         }
-        config.routineLog().log(LOG, "leads in term {}, {} sessions alive", term, leases.size());
+        config.routineLog().log(LOG, "this node leads in term {}; {} sessions are alive", term, leases.size());
         getReady();
         onLeading.run();
     }
@@ -285,7 +286,8 @@ final class LeaderDuties {
         getReady();
         long passedNs = nowNs - lastTickNs;
         if (passedNs > PAUSE_NS) {
-            LOG.warn("this node paused for {} ms, so all leases last that much longer", passedNs / 1_000_000);
+            LOG.warn("this node was paused for {}, so it extends all session leases by that time",
+                    Durations.rounded(passedNs / 1_000_000));
             leases.resumedAfterPause(passedNs, nowNs);
             if (ledger.get().instancesDueMs() < Long.MAX_VALUE) {
                 proposeOwn(new Command.LeaderStarted()); // renewals of instances may be waiting unread too

@@ -266,7 +266,7 @@ public final class LedgerNode implements AutoCloseable {
             duties.acknowledge(session, alive, () -> renew(session, channel, receivedNs, alive));
         } else {
             alive.completeExceptionally(new GroupException(
-                    GroupException.Knowledge.NOT_DONE, "the end of session " + session + " is already proposed"));
+                    GroupException.Knowledge.NOT_DONE, "session " + session + " is already being ended"));
         }
     }
 
@@ -375,7 +375,8 @@ public final class LedgerNode implements AutoCloseable {
             postponed.add(action);
         } else {
             postponedCount.decrementAndGet();
-            LOG.warn("limit postponedMax of {} reached: a session will end only when its lease expires", POSTPONED_MAX);
+            LOG.warn("limit postponedMax of {} reached: this node is overloaded and ignores a closed"
+                    + " connection, so its session ends only when its lease expires", POSTPONED_MAX);
         }
     }
 
@@ -476,7 +477,8 @@ public final class LedgerNode implements AutoCloseable {
                 ledger = LedgerSnapshot.read(snapshot);
                 reads.applied();
             } catch (MalformedBytesException damaged) {
-                throw new CorruptStateError("the snapshot at index " + index + ": " + damaged.getMessage(), damaged);
+                throw new CorruptStateError("the snapshot at index " + index + " can't be read: "
+                        + damaged.getMessage(), damaged);
             }
             versions.reached(ledger.version());
             duties.silent().restored();

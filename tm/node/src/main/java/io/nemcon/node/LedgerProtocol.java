@@ -124,7 +124,7 @@ public final class LedgerProtocol {
         long index = in.readVar();
         in.requireEnd("a session id");
         if (index <= 0) {
-            throw new MalformedBytesException("session id " + index);
+            throw new MalformedBytesException("session id " + index + " is not positive");
         }
         return new SessionId(index);
     }
@@ -142,7 +142,7 @@ public final class LedgerProtocol {
             in.requireEnd("a gtrid");
             return gtrid;
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("no gtrid: " + badValue.getMessage());
+            throw new MalformedBytesException("the transaction id is invalid: " + badValue.getMessage());
         }
     }
 
@@ -165,7 +165,8 @@ public final class LedgerProtocol {
             return new CommitJoined(decide, votesWithinMs);
         }
         throw new MalformedBytesException(
-                "no session commits by " + command.getClass().getSimpleName());
+                "a commit request must contain a session's command, but contains "
+                        + command.getClass().getSimpleName());
     }
 
     /** Content of {@link #VOTES_WANTED}: a session, and the transactions that it has to vote on. */
@@ -184,7 +185,8 @@ public final class LedgerProtocol {
             in.requireEnd("a list of gtrids");
             return wanted;
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("votes wanted with a bad value: " + badValue.getMessage());
+            throw new MalformedBytesException("a request for votes contains an invalid value: "
+                    + badValue.getMessage());
         }
     }
 
@@ -243,7 +245,8 @@ public final class LedgerProtocol {
             in.requireEnd("a list of gtrids");
             return gtrids;
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a list of gtrids with a bad one: " + badValue.getMessage());
+            throw new MalformedBytesException("a list of transaction ids contains an invalid one: "
+                    + badValue.getMessage());
         }
     }
 
@@ -258,7 +261,7 @@ public final class LedgerProtocol {
             in.requireEnd("a resource name");
             return resource;
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("no resource name: " + badValue.getMessage());
+            throw new MalformedBytesException("the resource name is invalid: " + badValue.getMessage());
         }
     }
 
@@ -277,7 +280,8 @@ public final class LedgerProtocol {
                 resources.add(new ResourceName(in.readString()));
             }
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a list of resources with a bad one: " + badValue.getMessage());
+            throw new MalformedBytesException("a list of resource names contains an invalid one: "
+                    + badValue.getMessage());
         }
         in.requireEnd("a list of resources");
         return resources;

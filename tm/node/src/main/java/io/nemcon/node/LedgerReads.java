@@ -3,6 +3,7 @@ package io.nemcon.node;
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.ledger.LedgerSnapshot;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.ReplicatedLog;
 import java.util.ArrayList;
@@ -123,7 +124,8 @@ final class LedgerReads {
                 } else {
                     fail(
                             answer,
-                            "the leader's confirmation took longer than the " + boundNs / 1_000_000 + " ms allowed");
+                            "the leader took longer to confirm this node's state than the read's staleness"
+                                    + " bound of " + Durations.exact(boundNs / 1_000_000));
                 }
             });
             return;
@@ -152,7 +154,8 @@ final class LedgerReads {
         if (ledger.get().index() >= atLeast) {
             complete(query, answer);
         } else if (waitingCount >= WAITING_MAX) {
-            fail(answer, "limit readsWaitingMax of " + WAITING_MAX + " reached: this node is behind");
+            fail(answer, "limit readsWaitingMax of " + WAITING_MAX + " reached: too many reads are waiting for"
+                    + " this node to catch up with the leader");
         } else {
             waitingCount++;
             waiting.computeIfAbsent(atLeast, entry -> new ArrayList<>())
@@ -178,8 +181,9 @@ final class LedgerReads {
     void tick(long nowNs) {
         giveUp(
                 nowNs - TIMEOUT_NS,
-                atLeast -> "this node has entry " + index + ", and entry " + atLeast + " did not come within "
-                        + TIMEOUT_NS / 1_000_000 + " ms");
+                atLeast -> "the read needs log entry " + atLeast + ", but this node has applied only up to"
+                        + " entry " + index + " and did not catch up within "
+                        + Durations.exact(TIMEOUT_NS / 1_000_000));
     }
 
     void stop() {

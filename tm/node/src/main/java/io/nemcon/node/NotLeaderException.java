@@ -12,8 +12,8 @@ public final class NotLeaderException extends GroupException {
         super(
                 Knowledge.NOT_DONE,
                 leader.isEmpty()
-                        ? "this node is not the leader, and knows no leader now"
-                        : "this node is not the leader, " + leader + " is");
+                        ? "this node is not the leader, and does not know the current leader"
+                        : "this node is not the leader; the leader is " + leader);
         this.leader = leader;
     }
 

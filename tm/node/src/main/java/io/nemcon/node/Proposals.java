@@ -129,7 +129,8 @@ final class Proposals {
             waitingCount.decrementAndGet();
             result.completeExceptionally(new GroupException(
                     GroupException.Knowledge.NOT_DONE,
-                    "limit commandsWaitingMax of " + config.commandsWaitingMax() + " reached: the log is behind"));
+                    "limit commandsWaitingMax of " + config.commandsWaitingMax() + " reached: commands arrive"
+                            + " faster than the log can commit them"));
             return result;
         }
         waiting.add(new Waiting(command, term, result, own, patient));

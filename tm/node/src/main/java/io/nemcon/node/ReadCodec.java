@@ -34,7 +34,7 @@ public final class ReadCodec {
         ReadLevel.Kind kind = Enums.read(in, ReadLevel.Kind.values());
         long value = in.readVar();
         if (value < 0) {
-            throw new MalformedBytesException("a read at level " + kind + " of " + value);
+            throw new MalformedBytesException("a read at level " + kind + " has the negative value " + value);
         }
         Read read = new Read(QueryCodec.decode(in.readBytes()), new ReadLevel(kind, value));
         in.requireEnd("a read");

@@ -26,7 +26,8 @@ public record ReadLevel(Kind kind, long value) {
 
     public ReadLevel {
         if (value < 0) {
-            throw new IllegalArgumentException(kind + " of " + value + ": it can't be below zero");
+            throw new IllegalArgumentException("the value of read level " + kind + " must not be negative,"
+                    + " but is " + value);
         }
     }
 

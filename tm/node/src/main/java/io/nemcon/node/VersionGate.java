@@ -55,7 +55,7 @@ final class VersionGate {
         if (!refusal.isEmpty()) {
             throw new CorruptStateError(refusal);
         }
-        routine.log(LOG, "version {} of the ledger is in force, {} was before", version, inForce);
+        routine.log(LOG, "the group now uses ledger version {} (previously {})", version, inForce);
         inForce = version;
     }
 

@@ -286,8 +286,8 @@ class JoinedCommitsTest {
         assertThatThrownBy(() -> get(app.channel.propose(app.of(named))))
                 .hasMessageContaining("only the leader may name the sessions that joined");
         assertThatThrownBy(() -> get(app.channel.commitJoined(app.of(named), 1_000)))
-                .hasMessageContaining("only a session's own commit");
+                .hasMessageContaining("must be a COMMIT of the sender's own transaction");
         assertThatThrownBy(() -> get(b.channel.commitJoined(b.of(new SessionCommand.Join(gtrid)), 1_000)))
-                .hasMessageContaining("only a session's own commit");
+                .hasMessageContaining("must be a COMMIT of the sender's own transaction");
     }
 }

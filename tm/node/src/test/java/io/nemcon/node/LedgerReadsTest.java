@@ -104,7 +104,7 @@ class LedgerReadsTest {
         pass(60_000);
         leaderAnswers();
 
-        assertNotDone(read, "100 ms allowed");
+        assertNotDone(read, "staleness bound of 100 ms");
     }
 
     @Test
@@ -143,7 +143,8 @@ class LedgerReadsTest {
         pass(100);
         reads.tick(nanos);
 
-        assertNotDone(read, "this node has entry 1, and entry 4711 did not come within 500 ms");
+        assertNotDone(read, "the read needs log entry 4711, but this node has applied only up to entry 1 and"
+                + " did not catch up within 500 ms");
         assertThat(later).isNotDone();
         reads.stop();
         assertNotDone(later, "stopped");

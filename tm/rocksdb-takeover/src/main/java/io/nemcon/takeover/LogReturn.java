@@ -54,7 +54,7 @@ public final class LogReturn {
      */
     public String run() throws IOException, LogException, DamagedFileException {
         if (!Files.exists(folder.resolve("identity"))) {
-            throw new IOException(folder + " is no data folder of a node");
+            throw new IOException(folder + " is not the data folder of a node");
         }
         try (FileChannel file = FileChannel.open(folder.resolve("lock"), StandardOpenOption.WRITE);
                 FileLock lock = file.tryLock()) {
@@ -67,7 +67,7 @@ public final class LogReturn {
             if (EarlierLog.isOne(log)) {
                 ReturnedFolder.open(folder);
                 Folders.delete(newer);
-                return log + " is as earlier releases want it";
+                return log + " is already in the RocksDB format of earlier releases";
             }
             return replace();
         }
@@ -75,7 +75,7 @@ public final class LogReturn {
 
     private String replace() throws IOException, LogException, DamagedFileException {
         if (!StoredEntries.isIn(log)) {
-            throw new IOException(log + " is empty or gone");
+            throw new IOException(log + " is empty or missing");
         }
         StoredEntries entries = StoredEntries.of(log);
         Folders.delete(making);
@@ -84,7 +84,8 @@ public final class LogReturn {
         LogEnd end = new RocksDbLog().inspect(making, 0);
         long last = Math.max(end.last(), end.first() - 1);
         if (end.first() != entries.first() || last != entries.last()) {
-            throw new IOException(making + " has the entries " + end.first() + " to " + last + ", not "
+            throw new IOException(making + " has the entries " + end.first() + " to " + last
+                    + " after the conversion, but should have "
                     + entries.first() + " to " + entries.last());
         }
         Folders.delete(newer); // a crash may have left some of it
@@ -92,7 +93,8 @@ public final class LogReturn {
         rename(making, log);
         ReturnedFolder.open(folder);
         Folders.delete(newer);
-        return log + " has its entries " + end.first() + " to " + last + " in RocksDB now";
+        return log + " was converted to the RocksDB format of earlier releases, with the entries "
+                + end.first() + " to " + last;
     }
 
     private void write(StoredEntries entries) throws IOException {
@@ -114,7 +116,8 @@ public final class LogReturn {
                 done = target.appendEntries(batch) == batch.size();
             }
             if (!done) {
-                throw new IOException(making + " can't be written: is there room for the log a second time?");
+                throw new IOException(making + " can't be written: check that the disk has room for a second"
+                        + " copy of the log");
             }
         } finally {
             target.shutdown();
@@ -127,7 +130,7 @@ public final class LogReturn {
             byte[] bytes = entries.read(index);
             LogEntry entry = bytes == null ? null : StoredEntry.decode(bytes);
             if (entry == null || entry.isCorrupted()) {
-                throw new IOException("entry " + index + " can't be read");
+                throw new IOException("log entry " + index + " can't be read");
             }
             entry.setChecksum(entry.checksum()); // by which the earlier release finds damage
             batch.add(entry);

@@ -37,8 +37,8 @@ final class RocksDbCode {
             throw new LogException(
                     "RocksDB's native code can't be loaded, neither from " + temporary + " (" + why + ") nor from "
                             + instead + " (" + whyInstead
-                            + "): name a folder with 20 MB of room that lets programs run (no mount option"
-                            + " noexec), as in NEMCON_JAVA_OPTS=-Djava.io.tmpdir=/folder");
+                            + "): choose a temporary folder that has 20 MB free and is not mounted with noexec,"
+                            + " as in NEMCON_JAVA_OPTS=-Djava.io.tmpdir=/folder");
         }
         loaded = true;
     }
@@ -67,7 +67,7 @@ final class RocksDbCode {
             }
             Files.delete(folder);
         } catch (IOException e) {
-            LOG.debug("{} is deleted when the process ends", folder, e);
+            LOG.debug("{} can't be deleted now, and will be deleted when the process ends", folder, e);
         }
     }
 }

@@ -151,7 +151,7 @@ public final class RocksDbLog implements EarlierLog {
                 .map(file -> file.getFileName().toString())
                 .anyMatch(name -> name.startsWith("OPTIONS-") || name.endsWith(".sst"));
         if (!writes && later) {
-            throw new DamagedFileException(log + " has no *.log file any more, and the newest entries were in them");
+            throw new DamagedFileException(log + " has lost its *.log files, which held the newest entries");
         }
         if (writes && files.stream().noneMatch(RocksDbLog::isCurrent)) {
             throw new DamagedFileException(log + " has no file CURRENT any more, so its other files can't be read");
@@ -178,7 +178,8 @@ public final class RocksDbLog implements EarlierLog {
             int later = WritesFile.isOne(file) ? WritesFile.read(file).writeAfter(taken + 1) : -1;
             if (later >= 0) {
                 throw new DamagedFileException(
-                        file + " holds a whole write at byte " + later + ", and one before it is damaged or gone");
+                        file + " holds an intact record at byte " + later + ", but an earlier record is damaged"
+                                + " or missing");
             }
         }
     }
@@ -210,7 +211,7 @@ public final class RocksDbLog implements EarlierLog {
             for (; all.isValid(); all.next()) {
                 if (index(all) != next) {
                     throw new DamagedFileException(
-                            log + " has entry " + index(all) + ", and lacks " + next + " before it");
+                            log + " has entry " + index(all) + ", but the earlier entry " + next + " is missing");
                 }
                 next++;
             }

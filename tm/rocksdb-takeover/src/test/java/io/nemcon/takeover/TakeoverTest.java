@@ -99,7 +99,7 @@ class TakeoverTest {
         assertThatThrownBy(() -> files.requireWhole(() -> {
                     throw new IOException("full");
                 }))
-                .hasMessageContaining("(full): it is as it was");
+                .hasMessageContaining("(full): it is unchanged");
         assertThat(picture()).isEqualTo(before);
 
         files.requireWhole(() -> assertThat(log.resolve("CURRENT")).exists());

@@ -1,5 +1,6 @@
 package io.nemcon.wire;
 
+import io.nemcon.core.text.Durations;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -245,20 +246,21 @@ public record WireLimits(
     private static void twoFrames(String name, long value, int frameBytesMax) {
         if (value < 2L * frameBytesMax) {
             throw new IllegalArgumentException(
-                    name + " is " + value + ", and must be at least twice frameBytesMax = " + frameBytesMax);
+                    name + " is " + value + ", but must be at least twice frameBytesMax = " + frameBytesMax);
         }
     }
 
     private static void atLeast(String name, int value, int least) {
         if (value < least) {
-            throw new IllegalArgumentException(name + " is " + value + ", and at least " + least + " is needed");
+            throw new IllegalArgumentException(name + " must be at least " + least + ", but is " + value);
         }
     }
 
     private static void atLeast(String name, Duration value, Duration least) {
         if (value.compareTo(least) < 0) {
             throw new IllegalArgumentException(
-                    name + " is " + value.toMillis() + " ms, and at least " + least.toMillis() + " ms are needed");
+                    name + " must be at least " + Durations.exact(least.toMillis()) + ", but is "
+                            + Durations.exact(value.toMillis()));
         }
     }
 }

@@ -14,8 +14,8 @@ public final class WireName {
     public static void check(String what, String name) {
         boolean fits = !name.isBlank() && name.length() <= CHARACTERS_MAX;
         if (!fits || name.chars().anyMatch(Character::isISOControl) || !ForeignText.isWhole(name)) {
-            throw new IllegalArgumentException(what + " has 1 to " + CHARACTERS_MAX
-                    + " characters, none of them a control character, and none cut in half");
+            throw new IllegalArgumentException(what + " must have 1 to " + CHARACTERS_MAX
+                    + " characters, without control characters or unpaired surrogates");
         }
     }
 

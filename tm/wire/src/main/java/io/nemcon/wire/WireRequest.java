@@ -33,7 +33,8 @@ public final class WireRequest {
             6, "TIMEOUT_NOW",
             7, "READ_INDEX");
 
-    private static final Map<Integer, Map<Integer, String>> NAMES = Map.of(1, OF_LEDGER, 2, OF_RAFT);
+    private static final Map<Integer, String> OF_LOGGING = Map.of(1, "LOG_LEVELS");
+    private static final Map<Integer, Map<Integer, String>> NAMES = Map.of(1, OF_LEDGER, 2, OF_RAFT, 3, OF_LOGGING);
 
     private WireRequest() {}
 

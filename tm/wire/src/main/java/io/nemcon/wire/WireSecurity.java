@@ -28,14 +28,15 @@ public record WireSecurity(
     public WireSecurity {
         if ((certificate == null) != (privateKey == null)) {
             throw new IllegalArgumentException(
-                    "a certificate and its private key go together: " + certificate + ", " + privateKey);
+                    "a certificate and its private key must be set together, but the certificate is "
+                            + certificate + " and the private key is " + privateKey);
         }
         if (clientCertificateRequired && (trust == null || certificate == null)) {
             throw new IllegalArgumentException(
                     "to require client certificates a server needs a certificate, a private key and a trust file");
         }
         if (secret != null && secret.length() < SECRET_CHARACTERS_MIN) {
-            throw new IllegalArgumentException("the shared secret has " + secret.length() + " characters, at least "
+            throw new IllegalArgumentException("the shared secret has " + secret.length() + " characters, but at least "
                     + SECRET_CHARACTERS_MIN + " are needed");
         }
     }

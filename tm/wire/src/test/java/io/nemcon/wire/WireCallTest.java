@@ -135,7 +135,7 @@ class WireCallTest {
         WireException failure = failure(connection.call(99, 1, new byte[0], LONG));
 
         assertThat(failure.status()).isEqualTo(WireStatus.UNKNOWN_METHOD);
-        assertThat(failure).hasMessageContaining("this node has no service 99");
+        assertThat(failure).hasMessageContaining("it has no service 99");
     }
 
     @Test
@@ -168,7 +168,7 @@ class WireCallTest {
 
         assertThatThrownBy(() -> call.fail(WireStatus.BUSY, "second", ""))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("was answered before");
+                .hasMessageContaining("was already answered");
         assertThat(answer(answer)).isEqualTo("first");
     }
 
@@ -303,7 +303,7 @@ class WireCallTest {
         WireException failure = failure(connection.call(RecordingService.NUMBER, 1, new byte[2048], LONG));
 
         assertThat(failure.status()).isEqualTo(WireStatus.REFUSED);
-        assertThat(failure).hasMessageContaining("is over frameBytesMax = 2048");
+        assertThat(failure).hasMessageContaining("exceeds the limit frameBytesMax = 2048");
         assertThat(connection.isUp()).isTrue();
         assertThat(answer(call(connection, "small"))).isEqualTo("small");
         assertThat(service.handled).hasValue(1);
@@ -427,7 +427,7 @@ class WireCallTest {
         service.onlyPeer().close("its session has ended");
 
         assertThat(states.poll(30, TimeUnit.SECONDS))
-                .isEqualTo("false the node closed it: closed by this node: its session has ended");
+                .isEqualTo("false the node closed the connection: closed by this node: its session has ended");
         assertThat(states.poll(30, TimeUnit.SECONDS)).isEqualTo("true ");
         assertThat(connection.lastFailure()).contains("its session has ended");
     }

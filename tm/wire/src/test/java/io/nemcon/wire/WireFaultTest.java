@@ -56,7 +56,8 @@ class WireFaultTest {
         WireException lost = failure(call(connection, "into the void"));
 
         assertThat(lost.status()).isEqualTo(WireStatus.UNKNOWN_OUTCOME);
-        assertThat(lost).hasMessageContaining("silent for 1500 ms (silence), so taken for dead");
+        assertThat(lost).hasMessageContaining("silent for 1500 ms (limit 'silence'), so the connection is"
+                + " considered dead");
         Eventually.until("the server notices it by itself", () -> service.closed.size() == 1);
 
         proxy.toServer.mode(Mode.PASS);
@@ -110,7 +111,8 @@ class WireFaultTest {
         WireException failure = failure(call(connection, "withdraw 100".repeat(20)));
 
         assertThat(failure.status()).isEqualTo(WireStatus.UNKNOWN_OUTCOME);
-        assertThat(failure).hasMessageContaining("the node closed it: ").hasMessageContaining("was damaged on the way");
+        assertThat(failure).hasMessageContaining("the node closed the"
+                + " connection: ").hasMessageContaining("was damaged in transit");
         assertThat(service.handled).hasValue(0);
         wires.up(connection);
         assertThat(answer(call(connection, "y"))).isEqualTo("y");
@@ -128,7 +130,7 @@ class WireFaultTest {
         WireException failure = failure(call(connection, "committed".repeat(20)));
 
         assertThat(failure.status()).isEqualTo(WireStatus.UNKNOWN_OUTCOME);
-        assertThat(failure).hasMessageContaining("was damaged on the way");
+        assertThat(failure).hasMessageContaining("was damaged in transit");
         wires.up(connection);
     }
 
@@ -173,7 +175,7 @@ class WireFaultTest {
         try {
             call.reply(call.payload());
         } catch (IllegalStateException e) {
-            assertThat(e).hasMessageContaining("was answered before");
+            assertThat(e).hasMessageContaining("was already answered");
         }
     }
 
@@ -238,7 +240,7 @@ class WireFaultTest {
         assertThat(failure.status())
                 .as("depends on whether the last of its bytes had left")
                 .isIn(WireStatus.UNKNOWN_OUTCOME, WireStatus.UNAVAILABLE);
-        assertThat(failure).hasMessageContaining("is over frameBytesMax = 10000");
+        assertThat(failure).hasMessageContaining("exceeds the limit frameBytesMax = 10000");
         assertThat(service.handled).hasValue(0);
         wires.up(connection);
     }
@@ -309,7 +311,7 @@ class WireFaultTest {
 
         WireException busy = failure(last);
         assertThat(busy.status()).isEqualTo(WireStatus.BUSY);
-        assertThat(busy).hasMessageContaining("writeBufferBytes = 1000000 wait to be sent");
+        assertThat(busy).hasMessageContaining("is full (writeBufferBytes = 1000000)");
 
         proxy.toServer.mode(Mode.PASS);
         calls.remove(last);

@@ -126,7 +126,7 @@ class WireHandshakeTest {
 
         assertThat(failure.status()).isEqualTo(WireStatus.REFUSED);
         assertThat(failure).hasMessageContaining("client c1 does not know this node's shared secret");
-        awaitLogged("refused: does not know this node's shared secret");
+        awaitLogged("refused: the client does not know this node's shared secret");
         assertThat(service.opened).isEmpty();
         assertThat(logged()).noneMatch(line -> line.contains("horse") || line.contains("donkey"));
     }
@@ -137,7 +137,7 @@ class WireHandshakeTest {
         WireConnection connection = refused(wires.connection(server.port()));
 
         assertThat(failure(call(connection, "x")))
-                .hasMessageContaining("has no shared secret, and this node asks for one");
+                .hasMessageContaining("has no shared secret, but the node requires one");
         assertThat(service.opened).isEmpty();
     }
 
@@ -147,7 +147,7 @@ class WireHandshakeTest {
         WireConnection connection = refused(wires.connection(server.port(), secret(SECRET)));
 
         assertThat(failure(call(connection, "x")).status()).isEqualTo(WireStatus.REFUSED);
-        assertThat(connection.lastFailure()).contains("asks for proof of a shared secret, and this node has none");
+        assertThat(connection.lastFailure()).contains("requires a shared secret, but the node has none");
         assertThat(service.opened).isEmpty();
     }
 
@@ -194,7 +194,7 @@ class WireHandshakeTest {
                                         .setNonce(ByteString.copyFrom(new byte[32])))
                                 .build());
                 assertThat(client.receive().getRefusal().getWhy())
-                        .contains("cannot prove that it knows the shared secret");
+                        .contains("the node has no shared secret, but the client requires one");
             }
             assertThat(failure(call(refused(connection), "x")).status()).isEqualTo(WireStatus.REFUSED);
         }
@@ -208,9 +208,9 @@ class WireHandshakeTest {
             client.preamble().send(Envelope.newBuilder().setHello(hello).build());
 
             assertThat(client.receive().getRefusal().getWhy())
-                    .isEqualTo("client raw speaks version 9, this node speaks 1 to 1");
+                    .isEqualTo("client raw speaks protocol version 9, but the node speaks version 1");
         }
-        awaitLogged("refused: speaks version 9, this node speaks 1 to 1");
+        awaitLogged("refused: the client speaks protocol version 9, but the node speaks version 1");
     }
 
     @Test
@@ -226,10 +226,10 @@ class WireHandshakeTest {
                                         .setNonce(ByteString.copyFrom(new byte[32])))
                                 .build());
                 assertThat(client.receive().getRefusal().getWhy())
-                        .isEqualTo("the node speaks version 9, this client speaks 1 to 1");
+                        .isEqualTo("the node speaks protocol version 9, but the client speaks version 1");
             }
             assertThat(failure(call(refused(connection), "x")))
-                    .hasMessageContaining("the node speaks version 9, this client speaks 1 to 1");
+                    .hasMessageContaining("the node speaks protocol version 9, but the client speaks version 1");
         }
     }
 
@@ -251,10 +251,10 @@ class WireHandshakeTest {
                 .connect(new WireEndpoint("127.0.0.1", server.port())));
 
         assertThat(failure(call(connection, "x")))
-                .hasMessageContaining("client c1 belongs to group 00cd, this node to group 00ab")
+                .hasMessageContaining("client c1 belongs to group 00cd, but the node belongs to group 00ab")
                 .extracting(WireException::status)
                 .isEqualTo(WireStatus.REFUSED);
-        awaitLogged("belongs to group 00cd, this node to group 00ab");
+        awaitLogged("belongs to group 00cd, but the node belongs to group 00ab");
     }
 
     @Test
@@ -275,7 +275,7 @@ class WireHandshakeTest {
                         .setWelcome(Welcome.newBuilder().setName("n1").setGroup("00ab"))
                         .build());
                 assertThat(client.receive().getRefusal().getWhy())
-                        .isEqualTo("the node belongs to group 00ab, this client to group 00cd");
+                        .isEqualTo("the node belongs to group 00ab, but the client belongs to group 00cd");
             }
             refused(connection);
         }
@@ -326,7 +326,8 @@ class WireHandshakeTest {
                             .setProof(Proof.getDefaultInstance())
                             .build())
                     .send(call);
-            assertThat(stranger.receive().getRefusal().getWhy()).contains("sent a proof before it was asked for one");
+            assertThat(stranger.receive().getRefusal().getWhy()).contains("sent its authentication proof before"
+                    + " the challenge");
         }
         try (RawPeer stranger = new RawPeer(server.port())) {
             stranger.preamble()
@@ -352,7 +353,7 @@ class WireHandshakeTest {
         try (RawPeer stranger = new RawPeer(server.port())) {
             stranger.preamble().raw(RawPeer.header(1_000_000));
 
-            assertThat(stranger.receive().getRefusal().getWhy()).contains("a frame of 1000000 bytes is over");
+            assertThat(stranger.receive().getRefusal().getWhy()).contains("a frame of 1000000 bytes exceeds the limit");
         }
     }
 
@@ -378,7 +379,7 @@ class WireHandshakeTest {
                             .setHello(RawPeer.hello().setName("n".repeat(2000)))
                             .build());
             assertThat(client.receive().getRefusal().getWhy())
-                    .contains("has no name of 1 to 128 characters")
+                    .contains("must have a name of 1 to 128 characters")
                     .hasSizeLessThan(1000);
         }
         try (RawPeer client = new RawPeer(server.port())) {
@@ -427,7 +428,8 @@ class WireHandshakeTest {
                 client.raw(bytes("HTTP/1.1 400 Bad Request\r\n\r\n"));
                 refused(connection);
             }
-            assertThat(connection.lastFailure()).contains("the node does not speak Nemcon's protocol");
+            assertThat(connection.lastFailure()).contains("the node failed the handshake: it does not speak"
+                    + " Nemcon's protocol");
         }
     }
 
@@ -443,7 +445,8 @@ class WireHandshakeTest {
             WireConnection connection = wires.connection(mute.getLocalPort(), limits);
             Eventually.until(
                     connection::lastFailure,
-                    () -> connection.lastFailure().equals("no handshake within 100 ms (handshakeTimeout)"));
+                    () -> connection.lastFailure().equals("the handshake did not finish within 100 ms"
+                            + " (handshakeTimeout)"));
             assertThat(failure(call(connection, "x")).status()).isEqualTo(WireStatus.UNAVAILABLE);
         }
     }

@@ -59,7 +59,8 @@ class WireRoomTest {
             }
         }
         assertThat(why)
-                .startsWith("receivingBytesMax = 67108864 is reached: 2 large frames of 33554432 bytes are in transit");
+                .startsWith("receivingBytesMax = 67108864 is reached: 2 large frames of 33554432 bytes in total"
+                        + " are in transit");
     }
 
     /** They ask for large answers and read none. */
@@ -85,7 +86,8 @@ class WireRoomTest {
         }
 
         assertThat(beginners.get(5).receive().getReply().getWhy())
-                .startsWith("handled, but the answer cannot be sent: sendingBytesMax = 33554432 is reached");
+                .startsWith("the request was handled, but the answer cannot be sent: sendingBytesMax = 33554432"
+                        + " is reached");
         assertThat(beginners.get(0).receive().getReply().getPayload().size()).isEqualTo(LARGEST / 2);
     }
 
@@ -107,7 +109,8 @@ class WireRoomTest {
 
         assertThat(answer(call(member, "let me in"))).isEqualTo("let me in");
         assertThat(beginners.get(0).receive().getRefusal().getWhy())
-                .isEqualTo("client closed for a newer connection: limit handshakesMax of 64 reached");
+                .isEqualTo("client was disconnected to make room for a newer connection: limit handshakesMax of"
+                        + " 64 reached");
     }
 
     @Test

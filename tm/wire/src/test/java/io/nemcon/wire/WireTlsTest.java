@@ -210,7 +210,7 @@ class WireTlsTest {
     void listeningToANetworkWithoutTlsAndAuthenticationIsRefusedWithWhatToConfigure() {
         assertThatThrownBy(() -> exposed(WireSecurity.none()))
                 .isInstanceOf(WireException.class)
-                .hasMessage("server n1 can't listen on 0.0.0.0: an address beyond loopback needs TLS"
+                .hasMessage("server n1 can't listen on 0.0.0.0: an address other than loopback needs TLS"
                         + " (missing: configure certificate and privateKey) and authentication (missing: configure a"
                         + " secret, or trust and clientCertificateRequired). Or listen on 127.0.0.1");
         assertThatThrownBy(() -> exposed(ofNode(null)))
@@ -243,11 +243,11 @@ class WireTlsTest {
                 .hasMessage("certificate " + missing + " does not exist");
         assertThatThrownBy(() -> wires.server(new WireSecurity(node.certificate(), garbage, null, false, null)))
                 .isInstanceOf(WireException.class)
-                .hasMessageContaining("private key " + garbage + " is not usable: there is no PEM in it");
+                .hasMessageContaining("private key " + garbage + " is not usable: it is not in PEM format");
         assertThatThrownBy(() ->
                         wires.server(new WireSecurity(node.certificate(), node.privateKey(), garbage, true, null)))
                 .isInstanceOf(WireException.class)
-                .hasMessageContaining("trust file " + garbage + " is not usable: there is no PEM in it");
+                .hasMessageContaining("trust file " + garbage + " is not usable: it is not in PEM format");
         assertThatThrownBy(() -> new WireClient(new WireClientConfig(
                         "c1", "", new WireSecurity(null, null, folder, false, null), WireLimits.defaults())))
                 .isInstanceOf(WireException.class)

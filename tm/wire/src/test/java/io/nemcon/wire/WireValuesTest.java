@@ -58,11 +58,11 @@ class WireValuesTest {
     @Test
     void securityThatContradictsItselfIsRefused() {
         assertThatThrownBy(() -> new WireSecurity(PEM, null, null, false, null))
-                .hasMessageContaining("a certificate and its private key go together");
+                .hasMessageContaining("a certificate and its private key must be set together");
         assertThatThrownBy(() -> new WireSecurity(PEM, PEM, null, true, null))
                 .hasMessageContaining("to require client certificates");
         assertThatThrownBy(() -> new WireSecurity(null, null, null, false, "short"))
-                .hasMessageContaining("has 5 characters, at least 8")
+                .hasMessageContaining("has 5 characters, but at least 8")
                 .hasMessageNotContaining("short,");
         assertThatThrownBy(() -> new WireClientConfig(
                         "c1", "", new WireSecurity(PEM, PEM, null, false, null), WireLimits.defaults()))
@@ -76,7 +76,7 @@ class WireValuesTest {
         assertThatThrownBy(() -> limits.withFrameBytesMax(10)).hasMessageContaining("frameBytesMax is 10");
         assertThatThrownBy(() -> limits.withInFlightMax(0)).hasMessageContaining("inFlightMax is 0");
         assertThatThrownBy(() -> limits.withHeartbeat(Duration.ofSeconds(1), Duration.ofSeconds(2)))
-                .hasMessage("silence is 2000 ms, and at least 3000 ms are needed");
+                .hasMessage("silence must be at least 3 s, but is 2 s");
         assertThatThrownBy(() -> limits.withReconnect(Duration.ofSeconds(2), Duration.ofSeconds(1)))
                 .hasMessageContaining("reconnectMax");
         assertThatThrownBy(() -> limits.withWriteBuffer(10_000, 9_999)).hasMessageContaining("writeBufferBytesMax");
@@ -117,7 +117,7 @@ class WireValuesTest {
     @Test
     void namesAreShortAndPrintable() {
         assertThatThrownBy(() -> new WireClientConfig("a\nb", "", WireSecurity.none(), WireLimits.defaults()))
-                .hasMessageContaining("none of them a control character");
+                .hasMessageContaining("without control characters");
         assertThat(WireName.printable("a\nWARN b\u0007", 8)).isEqualTo("a?WARN b");
     }
 

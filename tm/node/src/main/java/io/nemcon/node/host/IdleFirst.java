@@ -31,7 +31,8 @@ final class IdleFirst extends LinkedTransferQueue<Runnable> {
         IdleFirst queue = (IdleFirst) pool.getQueue();
         if (queue.waiting.incrementAndGet() > queue.waitingMax) {
             queue.waiting.decrementAndGet();
-            throw new RejectedExecutionException("limit waitingMax of " + queue.waitingMax + " reached");
+            throw new RejectedExecutionException("limit waitingMax of " + queue.waitingMax + " reached: too"
+                    + " many tasks are waiting for a thread");
         }
         Runnable counted = () -> {
             queue.waiting.decrementAndGet();

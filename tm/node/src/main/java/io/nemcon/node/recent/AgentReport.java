@@ -92,7 +92,7 @@ public record AgentReport(
     public static AgentReport fromBytes(byte[] bytes) {
         if (bytes.length > BYTES_MAX) {
             throw new MalformedBytesException(
-                    "an agent's report of " + bytes.length + " bytes is beyond its limit of " + BYTES_MAX);
+                    "an agent's report of " + bytes.length + " bytes exceeds the limit of " + BYTES_MAX);
         }
         ByteReader in = new ByteReader(bytes);
         try {
@@ -108,7 +108,7 @@ public record AgentReport(
                     in.readVar(),
                     readFaults(in));
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("an agent's report with a bad value: " + badValue.getMessage());
+            throw new MalformedBytesException("an agent's report contains an invalid value: " + badValue.getMessage());
         }
     }
 

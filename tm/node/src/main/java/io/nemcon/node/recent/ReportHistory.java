@@ -3,6 +3,7 @@ package io.nemcon.node.recent;
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.codec.MalformedBytesException;
+import io.nemcon.core.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -78,7 +79,8 @@ public record ReportHistory(long keptMs, List<Point> points) {
             points.add(new Point(in.readVar(), in.readLong(), in.readLong(), in.readLong(), in.readLong()));
         }
         if (keptMs < 0) {
-            throw new MalformedBytesException("a history that is kept for " + keptMs + " ms");
+            throw new MalformedBytesException("a report history has the negative retention time "
+                    + Durations.exact(keptMs));
         }
         return new ReportHistory(keptMs, points);
     }

@@ -76,7 +76,7 @@ public record TransactionEvent(
                         Enums.read(in, Reason.values())));
             }
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a list of events with a bad value: " + badValue.getMessage());
+            throw new MalformedBytesException("a list of events contains an invalid value: " + badValue.getMessage());
         }
         in.requireEnd("a list of events");
         return events;

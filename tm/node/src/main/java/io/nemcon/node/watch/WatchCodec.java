@@ -42,7 +42,7 @@ public final class WatchCodec {
             in.requireEnd(what);
             return value;
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException(what + " with a bad value: " + badValue.getMessage());
+            throw new MalformedBytesException(what + " contains an invalid value: " + badValue.getMessage());
         }
     }
 
@@ -55,8 +55,8 @@ public final class WatchCodec {
     public static Request decodeRequest(byte[] bytes) {
         return read(
                 bytes,
-                "a watch",
-                in -> new Request(in.readVar(), new Topics(in.readString(), in.readBoolean()), readPoint(in)));
+                "a watch request", in -> new Request(in.readVar(), new Topics(in.readString(),
+                        in.readBoolean()), readPoint(in)));
     }
 
     public static byte[] encodeNumber(long watch) {
@@ -84,7 +84,7 @@ public final class WatchCodec {
             long part = in.readVar();
             int flags = in.readByte();
             if ((flags & ~(FRESH | COMPLETE)) != 0) {
-                throw new MalformedBytesException("a watch notification with flags " + flags);
+                throw new MalformedBytesException("a watch notification has the unknown flags " + flags);
             }
             WatchPoint point = readPoint(in);
             List<Change> changes = new ArrayList<>();

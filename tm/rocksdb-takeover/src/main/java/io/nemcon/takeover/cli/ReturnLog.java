@@ -23,8 +23,8 @@ public final class ReturnLog {
 
     public static void main(String[] arguments) {
         if (arguments.length != 1 || arguments[0].startsWith("-")) {
-            System.err.println("Writes a node's log as earlier releases read it. Give the data folder of a node that is"
-                    + " stopped.");
+            System.err.println("Converts a node's log to the RocksDB format of earlier releases. Give the data"
+                    + " folder of a stopped node as the only argument.");
             System.exit(2);
         }
         OF_MESSAGES.setLevel(Level.SEVERE);
@@ -32,7 +32,7 @@ public final class ReturnLog {
             System.out.println(new LogReturn(Path.of(arguments[0])).run());
             System.exit(0); // some of JRaft's threads would go on
         } catch (IOException | LogException | DamagedFileException failed) {
-            System.err.println("the log can't be returned: " + failed.getMessage());
+            System.err.println("the log can't be converted to the format of earlier releases: " + failed.getMessage());
             System.exit(1);
         }
     }

@@ -53,11 +53,12 @@ public record BackupFile(long savedMs, String node, String release, byte[] state
      */
     public static BackupFile read(Path file) throws IOException {
         if (Files.isDirectory(file)) {
-            throw new IOException(file + " is a folder, and a backup is a file");
+            throw new IOException(file + " is a folder, not a backup file");
         }
         long length = Files.size(file);
         if (length > FILE_BYTES_MAX) {
-            throw new IOException(file + " has " + length + " bytes, limit backupBytesMax is " + FILE_BYTES_MAX);
+            throw new IOException(file + " has " + length + " bytes, more than the limit backupBytesMax of "
+                    + FILE_BYTES_MAX);
         }
         byte[] bytes = Files.readAllBytes(file);
         requireFormat(file, bytes);
@@ -69,14 +70,14 @@ public record BackupFile(long savedMs, String node, String release, byte[] state
             String release = about.readString();
             long stateBytes = about.readVar();
             if (in.remaining() != stateBytes + CRC_BYTES) {
-                throw new IOException(file + " is damaged: it has " + in.remaining() + " bytes after its head, and "
-                        + (stateBytes + CRC_BYTES) + " were written");
+                throw new IOException(file + " is damaged: it has " + in.remaining() + " bytes after its"
+                        + " header, but should have " + (stateBytes + CRC_BYTES));
             }
             byte[] state = in.readRaw((int) stateBytes);
             CRC32C checksum = new CRC32C();
             checksum.update(bytes, 0, bytes.length - CRC_BYTES);
             if (in.readInt() != (int) checksum.getValue()) {
-                throw new IOException(file + " is damaged: its checksum differs");
+                throw new IOException(file + " is damaged: its checksum does not match");
             }
             return new BackupFile(savedMs, node, release, state);
         } catch (MalformedBytesException cutOff) {
@@ -87,10 +88,10 @@ public record BackupFile(long savedMs, String node, String release, byte[] state
     private static void requireFormat(Path file, byte[] bytes) throws IOException {
         String line = new String(Arrays.copyOf(bytes, Math.min(bytes.length, LINE_BYTES)), StandardCharsets.US_ASCII);
         if (!line.startsWith(NAME)) {
-            throw new IOException(file + " is no file of 'nemcon backup save'");
+            throw new IOException(file + " is not a backup file written by 'nemcon backup save'");
         }
         if (!line.equals(NAME + FORMAT + "\n")) {
-            throw new IOException(file + " is of a later format: use the release that wrote it, or a later one");
+            throw new IOException(file + " has a newer backup format: use the release that wrote it, or a later one");
         }
     }
 

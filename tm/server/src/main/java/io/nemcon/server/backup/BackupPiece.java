@@ -23,7 +23,8 @@ public record BackupPiece(long length, byte[] bytes) {
         BackupPiece piece = new BackupPiece(in.readVar(), in.readRaw(in.remaining()));
         if (piece.bytes().length == 0 || piece.length() < piece.bytes().length) {
             throw new MalformedBytesException(
-                    "a piece of " + piece.bytes().length + " bytes of a backup of " + piece.length());
+                    "a backup chunk has the invalid size of " + piece.bytes().length + " bytes; the whole"
+                            + " backup has " + piece.length());
         }
         return piece;
     }
@@ -38,7 +39,7 @@ public record BackupPiece(long length, byte[] bytes) {
         long from = in.readVar();
         in.requireEnd("a request for a backup");
         if (from < 0) {
-            throw new MalformedBytesException("a backup has no byte " + from);
+            throw new MalformedBytesException("a request for a backup has the negative offset " + from);
         }
         return from;
     }

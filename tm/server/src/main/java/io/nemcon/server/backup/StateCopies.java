@@ -75,7 +75,7 @@ public final class StateCopies {
                     }
                 })
                 .thenApply(bytes -> {
-                    LOG.info("a backup of {} bytes is sent to {}", bytes.length, peer.remote());
+                    LOG.info("sending a backup of {} bytes to {}", bytes.length, peer.remote());
                     return first(peer, copy, bytes);
                 });
     }
@@ -100,7 +100,7 @@ public final class StateCopies {
         Copy copy = copies.get(peer);
         if (copy != null && copy.state != null && host.nanoTime() - copy.askedNs > SILENCE_NS) {
             closed(peer);
-            LOG.info("the backup for {} is given up: it asked for nothing more", peer.remote());
+            LOG.info("the backup for {} was cancelled, because that client stopped requesting data", peer.remote());
         }
     }
 
@@ -116,7 +116,8 @@ public final class StateCopies {
         if (copy == null || bytes == null || from >= bytes.length) {
             throw new GroupException(
                     GroupException.Knowledge.REFUSED,
-                    "there is no byte " + from + " of a backup for this connection: begin a new one");
+                    "this connection has no backup in progress with data at offset " + from
+                            + ": start the backup again");
         }
         copy.askedNs = host.nanoTime();
         return cut(peer, copy, bytes, (int) from);

@@ -16,14 +16,15 @@ public enum ConfigKey implements Setting {
             "host:port at which others reach this node; required if node.listen is 0.0.0.0 or IPv6 (default: node.listen)"),
     NODE_NAME("node.name", "", "name of this node in messages (default: its address)"),
     GROUP_NAME("group.name", "nemcon", "name of the group; a data folder belongs to one group"),
-    GROUP_NODES("group.nodes", "", "voters, host:port, comma-separated: 1, 3 or 5 (default: only this node)"),
+    GROUP_NODES("group.nodes", "", "voting nodes as host:port, comma-separated: 1, 3 or 5 (default: only this node)"),
     GROUP_OBSERVERS("group.observers", "", "observers, which replicate but do not vote: host:port, comma-separated"),
-    GROUP_JOIN("group.join", "false", "true if this node joins a running group, whose nodes group.nodes then names"),
+    GROUP_JOIN("group.join", "false", "true if this node joins a running group; group.nodes then lists that"
+            + " group's nodes"),
     DATA_FOLDER("data.folder", "", "folder for the log and snapshots of this node, used by no other node"),
     SECURITY_SECRET("security.secret", "", "shared secret that nodes and clients authenticate with"),
     SECURITY_SECRET_FILE("security.secretFile", "", "file with the shared secret on its first line"),
     SECURITY_CERTIFICATE("security.certificate", "", "PEM file of this node's certificate chain; turns TLS on"),
-    SECURITY_PRIVATE_KEY("security.privateKey", "", "PEM file of that certificate's private key"),
+    SECURITY_PRIVATE_KEY("security.privateKey", "", "PEM file of the private key for security.certificate"),
     SECURITY_TRUST("security.trust", "", "PEM file of CA certificates that verify nodes and clients"),
     SECURITY_CLIENT_CERTIFICATE(
             "security.clientCertificateRequired", "false", "whether nodes and clients must present a certificate"),
@@ -34,11 +35,11 @@ public enum ConfigKey implements Setting {
     HTTP_PASSWORD_FILE(
             "http.passwordFile",
             "",
-            "file with the password for that port on its first line (default: the shared secret)"),
+            "file with the password for the HTTP port on its first line (default: the shared secret)"),
     HTTP_CERTIFICATE(
-            "http.certificate", "", "PEM file of that port's certificate chain (default: security.certificate)"),
-    HTTP_PRIVATE_KEY("http.privateKey", "", "PEM file of that certificate's private key"),
-    HTTP_NAMES("http.names", "", "more host names by which browsers reach that port, comma-separated"),
+            "http.certificate", "", "PEM file of the HTTP port's certificate chain (default: security.certificate)"),
+    HTTP_PRIVATE_KEY("http.privateKey", "", "PEM file of the private key for http.certificate"),
+    HTTP_NAMES("http.names", "", "additional host names by which browsers reach the HTTP port, comma-separated"),
     HTTP_PROBES(
             "http.probes",
             "",

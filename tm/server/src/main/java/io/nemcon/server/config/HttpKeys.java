@@ -18,7 +18,8 @@ public final class HttpKeys {
 
     /** Without a login the port would let in whom the group refuses. */
     private static final String UNGUARDED =
-            "it needs a password, because the group requires client certificates and has no secret: set http.passwordFile";
+            "the HTTP port needs a password, because the group requires client certificates and"
+                    + " has no secret: set http.passwordFile";
 
     private HttpKeys() {}
 
@@ -56,11 +57,12 @@ public final class HttpKeys {
             listen = null;
             values.doubt(
                     ConfigKey.HTTP_LISTEN,
-                    "there is no HTTP port: "
+                    "HTTP is turned off: "
                             + (unguarded
                                     ? UNGUARDED
                                     : "port " + byDefault.port()
-                                            + " is configured for something else; choose an address, or off"));
+                                            + " is configured for something else; set http.listen to another"
+                                            + " address, or to off"));
         } else if (listen != null && unguarded) {
             values.fault(ConfigKey.HTTP_LISTEN, UNGUARDED);
         }
@@ -87,7 +89,7 @@ public final class HttpKeys {
         if (password != null && password.length() < WireSecurity.SECRET_CHARACTERS_MIN) {
             values.fault(
                     ConfigKey.HTTP_PASSWORD_FILE,
-                    "the password on its first line has " + password.length() + " characters, at least "
+                    "the password on its first line has " + password.length() + " characters, but at least "
                             + WireSecurity.SECRET_CHARACTERS_MIN + " are needed");
         }
         return password;

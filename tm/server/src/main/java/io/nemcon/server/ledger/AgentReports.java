@@ -54,8 +54,8 @@ final class AgentReports {
         if (latest.size() >= RESOURCES_MAX && !latest.containsKey(report.resource())) {
             throw new GroupException(
                     GroupException.Knowledge.REFUSED,
-                    "limit reportsMax of " + RESOURCES_MAX + " resources reached: " + report.resource()
-                            + " is not shown to operators");
+                    "limit reportsMax of " + RESOURCES_MAX + " resources reached: the agent's report for "
+                            + report.resource() + " is dropped, so operators will not see it");
         }
         Heard before = latest.get(report.resource());
         HourOfReports hour = before == null ? new HourOfReports() : before.hour;

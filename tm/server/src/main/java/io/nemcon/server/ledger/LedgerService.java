@@ -24,7 +24,6 @@ import io.nemcon.server.backup.BackupPiece;
 import io.nemcon.server.backup.StateCopies;
 import io.nemcon.wire.WireCall;
 import io.nemcon.wire.WirePeer;
-import io.nemcon.wire.WireRequest;
 import io.nemcon.wire.WireService;
 import io.nemcon.wire.WireStatus;
 import java.util.List;
@@ -134,7 +133,8 @@ public final class LedgerService implements WireService {
         try {
             answer(call, channel);
         } catch (MalformedBytesException | IllegalArgumentException bad) {
-            call.fail(WireStatus.REFUSED, WireRequest.nameOf(number(), call.method()) + ": " + bad.getMessage(), "");
+            call.fail(WireStatus.REFUSED, "the request is invalid, or this node's version does not"
+                    + " support it: " + bad.getMessage(), "");
         } catch (GroupException notHere) {
             fail(call, notHere);
         }
@@ -193,7 +193,8 @@ public final class LedgerService implements WireService {
                 reply(call, node.status(version).thenCompose(machine), NodeStatus::toBytes);
             case LedgerProtocol.EVENTS ->
                 reply(call, node.events(LedgerProtocol.decodeGtrid(call.payload())), TransactionEvent::encode);
-            default -> call.fail(WireStatus.UNKNOWN_METHOD, "this node's ledger knows no method " + call.method(), "");
+            default -> call.fail(WireStatus.UNKNOWN_METHOD, "this node's version does not support the request"
+                    + " (ledger method " + call.method() + ")", "");
         }
     }
 
@@ -233,7 +234,8 @@ public final class LedgerService implements WireService {
         } else if (failure instanceof GroupException known) {
             call.fail(status(known.knowledge()), String.valueOf(known.getMessage()), "");
         } else {
-            call.fail(WireStatus.UNKNOWN_OUTCOME, "the node failed: " + failure, "");
+            call.fail(WireStatus.UNKNOWN_OUTCOME, "the request failed on the node with an unexpected error: "
+                    + failure, "");
         }
     }
 

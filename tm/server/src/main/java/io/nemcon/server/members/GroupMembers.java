@@ -2,6 +2,7 @@ package io.nemcon.server.members;
 
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.NotLeaderException;
 import io.nemcon.node.host.Host;
@@ -106,12 +107,13 @@ public final class GroupMembers implements AutoCloseable {
             @Nullable Throwable failure,
             CompletableFuture<byte[]> answer) {
         if (changed == null) {
-            fail(asked, failure == null ? new IllegalStateException("no answer") : failure, answer);
+            fail(asked, failure == null ? new IllegalStateException("the membership request returned no"
+                    + " result") : failure, answer);
             return;
         }
         byte[] list = new MemberList(changed, self, log.members().list()).toBytes();
         if (changed && asked.changes() && asked.verb() != MemberRequest.Verb.TRANSFER) {
-            LOG.info("changed the group's members for an operator: {} {}", asked.verb(), asked.node());
+            LOG.info("changed the group's members at an operator's request: {} {}", asked.verb(), asked.node());
             note(asked, true, "done").whenComplete((noted, lost) -> answer.complete(list));
         } else {
             answer.complete(list);
@@ -136,7 +138,8 @@ public final class GroupMembers implements AutoCloseable {
     private CompletableFuture<Result> note(MemberRequest asked, boolean done, String outcome) {
         return ledger.apply(asked.noted(done, outcome)).whenComplete((noted, failure) -> {
             if (failure != null) {
-                LOG.info("{} {} is not in the audit: {}", asked.verb(), asked.node(), failure.getMessage());
+                LOG.info("{} {} could not be recorded in the audit log: {}", asked.verb(), asked.node(),
+                        failure.getMessage());
             }
         });
     }
@@ -182,7 +185,8 @@ public final class GroupMembers implements AutoCloseable {
             case ADD -> add(rules, node, asked.dryRun());
             case REMOVE -> remove(rules, node, asked.dryRun());
             case PROMOTE -> promote(rules, node, asked.dryRun());
-            case LIST, TRANSFER -> throw new IllegalStateException("is done above");
+            case LIST, TRANSFER -> throw new IllegalStateException("LIST and TRANSFER should have been handled"
+                    + " earlier");
         };
     }
 
@@ -200,8 +204,9 @@ public final class GroupMembers implements AutoCloseable {
         long sinceNs = host.nanoTime();
         while (!log.members().reaches(node)) {
             if (host.nanoTime() - sinceNs > JOIN_TIMEOUT_NS) {
-                throw refused("no connection to " + node + " within " + JOIN_TIMEOUT_NS / 1_000_000
-                        + " ms: start it with group.join=true and this group's name and secret, then add it");
+                throw refused("no connection to " + node + " within "
+                        + Durations.exact(JOIN_TIMEOUT_NS / 1_000_000) + ": start it with group.join=true and"
+                        + " this group's name and secret, then add it");
             }
             pause(LOOK_AGAIN_NS);
         }
@@ -271,7 +276,7 @@ public final class GroupMembers implements AutoCloseable {
         try {
             host.await(note(asked, true, outcome), NOTE_TIMEOUT_NS);
         } catch (ExecutionException | TimeoutException lost) {
-            LOG.debug("leadership is transferred without a note", lost);
+            LOG.debug("the leadership transfer could not be recorded in the audit log", lost);
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
             throw new GroupException(GroupException.Knowledge.NOT_DONE, "this node is closing");
@@ -284,7 +289,7 @@ public final class GroupMembers implements AutoCloseable {
             throw new GroupException(
                     GroupException.Knowledge.NOT_DONE, "leadership was not transferred to " + next + ": " + failed);
         }
-        LOG.info("transferring leadership to {} for an operator", next);
+        LOG.info("transferring leadership to {} at an operator's request", next);
     }
 
     private static CompletableFuture<Boolean> done() {

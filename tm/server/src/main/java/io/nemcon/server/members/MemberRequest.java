@@ -99,7 +99,7 @@ public record MemberRequest(Verb verb, @Nullable WireEndpoint node, boolean dryR
         in.requireEnd("a request about members");
         boolean needsNode = verb != Verb.LIST && verb != Verb.TRANSFER;
         if (needsNode && request.node() == null) {
-            throw new MalformedBytesException(verb + " of no node");
+            throw new MalformedBytesException("the membership request " + verb + " does not name a node");
         }
         return request;
     }

@@ -17,8 +17,8 @@ record MemberRules(List<Member> members, WireEndpoint leader) {
     static String refusalOfVersion(WireEndpoint node, int knows, int inForce) {
         return knows >= inForce
                 ? ""
-                : node + " knows only version " + knows + " of the ledger, and version " + inForce
-                        + " is in force here: start it with the software that the other nodes have, then add it";
+                : node + " supports only ledger version " + knows + ", but the group uses version " + inForce
+                        + ": upgrade it to the release that the other nodes run, then add it";
     }
 
     /** Returns why this member can't be removed; empty if it can. */
@@ -56,7 +56,7 @@ record MemberRules(List<Member> members, WireEndpoint leader) {
         if (found.isEmpty() || !found.get().voter()) {
             return node + " is not a voter, so it can't become the leader: the voters are " + names(votersBut(leader));
         }
-        return found.get().answers() ? "" : node + " does not answer, so it would not take over";
+        return found.get().answers() ? "" : node + " does not answer, so it can't become the leader";
     }
 
     /** Returns another voter that could lead. */
@@ -74,8 +74,8 @@ record MemberRules(List<Member> members, WireEndpoint leader) {
             return "";
         }
         List<Member> silent = voters.stream().filter(voter -> !voter.answers()).toList();
-        return how + " the group would have " + voters.size() + " voters, of which " + answer + " answer, and "
-                + majority + " are a majority: nothing could be decided. First bring back, or remove, " + names(silent);
+        return how + " the group would have " + voters.size() + " voters, of which " + answer + " answer, but a"
+                + " quorum needs " + majority + ": nothing could be decided. First restart or remove " + names(silent);
     }
 
     private List<Member> votersBut(WireEndpoint node) {

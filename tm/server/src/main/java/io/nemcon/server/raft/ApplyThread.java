@@ -176,7 +176,7 @@ final class ApplyThread {
         try {
             onFailure.accept(cause);
         } catch (Throwable e) {
-            LOG.error("the listener threw an exception when it was told that the log has failed", e);
+            LOG.error("the listener threw an exception when it was notified that the log has failed", e);
         }
     }
 
@@ -243,7 +243,7 @@ final class ApplyThread {
             }
         } catch (Throwable e) {
             if (failed) {
-                LOG.error("another failure after the log had failed", e);
+                LOG.error("another error occurred after the log had failed", e);
             }
             fail(e);
         } finally {

@@ -44,9 +44,9 @@ final class BackupFolder {
      */
     Ledger ledger(Path scratch) throws LogException {
         if (!Files.isRegularFile(folder.resolve("identity"))) {
-            throw new LogException("there is no file identity in " + folder
-                    + ": give a file of 'nemcon backup save', or the copy of a node's whole data folder, made while that"
-                    + " node did not run");
+            throw new LogException("there is no file 'identity' in " + folder + ": give a backup file written"
+                    + " by 'nemcon backup save', or a copy of a node's whole data folder, made while that"
+                    + " node was stopped");
         }
         try {
             Ledger ledger = snapshot();
@@ -86,12 +86,13 @@ final class BackupFolder {
         long after = ledger.index();
         if (log.last() > after && log.first() > after + 1) {
             throw new IOException(
-                    "its log begins at entry " + log.first() + ", and its newest snapshot ends at " + after);
+                    "its log begins at entry " + log.first() + ", but its newest snapshot ends at entry "
+                            + after + ", so the entries in between are missing");
         }
         for (long index = after + 1; index <= log.last(); index++) {
             LogEntry entry = log.entry(index);
             if (entry == null) {
-                LOG.warn("entry {} of the copy's log can't be read; the ledger is restored up to there", index);
+                LOG.warn("entry {} of the copy's log can't be read; only the entries before it are restored", index);
                 return;
             }
             apply(entry, index, ledger);

@@ -72,7 +72,7 @@ final class CommitNotifier {
         try {
             timer.schedule(() -> look(seen), pauseMs, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException closing) {
-            LOG.trace("closing, so nobody is told", closing);
+            LOG.trace("the node is closing, so followers are not notified of the commit index", closing);
         }
     }
 
@@ -104,7 +104,7 @@ final class CommitNotifier {
 
         @Override
         public void run(Status status, long index, byte[] context) {
-            LOG.trace("followers know of entry {}: {}", index, status);
+            LOG.trace("notified followers of commit index {}: {}", index, status);
         }
 
         @Override

@@ -72,14 +72,15 @@ final class DataFolder implements AutoCloseable {
         if (!Files.exists(file)) {
             if (!isFree(folder)) {
                 throw new LogException("data folder " + folder + " is not empty and has no file " + IDENTITY
-                        + ", so it belongs to no node: give this node an empty folder or its own");
+                        + ", so it is not a node's data folder: give this node an empty folder, or the one that"
+                        + " it used before");
             }
             return null;
         }
         NodeIdentity identity = NodeIdentity.of(Files.readString(file));
         if (identity == null) {
             throw new LogException(file
-                    + " is damaged or of a later version: start that version, or add this node to the group"
+                    + " is damaged or was written by a later version: start that version, or add this node to the group"
                     + " again with an empty folder");
         }
         if (!identity.group().equals(group)) {
@@ -89,7 +90,8 @@ final class DataFolder implements AutoCloseable {
         if (!identity.self().equals(self)) {
             throw new LogException("data folder " + folder + " belongs to node " + identity.self() + " of group "
                     + group + ", not to " + self
-                    + ": start it under its own address, or remove that node from the group and add this one with an"
+                    + ": start the node with the former address, or remove that node from the group and add"
+                    + " this one with an"
                     + " empty folder");
         }
         return identity;
@@ -139,13 +141,15 @@ final class DataFolder implements AutoCloseable {
         try {
             LogInspection inspected = files().requireWhole(this::closeToEarlierReleases);
             if (identity.begun() && !Files.exists(reached())) {
-                throw new DamagedFileException(reached() + ", which records how far this node's log went, is missing");
+                throw new DamagedFileException(reached() + ", which records the last index of this node's log,"
+                        + " is missing");
             }
             closeToEarlierReleases();
             return inspected;
         } catch (DamagedFileException e) {
             throw new LogException(
-                    "this node has lost entries or votes that others rely on, so it does not start: " + e.getMessage()
+                    "this node has lost log entries or votes that others rely on, so it does not start: "
+                            + e.getMessage()
                             + ". " + wayBack,
                     e);
         } catch (IOException e) {
@@ -188,7 +192,7 @@ final class DataFolder implements AutoCloseable {
                 identify(identity.withLogBegun());
             }
         } catch (IOException e) {
-            LOG.warn("could not record how far the log in {} went, trying again", folder, e);
+            LOG.warn("could not record the last index of the log in {}, trying again", folder, e);
         }
     }
 
@@ -236,7 +240,8 @@ final class DataFolder implements AutoCloseable {
         try {
             lockFile.close();
         } catch (IOException e) {
-            LOG.warn("the lock of data folder {} may stay until this process ends", folder, e);
+            LOG.warn("the lock of data folder {} could not be released, and may be held until this"
+                    + " process ends", folder, e);
         }
     }
 }

@@ -46,7 +46,7 @@ final class DurableFile {
     private static Path folderOf(Path file) {
         Path folder = file.toAbsolutePath().getParent();
         if (folder == null) {
-            throw new IllegalArgumentException(file + " is no file in a folder");
+            throw new IllegalArgumentException(file + " has no parent folder");
         }
         return folder;
     }

@@ -80,7 +80,7 @@ final class EarlyElection implements LeaderWatch {
         try {
             background.schedule(action, millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.trace("closing, so the next leader is left to others", e);
+            LOG.trace("the node is closing, so it does not start an early election", e);
         }
     }
 

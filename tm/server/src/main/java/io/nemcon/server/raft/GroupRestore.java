@@ -74,7 +74,7 @@ public final class GroupRestore {
                 delete(making);
             }
         } catch (IOException failed) {
-            throw new LogException("data folder " + folder + " can't be made (" + failed + ")", failed);
+            throw new LogException("data folder " + folder + " can't be created (" + failed + ")", failed);
         }
     }
 
@@ -144,7 +144,8 @@ public final class GroupRestore {
                 && config.founding()
                 && !Files.exists(config.folder().resolve(IDENTITY))) {
             throw new LogException("group " + config.group() + " was restored from a backup, and data folder "
-                    + config.folder() + " is empty: make it with --restore-from and the same copy first");
+                    + config.folder() + " is empty: first start this node with --restore-from and the same"
+                    + " backup as the other nodes");
         }
     }
 
@@ -169,7 +170,7 @@ public final class GroupRestore {
         boolean whole = writer.addFile(SnapshotFile.NAME, SnapshotFolder.noteOf(meta)) && writer.saveMeta(meta);
         writer.close();
         if (!whole || !writer.isOk()) {
-            throw new IOException("JRaft did not take the snapshot in " + snapshots);
+            throw new IOException("JRaft did not accept the snapshot in " + snapshots);
         }
         storage.shutdown();
     }

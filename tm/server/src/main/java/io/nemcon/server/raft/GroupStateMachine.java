@@ -92,7 +92,8 @@ final class GroupStateMachine extends StateMachineAdapter {
             Committed batch = new Committed(this::take);
             while (entries.hasNext() && batch.bytes() < BATCH_BYTES) {
                 long index = entries.getIndex();
-                Invariant.check(index > handedOn, "entry %s comes after entry %s", index, handedOn);
+                Invariant.check(index > handedOn, "log entries are out of order: entry %s was delivered after"
+                        + " entry %s", index, handedOn);
                 handedOn = index;
                 reached.committed(index, entries.getTerm());
                 byte[] entry = bytesOf(entries.getData());
@@ -128,7 +129,7 @@ final class GroupStateMachine extends StateMachineAdapter {
             try {
                 background.execute(snapshotDue);
             } catch (RejectedExecutionException e) {
-                LOG.debug("closing, so no snapshot is taken", e);
+                LOG.debug("the node is closing, so no snapshot is taken", e);
             }
         }
     }
@@ -160,7 +161,7 @@ final class GroupStateMachine extends StateMachineAdapter {
                 || meta.getLastIncludedTerm() != snapshot.term()
                 || !SnapshotFolder.isWhole(meta, reader.getFileMeta(SnapshotFile.NAME))) {
             return unreadable(
-                    file, "it is of entry " + snapshot.index() + ", and what JRaft noted of it is damaged", null);
+                    file, "it ends at entry " + snapshot.index() + ", but JRaft's metadata for it is damaged", null);
         }
         handedOn = snapshot.index();
         reached.committed(snapshot.index(), snapshot.term());

@@ -35,7 +35,7 @@ public record RaftLimits(
 
     private static void between(String name, int value, int most) {
         if (value < 1 || value > most) {
-            throw new IllegalArgumentException(name + " is " + value + ", not between 1 and " + most);
+            throw new IllegalArgumentException(name + " must be between 1 and " + most + ", but is " + value);
         }
     }
 }

@@ -104,7 +104,7 @@ public final class RaftLog implements ReplicatedLog {
     public void start(LogListener listener) throws LogException {
         synchronized (lifecycle) {
             if (closed || running != null) {
-                throw new IllegalStateException("the log of " + config.self() + " was started or closed before");
+                throw new IllegalStateException("the log of " + config.self() + " was already started or closed");
             }
             GroupRestore.requireRestored(config);
             DataFolder folder = DataFolder.open(config.folder(), config.group(), config.self());
@@ -142,10 +142,11 @@ public final class RaftLog implements ReplicatedLog {
     @Override
     public void propose(byte[] entry, long expectedTerm, ProposeCallback callback) {
         if (entry.length == 0) {
-            throw new IllegalArgumentException("an entry can't be empty");
+            throw new IllegalArgumentException("a log entry can't be empty");
         }
         if (entry.length > config.limits().entryBytesMax()) {
-            throw new IllegalArgumentException("an entry of " + entry.length + " bytes is over entryBytesMax, "
+            throw new IllegalArgumentException("a log entry of " + entry.length + " bytes exceeds the limit"
+                    + " entryBytesMax of "
                     + config.limits().entryBytesMax());
         }
         RunningLog present = running;
@@ -161,7 +162,7 @@ public final class RaftLog implements ReplicatedLog {
         try {
             present.engine.node().apply(task);
         } catch (IllegalStateException e) {
-            LOG.trace("the node is shutting down; the proposal is answered by its closure", e);
+            LOG.trace("the node is shutting down; the proposal is answered through its JRaft callback", e);
         } catch (NullPointerException e) { // JRaft's queue is gone once its node has ended
             LOG.trace("the node has ended; the proposal is answered when this log is closed", e);
         }
@@ -181,7 +182,7 @@ public final class RaftLog implements ReplicatedLog {
         try {
             present.engine.node().readIndex(new byte[0], read);
         } catch (IllegalStateException e) {
-            LOG.trace("the node is shutting down; the read is answered by its closure", e);
+            LOG.trace("the node is shutting down; the read is answered through its JRaft callback", e);
         }
     }
 
@@ -214,7 +215,7 @@ public final class RaftLog implements ReplicatedLog {
         try {
             present.background.execute(present::snapshot);
         } catch (RejectedExecutionException e) {
-            LOG.debug("closing, so no snapshot is taken", e);
+            LOG.debug("the node is closing, so no snapshot is taken", e);
         }
     }
 

@@ -42,7 +42,8 @@ public record RaftLogConfig(
             for (WireEndpoint member : kind) {
                 PeerAddresses.check(member);
                 if (!members.add(member)) {
-                    throw new IllegalArgumentException("group " + group + " has " + member + " twice: voters " + voters
+                    throw new IllegalArgumentException("group " + group + " lists " + member
+                            + " twice: voters " + voters
                             + ", observers " + observers);
                 }
             }

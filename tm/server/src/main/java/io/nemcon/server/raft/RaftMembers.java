@@ -108,7 +108,7 @@ public final class RaftMembers {
         try {
             node.apply(new Task(GroupStateMachine.NOTHING.duplicate(), null));
         } catch (IllegalStateException | OverloadException e) {
-            LOG.debug("the node is closing, or there are entries enough", e);
+            LOG.debug("no empty entry was proposed, because the node is closing or busy with other entries", e);
         }
     }
 
@@ -147,11 +147,12 @@ public final class RaftMembers {
         } else {
             outcome.completeExceptionally(new GroupException(
                     GroupException.Knowledge.UNKNOWN,
-                    "the group may have been changed, or may yet be: " + status.getErrorMsg()));
+                    "the outcome is unknown; the group's members may have changed, or may still change: "
+                            + status.getErrorMsg()));
         }
     }
 
     private static GroupException notDone(String why) {
-        return new GroupException(GroupException.Knowledge.NOT_DONE, "the group was not changed: " + why);
+        return new GroupException(GroupException.Knowledge.NOT_DONE, "the group's members were not changed: " + why);
     }
 }

@@ -1,5 +1,6 @@
 package io.nemcon.server.raft;
 
+import io.nemcon.core.text.Durations;
 import java.time.Duration;
 
 /**
@@ -34,7 +35,8 @@ public record RaftTimings(Duration electionTimeout, Duration maxElectionDelay, D
     private static void atLeast(String name, Duration value) {
         if (value.compareTo(LEAST) < 0) {
             throw new IllegalArgumentException(
-                    name + " is " + value.toMillis() + " ms, and at least " + LEAST.toMillis() + " ms are needed");
+                    name + " must be at least " + Durations.exact(LEAST.toMillis()) + ", but is "
+                            + Durations.exact(value.toMillis()));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.nemcon.server.raft;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.log.ReplicatedLog.ReadCallback;
 import java.time.Duration;
 import java.util.Set;
@@ -79,7 +80,8 @@ final class Reads {
         for (Read read : waiting) {
             if (now - read.since > timeoutNanos) {
                 apply.submit(
-                        () -> fail(read, "no leader confirmed the read within " + timeoutNanos / 1_000_000 + " ms"));
+                        () -> fail(read, "no leader confirmed the read within "
+                                + Durations.exact(timeoutNanos / 1_000_000)));
             }
         }
     }

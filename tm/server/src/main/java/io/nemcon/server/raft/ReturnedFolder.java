@@ -15,7 +15,7 @@ public final class ReturnedFolder {
         Path file = folder.resolve(DataFolder.IDENTITY);
         NodeIdentity identity = NodeIdentity.of(Files.readString(file));
         if (identity == null) {
-            throw new LogException(file + " is damaged or of a later version");
+            throw new LogException(file + " is damaged or was written by a later version");
         }
         DurableFile.write(file, identity.withFormat(NodeIdentity.IN_ROCKSDB).toText());
     }

@@ -140,7 +140,7 @@ final class RunningLog {
             askVersions(new RaftMembers(engine.node(), transport));
             look(roster);
         } catch (RuntimeException e) {
-            LOG.debug("a periodic task of node {} failed, and is repeated", config.self(), e);
+            LOG.debug("a periodic task of node {} failed, and will run again", config.self(), e);
         }
     }
 

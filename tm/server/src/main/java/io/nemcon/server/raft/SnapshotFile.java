@@ -42,7 +42,7 @@ record SnapshotFile(long index, long term, byte[] state) {
     static SnapshotFile read(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         if (bytes.length < HEAD_BYTES + CRC_BYTES) {
-            throw new IOException(file + " is cut off after " + bytes.length + " bytes");
+            throw new IOException(file + " is truncated after " + bytes.length + " bytes");
         }
         CRC32C crc = new CRC32C();
         crc.update(bytes, 0, bytes.length - CRC_BYTES);
@@ -50,7 +50,7 @@ record SnapshotFile(long index, long term, byte[] state) {
         int crcThen = in.getInt(bytes.length - CRC_BYTES);
         if (crcThen != (int) crc.getValue()) {
             throw new IOException(file + " is damaged: its checksum is " + Integer.toHexString((int) crc.getValue())
-                    + " and was " + Integer.toHexString(crcThen));
+                    + ", but should be " + Integer.toHexString(crcThen));
         }
         if (in.getInt() != MAGIC || in.getInt() != FORMAT) {
             throw new IOException(file + " is not a snapshot that this version can read");

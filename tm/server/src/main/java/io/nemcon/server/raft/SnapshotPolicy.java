@@ -1,5 +1,6 @@
 package io.nemcon.server.raft;
 
+import io.nemcon.core.text.Durations;
 import java.time.Duration;
 
 /**
@@ -13,8 +14,9 @@ public record SnapshotPolicy(Duration interval, long entries, long bytes) {
 
     public SnapshotPolicy {
         if (interval.toSeconds() < 1 || entries < 1 || bytes < 1) {
-            throw new IllegalArgumentException("a snapshot interval of " + interval + ", after " + entries
-                    + " entries or " + bytes + " bytes: each has to be at least 1 (second)");
+            throw new IllegalArgumentException("a snapshot policy needs an interval of at least 1 s and"
+                    + " thresholds of at least 1, but has " + Durations.exact(interval.toMillis()) + ", "
+                    + entries + " entries and " + bytes + " bytes");
         }
     }
 

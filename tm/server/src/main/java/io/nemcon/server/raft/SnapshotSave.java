@@ -42,7 +42,7 @@ final class SnapshotSave extends ApplyThread.Step {
             disk.execute(() -> write(bytes));
             handedOn = true;
         } catch (RejectedExecutionException e) {
-            LOG.debug("closing, so no snapshot is written", e);
+            LOG.debug("the node is closing, so no snapshot is written", e);
         } finally {
             if (!handedOn) {
                 abandon();
@@ -61,11 +61,11 @@ final class SnapshotSave extends ApplyThread.Step {
             new SnapshotFile(meta.getLastIncludedIndex(), meta.getLastIncludedTerm(), bytes)
                     .write(Path.of(writer.getPath(), SnapshotFile.NAME));
             boolean taken = writer.addFile(SnapshotFile.NAME, SnapshotFolder.noteOf(meta));
-            done.run(taken ? Status.OK() : given("JRaft did not take the file"));
+            done.run(taken ? Status.OK() : given("JRaft did not accept the snapshot file"));
         } catch (IOException e) {
             LOG.warn(
-                    "could not write a snapshot at index {} ({} bytes to {}): the log works, and grows until one is"
-                            + " written",
+                    "could not write a snapshot at index {} ({} bytes to {}): the log still works, but"
+                            + " grows until a snapshot succeeds",
                     meta.getLastIncludedIndex(),
                     bytes.length,
                     writer.getPath(),

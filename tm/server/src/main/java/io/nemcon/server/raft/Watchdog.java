@@ -1,5 +1,6 @@
 package io.nemcon.server.raft;
 
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.log.LogException;
 import io.nemcon.server.raft.rpc.DaemonThreads;
 import java.time.Duration;
@@ -84,8 +85,8 @@ final class Watchdog implements AutoCloseable {
                 one.checks = 0;
             } else if (!late && ++one.checks == CHECKS_MAX) {
                 onFailure.accept(new LogException(one.what + " has not finished for "
-                        + TimeUnit.NANOSECONDS.toSeconds(CHECKS_MAX * intervalNs)
-                        + " s, so this node cannot make progress: check its disk, then restart it"));
+                        + Durations.rounded(TimeUnit.NANOSECONDS.toMillis(CHECKS_MAX * intervalNs))
+                        + ", so this node cannot make progress: check its disk, then restart it"));
             }
         }
     }

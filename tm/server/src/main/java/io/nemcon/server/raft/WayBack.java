@@ -10,10 +10,10 @@ final class WayBack {
                 && config.voters().size() == 1
                 && config.observers().isEmpty()) {
             return "It is the only node of its group: move " + config.folder()
-                    + " away, and create it again with --restore-from and the latest copy of it; the folder that was"
-                    + " moved away may serve as the copy";
+                    + " away, and create it again with --restore-from and its latest backup; the folder"
+                    + " that was moved away may serve as the backup";
         }
-        return "The other nodes have everything: give this node an empty folder, and add it again with 'nemcon member"
+        return "The other nodes have all the data: give this node an empty folder, and add it again with 'nemcon member"
                 + " remove "
                 + config.self() + "', 'member add' and 'member promote'";
     }

@@ -75,7 +75,7 @@ class StateCopiesTest {
         assertThat(all.toByteArray()).isEqualTo(then);
         assertThatThrownBy(() -> next(peer, 1))
                 .hasCauseInstanceOf(GroupException.class)
-                .hasMessageContaining("begin a new one");
+                .hasMessageContaining("start the backup again");
     }
 
     @Test
@@ -99,7 +99,7 @@ class StateCopiesTest {
         nowNs++;
         looks.forEach(Runnable::run);
         next(first, 0);
-        assertThatThrownBy(() -> next(second, 1)).hasMessageContaining("begin a new one");
+        assertThatThrownBy(() -> next(second, 1)).hasMessageContaining("start the backup again");
         assertThat(next(third, 1).length()).isEqualTo(state.length);
     }
 }

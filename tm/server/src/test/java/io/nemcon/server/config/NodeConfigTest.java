@@ -60,7 +60,7 @@ class NodeConfigTest {
                 .hasMessageContaining("raft.electionTimeout=soon: a duration is a number and one of ms, s, min, h, d")
                 .hasMessageContaining("2 voters tolerate no more failures than 1")
                 .hasMessageContaining("security.trust=/no/such/file.pem: there is no such file")
-                .hasMessageContaining("security.clientCertificateRequired=perhaps: it takes true or false")
+                .hasMessageContaining("security.clientCertificateRequired=perhaps: it must be true or false")
                 .hasMessageContaining("data.folder is not set")
                 .hasMessageContaining("--set takes key=value, not 'nonsense'");
     }

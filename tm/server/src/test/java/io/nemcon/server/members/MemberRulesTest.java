@@ -40,8 +40,8 @@ class MemberRulesTest {
     @Test
     void aVoterThatTheMajorityNeedsStays() {
         assertThat(removal(2, voter(1), voter(2), silent(3)))
-                .contains("without tm2:7650 the group would have 2 voters, of which 1 answer, and 2 are a majority")
-                .contains("First bring back, or remove, tm3:7650");
+                .contains("without tm2:7650 the group would have 2 voters, of which 1 answer, but a quorum needs 2")
+                .contains("First restart or remove tm3:7650");
     }
 
     @Test
@@ -67,7 +67,7 @@ class MemberRulesTest {
                         .refusalOfPromotion(tm(5)))
                 .isEmpty();
         assertThat(group(voter(1), silent(2), silent(3), observer(5, true)).refusalOfPromotion(tm(5)))
-                .contains("with tm5:7650 the group would have 4 voters, of which 2 answer, and 3 are a majority");
+                .contains("with tm5:7650 the group would have 4 voters, of which 2 answer, but a quorum needs 3");
     }
 
     @Test

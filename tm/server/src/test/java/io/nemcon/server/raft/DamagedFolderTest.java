@@ -236,9 +236,9 @@ final class DamagedFolderTest {
         delete(folder.resolve("vote"));
         delete(folder.resolve("snapshots"));
 
-        refuses("had entry");
+        refuses("had previously reached entry");
         Files.delete(folder.resolve("reached"));
-        refuses("reached, which records how far this node's log went, is missing");
+        refuses("reached, which records the last index of this node's log, is missing");
     }
 
     /** A follower that lagged far behind was killed while the leader's snapshot took the place of its log. */

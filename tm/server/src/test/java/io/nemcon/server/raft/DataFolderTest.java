@@ -92,14 +92,14 @@ final class DataFolderTest {
     @Test
     void anotherNodesFolderIsRefused() throws Exception {
         makeOurs();
-        refuses("g1", new WireEndpoint("tm2.example", 7420), "belongs to node tm1.example:7420", "its own address");
+        refuses("g1", new WireEndpoint("tm2.example", 7420), "belongs to node tm1.example:7420", "former address");
     }
 
     @Test
     void aFolderWithOtherFilesIsRefused() throws Exception {
         Files.createDirectories(folder());
         Files.writeString(folder().resolve("letter.txt"), "not yours");
-        refuses("g1", SELF, "belongs to no node", "empty folder");
+        refuses("g1", SELF, "is not a node's data folder", "empty folder");
     }
 
     @Test
@@ -129,7 +129,7 @@ final class DataFolderTest {
     void aDamagedIdentityIsRefused() throws Exception {
         makeOurs();
         Files.writeString(folder().resolve("identity"), "format=1\ngroup=g1\n");
-        refuses("g1", SELF, "damaged or of a later version");
+        refuses("g1", SELF, "damaged or was written by a later version");
     }
 
     @Test

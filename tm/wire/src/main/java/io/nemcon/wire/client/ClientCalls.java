@@ -76,7 +76,7 @@ final class ClientCalls extends SimpleChannelInboundHandler<Message> {
         long nanos = (deadline.compareTo(DEADLINE_MAX) < 0 ? deadline : DEADLINE_MAX).toNanos();
         PendingCall call = new PendingCall(ids.incrementAndGet(), System.nanoTime() + nanos, endpoint, service, method);
         if (nanos <= 0) {
-            call.fail(WireStatus.UNAVAILABLE, "its deadline has passed before it was sent", "");
+            call.fail(WireStatus.UNAVAILABLE, "its deadline had passed before it was sent", "");
         } else {
             send(call, Envelope.of(new Call(call.id, service, method, nanos, payload)));
         }
@@ -120,9 +120,9 @@ final class ClientCalls extends SimpleChannelInboundHandler<Message> {
         } else if (message instanceof Push push) {
             owner.pushed(push.service(), push.method(), push.payload());
         } else if (message instanceof Bye bye) {
-            end("the node closed it: " + Link.shown(bye.why()), false);
+            end("the node closed the connection: " + Link.shown(bye.why()), false);
         } else if (!(message instanceof Beat)) {
-            end("the node sent " + message.word() + " after the handshake", true);
+            end("the node unexpectedly sent " + message.word() + " after the handshake", true);
         }
     }
 

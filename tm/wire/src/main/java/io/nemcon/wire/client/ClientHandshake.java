@@ -1,5 +1,6 @@
 package io.nemcon.wire.client;
 
+import io.nemcon.core.text.Durations;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.frame.Claim;
 import io.nemcon.wire.frame.Faults;
@@ -56,13 +57,13 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Message> {
             if (asked == null) {
                 onChallenge(received);
             } else {
-                refuse("asked for a proof twice");
+                refuse("sent its authentication challenge twice");
             }
         } else if (message instanceof Welcome welcome) {
             if (asked != null) {
                 onWelcome(asked, welcome);
             } else {
-                refuse("sent a welcome before it asked for a proof");
+                refuse("sent WELCOME before its authentication challenge");
             }
         } else if (message instanceof Refusal refusal) {
             onRefusal(refusal);
@@ -98,7 +99,7 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Message> {
     private void onRefusal(Refusal refusal) {
         over = true;
         link.close();
-        String why = "refused: " + Link.shown(refusal.why());
+        String why = "the node refused: " + Link.shown(refusal.why());
         if (refusal.passing()) {
             line.failed(why);
         } else {
@@ -114,7 +115,8 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Message> {
     }
 
     private void onTimeout() {
-        fail("no handshake within " + limits.handshakeTimeout().toMillis() + " ms (handshakeTimeout)");
+        fail("the handshake did not finish within " + Durations.exact(limits.handshakeTimeout().toMillis())
+                + " (handshakeTimeout)");
     }
 
     @Override
@@ -128,7 +130,7 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Message> {
             return;
         }
         if (Faults.peerListens(cause)) {
-            refuse(Faults.describe(cause));
+            refuse("failed the handshake: " + Faults.describe(cause));
         } else if (Faults.tlsRefused(cause)) {
             over = true;
             link.close();

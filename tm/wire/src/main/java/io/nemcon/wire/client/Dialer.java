@@ -72,7 +72,8 @@ final class Dialer implements AutoCloseable {
                 line.onLoop(() -> connect(line, loop, endpoint, found, attempt));
             });
         } catch (RejectedExecutionException e) {
-            line.failed(LOOKUPS_WAITING_MAX + " look-ups of host names are waiting");
+            line.failed("the host name can't be resolved now, because " + LOOKUPS_WAITING_MAX
+                    + " other look-ups are waiting");
         }
     }
 

@@ -39,8 +39,8 @@ final class Introduction {
     /** Returns why a node with this challenge is refused, before the client proves anything; empty if all is well. */
     String refusalOf(Challenge challenge) {
         if (!Versions.OURS.contains(challenge.version())) {
-            return "speaks version " + challenge.version() + ", this client speaks " + Versions.OURS.min() + " to "
-                    + Versions.OURS.max();
+            return "speaks protocol version " + challenge.version() + ", but the client speaks "
+                    + Versions.OURS.words();
         }
         if (challenge.nonce().length != Proofs.NONCE_BYTES) {
             return "sent a nonce of " + challenge.nonce().length + " bytes instead of " + Proofs.NONCE_BYTES;
@@ -49,8 +49,8 @@ final class Introduction {
             return "";
         }
         return proofs != null
-                ? "cannot prove that it knows the shared secret: it has none"
-                : "asks for a shared secret, and this client has none: configure it here";
+                ? "has no shared secret, but the client requires one: configure the secret on the node"
+                : "requires a shared secret, but the client has none: configure the secret on the client";
     }
 
     Proof proof(Hello hello, Challenge challenge) {
@@ -71,7 +71,7 @@ final class Introduction {
         String theirs = welcome.group();
         String ours = config.groupHex();
         if (!theirs.isEmpty() && !ours.isEmpty() && !theirs.equalsIgnoreCase(ours)) {
-            return "belongs to group " + Link.shown(theirs) + ", this client to group " + ours;
+            return "belongs to group " + Link.shown(theirs) + ", but the client belongs to group " + ours;
         }
         return "";
     }

@@ -3,7 +3,6 @@ package io.nemcon.wire.client;
 import io.nemcon.wire.PushListener;
 import io.nemcon.wire.StateListener;
 import io.nemcon.wire.WireEndpoint;
-import io.nemcon.wire.WireRequest;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
@@ -39,7 +38,8 @@ final class Listeners {
             try {
                 listener.onPush(service, method, payload);
             } catch (RuntimeException e) {
-                LOG.error("a listener failed at {} from {}", WireRequest.nameOf(service, method), endpoint, e);
+                LOG.error("a listener failed on a notification from {} (service {}, type {})", endpoint,
+                        service, method, e);
             }
         }
     }
@@ -54,7 +54,7 @@ final class Listeners {
         try {
             listener.onState(up, why);
         } catch (RuntimeException e) {
-            LOG.error("a listener failed when {} went {}", endpoint, up ? "up" : "down", e);
+            LOG.error("a listener failed when the connection to {} went {}", endpoint, up ? "up" : "down", e);
         }
     }
 }

@@ -84,7 +84,7 @@ public final class ConfigReader {
     public boolean flag(Setting setting) {
         String text = plain(setting);
         if (!text.equals("true") && !text.equals("false")) {
-            values.fault(setting, "it takes true or false");
+            values.fault(setting, "it must be true or false");
         }
         return text.equals("true");
     }
@@ -99,7 +99,7 @@ public final class ConfigReader {
         } catch (NumberFormatException noNumber) {
             // reported below, with the bounds
         }
-        values.fault(setting, "it takes a whole number from " + least + " to " + most);
+        values.fault(setting, "it must be a whole number from " + least + " to " + most);
         return least;
     }
 

@@ -24,7 +24,8 @@ public final class HangUp {
                             "SIGHUP is ignored: renewed certificates are used without it, and other settings need a"
                                     + " restart"));
         } catch (IllegalArgumentException noSuchSignal) {
-            LOG.debug("this system, or a JVM with -Xrs, leaves SIGHUP to others", noSuchSignal);
+            LOG.debug("no SIGHUP handler was installed: this system has no such signal, or the JVM runs"
+                    + " with -Xrs", noSuchSignal);
         }
     }
 }

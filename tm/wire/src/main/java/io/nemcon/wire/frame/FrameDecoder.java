@@ -90,7 +90,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         if (firstByte == TLS_HANDSHAKE || firstByte == TLS_ALERT) {
             return Faults.TLS_ON_ONE_SIDE;
         }
-        return String.format("does not speak Nemcon's protocol (its first bytes are %08x)", first);
+        return String.format("it does not speak Nemcon's protocol (its first bytes are %08x)", first);
     }
 
     private void decodeFrame(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws LinkFault {
@@ -99,11 +99,12 @@ final class FrameDecoder extends ByteToMessageDecoder {
         }
         int start = in.readerIndex();
         if (!FrameHeader.intact(in, start)) {
-            throw LinkFault.broken("a frame's header was damaged on the way (its CRC32C differs)");
+            throw LinkFault.broken("a frame's header was damaged in transit (its CRC32C does not match)");
         }
         int bodyBytes = in.getInt(start);
         if (bodyBytes < 0 || bodyBytes > frameBytesMax) {
-            throw LinkFault.broken("a frame of " + bodyBytes + " bytes is over frameBytesMax = " + frameBytesMax);
+            throw LinkFault.broken("a frame of " + bodyBytes + " bytes exceeds the limit frameBytesMax = "
+                    + frameBytesMax);
         }
         if (in.readableBytes() < FrameHeader.BYTES + bodyBytes) {
             receive(context, bodyBytes);
@@ -114,7 +115,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         int received = FrameHeader.crc(in, start + FrameHeader.BYTES, bodyBytes);
         if (sent != received) {
             throw LinkFault.broken(String.format(
-                    "a frame of %d bytes was damaged on the way (CRC32C %08x became %08x)", bodyBytes, sent, received));
+                    "a frame of %d bytes was damaged in transit (CRC32C %08x became %08x)", bodyBytes, sent, received));
         }
         byte[] body = new byte[bodyBytes];
         in.skipBytes(FrameHeader.BYTES).readBytes(body);
@@ -139,7 +140,8 @@ final class FrameDecoder extends ByteToMessageDecoder {
             end(
                     context,
                     LinkFault.broken("a frame of " + bodyBytes
-                            + " bytes took too long, and others need its room (receivingBytesMax)"));
+                            + " bytes took too long to arrive, and other connections need its buffer space"
+                            + " (receivingBytesMax)"));
         }
     }
 
@@ -154,7 +156,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         try {
             return Message.read(body);
         } catch (NoMessageException e) {
-            throw LinkFault.broken("a frame of " + body.length + " bytes is not a message: " + e.getMessage());
+            throw LinkFault.broken("a frame of " + body.length + " bytes is not a valid message: " + e.getMessage());
         }
     }
 }

@@ -59,7 +59,7 @@ public final class FrameRoom {
         }
         if (!hasRoomFor(bytes, preferred)) {
             return limit + " = " + bytesMax + " is reached: " + frames.size() + " large frames of " + taken
-                    + " bytes are in transit, and this one has " + bytes
+                    + " bytes in total are in transit, and this one has " + bytes
                     + " bytes; half of the limit is reserved for nodes of the group";
         }
         Frame frame = new Frame(bytes, preferred, nowNanos, giveUp);

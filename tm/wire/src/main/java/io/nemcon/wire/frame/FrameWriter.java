@@ -24,7 +24,7 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
         OutFrame frame = (OutFrame) message;
         if (givenUp || !frame.claim()) {
             frame.release();
-            promise.tryFailure(LinkFault.dead("withdrawn before it was sent"));
+            promise.tryFailure(LinkFault.dead("the request was withdrawn before it was sent"));
             return;
         }
         context.write(begun ? frame.content() : withPreamble(context, frame.content()), promise);
@@ -46,8 +46,9 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
         if (waiting > writeBufferBytesMax) {
             givenUp = true;
             context.pipeline()
-                    .fireExceptionCaught(LinkFault.dead("does not read: " + waiting
-                            + " bytes wait to be sent, over writeBufferBytesMax = " + writeBufferBytesMax));
+                    .fireExceptionCaught(LinkFault.dead("the peer does not read from the connection: "
+                            + waiting + " bytes are waiting to be sent, more than writeBufferBytesMax = "
+                            + writeBufferBytesMax));
         }
     }
 }

@@ -104,14 +104,15 @@ public final class Link {
         int bytes = envelope.bytes();
         return bytes <= limits.frameBytesMax()
                 ? ""
-                : "a frame of " + bytes + " bytes is over frameBytesMax = " + limits.frameBytesMax();
+                : "a frame of " + bytes + " bytes exceeds the limit frameBytesMax = " + limits.frameBytesMax();
     }
 
     /** Returns the limit's name if too many bytes wait to be sent for anything to be added; empty if there is room. */
     public String refusalOfMore() {
         return queue.bytes() < channel.bytesBeforeUnwritable()
                 ? ""
-                : "writeBufferBytes = " + limits.writeBufferBytes() + " wait to be sent to " + remote();
+                : "the send buffer of the connection to " + remote() + " is full (writeBufferBytes = "
+                        + limits.writeBufferBytes() + ")";
     }
 
     /** Sends a message. */

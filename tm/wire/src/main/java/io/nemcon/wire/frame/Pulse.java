@@ -1,5 +1,6 @@
 package io.nemcon.wire.frame;
 
+import io.nemcon.core.text.Durations;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
@@ -65,7 +66,8 @@ final class Pulse extends ChannelDuplexHandler {
         heard = false;
         if (silentBeats >= silentBeatsMax) {
             at.fireExceptionCaught(
-                    LinkFault.dead("silent for " + silence.toMillis() + " ms (silence), so taken for dead"));
+                    LinkFault.dead("the peer was silent for " + Durations.exact(silence.toMillis())
+                            + " (limit 'silence'), so the connection is considered dead"));
             return;
         }
         if (!said) {

@@ -41,7 +41,7 @@ final class CertificateFiles {
             }
         }
         if (certificates.isEmpty()) {
-            throw file.unusable("there is a " + first.label() + " in it and no certificate");
+            throw file.unusable("it contains a " + first.label() + " but no certificate");
         }
         return certificates;
     }
@@ -71,7 +71,8 @@ final class CertificateFiles {
                 .orElseThrow(() -> PemFile.read("certificate", path)
                         .unusable("the private key " + keyPath
                                 + " does not belong to it; openssl x509 -noout -pubkey -in " + path
-                                + " and openssl pkey -pubout -in " + keyPath + " print the same for a pair"));
+                                + " and openssl pkey -pubout -in " + keyPath + " print the same public key if"
+                                + " they match"));
         List<X509Certificate> chain = new ArrayList<>();
         while (next != null) {
             X509Certificate last = next;

@@ -53,7 +53,8 @@ final class Der {
         if (length >= LONG_LENGTH) {
             int digits = length - LONG_LENGTH;
             if (digits == 0 || digits > 3) {
-                throw new IllegalArgumentException("a length of " + digits + " digits");
+                throw new IllegalArgumentException("a DER length field has the unsupported size of " + digits
+                        + " bytes");
             }
             length = 0;
             for (int i = 0; i < digits; i++) {
@@ -61,7 +62,7 @@ final class Der {
             }
         }
         if (length > bytes.remaining()) {
-            throw new IllegalArgumentException("an element is cut off");
+            throw new IllegalArgumentException("a DER element is truncated");
         }
         byte[] content = new byte[length];
         bytes.get(content);

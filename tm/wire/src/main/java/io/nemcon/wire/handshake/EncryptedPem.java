@@ -46,11 +46,11 @@ final class EncryptedPem {
         try {
             iv = HexFormat.of().parseHex(cipherAndIv[1]);
         } catch (IllegalArgumentException damaged) {
-            throw new GeneralSecurityException("its DEK-Info is damaged", damaged);
+            throw new GeneralSecurityException("its DEK-Info header is damaged", damaged);
         }
         Cipher cipher = Cipher.getInstance(kind.algorithm() + "/CBC/PKCS5Padding");
         if (iv.length != cipher.getBlockSize()) {
-            throw new GeneralSecurityException("its DEK-Info is damaged");
+            throw new GeneralSecurityException("its DEK-Info header is damaged");
         }
         byte[] key = key(new String(password).getBytes(StandardCharsets.UTF_8), iv, kind.keyBytes());
         cipher.init(Cipher.DECRYPT_MODE, new SecretKeySpec(key, kind.algorithm()), new IvParameterSpec(iv));

@@ -41,7 +41,7 @@ final class PrivateKeys {
                 .filter(one -> one.label().isEmpty() || one.label().endsWith("PRIVATE KEY"))
                 .findFirst()
                 .orElseThrow(() ->
-                        file.unusable("there is a " + file.blocks().get(0).label() + " in it and no private key"));
+                        file.unusable("it contains a " + file.blocks().get(0).label() + " but no private key"));
         if (block.label().startsWith("OPENSSH")) {
             throw file.unusable(
                     "it is in OpenSSH's own format. Convert a copy of it: ssh-keygen -p -N '' -m PEM -f " + path);
@@ -74,7 +74,7 @@ final class PrivateKeys {
                 return key;
             }
         } catch (NoSuchAlgorithmException unknown) {
-            throw file.unusable("this JDK does not know how it is encrypted, " + unknown.getMessage() + ": " + decrypt);
+            throw file.unusable("this JDK does not support its encryption (" + unknown.getMessage() + "): " + decrypt);
         } catch (GeneralSecurityException | IOException otherPassword) {
             throw file.unusable(wrongPassword(path) + ": " + otherPassword.getMessage());
         }

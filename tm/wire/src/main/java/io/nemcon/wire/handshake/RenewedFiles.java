@@ -71,7 +71,7 @@ final class RenewedFiles<T> {
             seen = now;
             try {
                 made = maker.get();
-                LOG.info("read {} again; new connections use the new content", files);
+                LOG.info("reloaded {}; new connections use the new content", files);
                 validity.renewed();
             } catch (WireException unusable) {
                 LOG.warn(

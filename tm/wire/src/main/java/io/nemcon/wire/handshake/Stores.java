@@ -17,7 +17,8 @@ import java.util.Set;
 /** Reads key stores, which hold keys and certificates under a password: PKCS 12, and Java's own format. */
 final class Stores {
 
-    static final String NO_PEM = "there is no PEM in it, a text with lines such as -----BEGIN CERTIFICATE----- or"
+    static final String NO_PEM = "it is not in PEM format, which is text with lines such as -----BEGIN"
+            + " CERTIFICATE----- or"
             + " -----BEGIN PRIVATE KEY-----";
 
     private static final int JAVA_STORE = 0xFEEDFEED;
@@ -43,7 +44,8 @@ final class Stores {
                 }
             }
         } catch (GeneralSecurityException otherPassword) {
-            throw file.unusable("the key in it has a password of its own: " + otherPassword.getMessage());
+            throw file.unusable("the key in it has a different password than the key store: "
+                    + otherPassword.getMessage());
         }
         throw file.unusable("there is no private key in it");
     }

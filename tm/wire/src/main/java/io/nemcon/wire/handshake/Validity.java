@@ -39,7 +39,7 @@ final class Validity {
             String message = words(one, now);
             if (!message.isEmpty()) {
                 LOG.warn(
-                        "certificate {} ({}) {}; a new one in its place is read without a restart",
+                        "certificate {} ({}) {}; replace the file, and the new certificate is loaded without a restart",
                         file,
                         one.getSubjectX500Principal().getName(),
                         message);

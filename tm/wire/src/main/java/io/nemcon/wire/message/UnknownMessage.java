@@ -20,6 +20,6 @@ public record UnknownMessage() implements Message {
 
     @Override
     public String word() {
-        return "something unknown";
+        return "a message of an unknown type";
     }
 }

@@ -29,14 +29,13 @@ final class ClientAdmission {
     String refusalOf(Hello hello) {
         Versions theirs = new Versions(hello.versionMin(), hello.versionMax());
         if (!Versions.OURS.meets(theirs)) {
-            return "speaks " + theirs.words() + ", this node speaks " + Versions.OURS.min() + " to "
-                    + Versions.OURS.max();
+            return "speaks protocol " + theirs.words() + ", but the node speaks " + Versions.OURS.words();
         }
         if (hello.nonce().length != Proofs.NONCE_BYTES) {
             return "sent a nonce of " + hello.nonce().length + " bytes instead of " + Proofs.NONCE_BYTES;
         }
         if (hello.name().isBlank() || hello.name().length() > WireName.CHARACTERS_MAX) {
-            return "has no name of 1 to " + WireName.CHARACTERS_MAX + " characters";
+            return "must have a name of 1 to " + WireName.CHARACTERS_MAX + " characters";
         }
         if (hello.group().length() > WireName.CHARACTERS_MAX) {
             return "has a group id of more than " + WireName.CHARACTERS_MAX + " characters";
@@ -45,8 +44,8 @@ final class ClientAdmission {
             return "";
         }
         return proofs != null
-                ? "has no shared secret, and this node asks for one: configure it there"
-                : "asks for proof of a shared secret, and this node has none: configure it here";
+                ? "has no shared secret, but the node requires one: configure the secret on the client"
+                : "requires a shared secret, but the node has none: configure the secret on the node";
     }
 
     Challenge challenge(Hello hello) {
@@ -64,7 +63,7 @@ final class ClientAdmission {
         String theirs = hello.group();
         String ours = config.groupHex();
         if (!theirs.isEmpty() && !ours.isEmpty() && !theirs.equalsIgnoreCase(ours)) {
-            return "belongs to group " + Link.shown(theirs) + ", this node to group " + ours;
+            return "belongs to group " + Link.shown(theirs) + ", but the node belongs to group " + ours;
         }
         return "";
     }

@@ -20,7 +20,7 @@ final class Exposure {
             throw new WireException(
                     WireStatus.REFUSED,
                     "server " + config.name() + " can't listen on " + config.host()
-                            + ": an address beyond loopback needs TLS ("
+                            + ": an address other than loopback needs TLS ("
                             + (security.tls() ? "configured" : "missing: configure certificate and privateKey")
                             + ") and authentication ("
                             + (security.authenticated()

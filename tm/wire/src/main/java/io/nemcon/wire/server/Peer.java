@@ -55,7 +55,8 @@ final class Peer implements WirePeer {
         Envelope envelope = Envelope.of(new Push(service, method, payload));
         String tooLarge = link.refusalOf(envelope);
         if (!tooLarge.isEmpty()) {
-            throw new WireException(WireStatus.REFUSED, "push of service " + service + " to " + name + ": " + tooLarge);
+            throw new WireException(WireStatus.REFUSED, "a notification of service " + service
+                    + " can't be sent to " + name + ": " + tooLarge);
         }
         if (!isOpen() || !link.refusalOfMore().isEmpty()) {
             return false;
@@ -112,7 +113,8 @@ final class Peer implements WirePeer {
                 call,
                 answer.bytes(),
                 preferred,
-                () -> closer.accept("it does not read its answers, and others need their room (sendingBytesMax)"));
+                () -> closer.accept("the client does not read its answers, and other connections need the"
+                        + " buffer space (sendingBytesMax)"));
     }
 
     static boolean isLarge(Envelope answer) {

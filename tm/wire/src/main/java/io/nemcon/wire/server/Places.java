@@ -37,7 +37,8 @@ final class Places {
             }
         }
         if (oldest != null) {
-            oldest.giveWay("closed for a newer connection: limit handshakesMax of " + handshakesMax + " reached");
+            oldest.giveWay("was disconnected to make room for a newer connection: limit handshakesMax of "
+                    + handshakesMax + " reached");
         }
     }
 
@@ -48,7 +49,7 @@ final class Places {
     /** Takes a place for a connection. Returns empty, or the limit's name if there is none. */
     synchronized String take() {
         if (connections >= connectionsMax) {
-            return "limit connectionsMax of " + connectionsMax + " reached";
+            return "can't be accepted: limit connectionsMax of " + connectionsMax + " reached";
         }
         connections++;
         return "";

@@ -52,7 +52,7 @@ final class ServerCall implements WireCall {
         Envelope reply = Envelope.of(new ReplyMessage(call.id(), WireStatus.OK.code(), "", "", payload));
         String refusal = peer.refusalOf(this, reply);
         if (!refusal.isEmpty()) {
-            fail(WireStatus.UNKNOWN_OUTCOME, "handled, but the answer cannot be sent: " + refusal, "");
+            fail(WireStatus.UNKNOWN_OUTCOME, "the request was handled, but the answer cannot be sent: " + refusal, "");
             return;
         }
         answer(reply);
@@ -61,7 +61,7 @@ final class ServerCall implements WireCall {
     @Override
     public void fail(WireStatus status, String why, String leaderHint) {
         if (status == WireStatus.OK) {
-            throw new IllegalArgumentException("a call does not fail with OK");
+            throw new IllegalArgumentException("a call can't be failed with status OK");
         }
         answer(failure(call.id(), status, why, leaderHint));
     }
@@ -80,7 +80,7 @@ final class ServerCall implements WireCall {
     private void answer(Envelope reply) {
         if (!answered.compareAndSet(false, true)) {
             throw new IllegalStateException("call " + call.id() + " ("
-                    + WireRequest.nameOf(call.service(), call.method()) + ") of " + peer + " was answered before");
+                    + WireRequest.nameOf(call.service(), call.method()) + ") of " + peer + " was already answered");
         }
         if (Peer.isLarge(reply)) {
             peer.answer(reply, () -> {

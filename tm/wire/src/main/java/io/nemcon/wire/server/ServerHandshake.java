@@ -1,5 +1,6 @@
 package io.nemcon.wire.server;
 
+import io.nemcon.core.text.Durations;
 import io.nemcon.wire.WireName;
 import io.nemcon.wire.frame.Claim;
 import io.nemcon.wire.frame.Faults;
@@ -63,13 +64,13 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Message> {
             if (said == null) {
                 onHello(first);
             } else {
-                refuse("said hello twice", false);
+                refuse("sent HELLO twice", false);
             }
         } else if (message instanceof Proof proof) {
             if (said != null && asked != null) {
                 onProof(said, asked, proof);
             } else {
-                refuse("sent a proof before it was asked for one", false);
+                refuse("sent its authentication proof before the challenge", false);
             }
         } else if (message instanceof Refusal refusal) {
             onRefusal(Link.shown(refusal.why()));
@@ -113,13 +114,14 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Message> {
     /** Ends the handshake, because the client refused this server. */
     private void onRefusal(String why) {
         over = true;
-        refusals.add(who(), "turned away: " + why);
+        refusals.add(who(), "was aborted by the client: " + why);
         link.close();
     }
 
     private void onTimeout(Duration timeout) {
         if (!over) {
-            refuse("did not finish its handshake within " + timeout.toMillis() + " ms (handshakeTimeout)", true);
+            refuse("did not finish its handshake within " + Durations.exact(timeout.toMillis())
+                    + " (handshakeTimeout)", true);
         }
     }
 
@@ -134,7 +136,7 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Message> {
 
     private void refuse(String why, boolean passing) {
         over = true;
-        refusals.add(who(), "refused: " + why);
+        refusals.add(who(), "was refused: the client " + why);
         link.refuse("client " + name() + why, passing);
     }
 
@@ -150,11 +152,11 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Message> {
             return;
         }
         if (Faults.peerListens(cause)) {
-            refuse(Faults.describe(cause), false);
+            refuse("failed the handshake: " + Faults.describe(cause), false);
             return;
         }
         over = true;
-        refusals.add(who(), Faults.describe(cause));
+        refusals.add(who(), "did not complete: " + Faults.describe(cause));
         link.close();
     }
 

@@ -54,9 +54,9 @@ final class ServerSession extends SimpleChannelInboundHandler<Message> {
         if (message instanceof Call call) {
             onCall(call);
         } else if (message instanceof Bye bye) {
-            end("it closed: " + Link.shown(bye.why()), false);
+            end("the client closed the connection: " + Link.shown(bye.why()), false);
         } else if (!(message instanceof Beat)) {
-            end("it sent " + message.word() + " after the handshake", true);
+            end("the client unexpectedly sent " + message.word() + " after the handshake", true);
         }
         if (!told) {
             told = true;
@@ -76,7 +76,8 @@ final class ServerSession extends SimpleChannelInboundHandler<Message> {
     private void onCall(Call call) {
         WireService service = services.find(call.service());
         if (service == null) {
-            refuse(call, WireStatus.UNKNOWN_METHOD, "this node has no service " + call.service());
+            refuse(call, WireStatus.UNKNOWN_METHOD, "this node does not support the request: it has no"
+                    + " service " + call.service());
             return;
         }
         String full = refusalOfMore();

@@ -47,7 +47,7 @@ final class Services {
             service.handle(call);
         } catch (RuntimeException e) {
             String request = WireRequest.nameOf(service.number(), call.method());
-            LOG.error("{} of {} failed", request, call.peer(), ForeignText.shown(e));
+            LOG.error("{} from {} failed", request, call.peer(), ForeignText.shown(e));
             call.failUnlessAnswered(WireStatus.UNKNOWN_OUTCOME, request + " failed: " + e);
         }
     }
@@ -57,7 +57,7 @@ final class Services {
             try {
                 action.accept(service);
             } catch (RuntimeException e) {
-                LOG.error("service {} failed at {} of {}", service.number(), what, peer, e);
+                LOG.error("service {} failed to handle {} of the connection of {}", service.number(), what, peer, e);
             }
         }
     }

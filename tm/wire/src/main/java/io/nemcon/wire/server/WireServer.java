@@ -77,7 +77,7 @@ public final class WireServer implements AutoCloseable {
      */
     public synchronized void start() throws WireException {
         if (closed || loops != null) {
-            throw new IllegalStateException("server " + config.name() + " was started before");
+            throw new IllegalStateException("server " + config.name() + " was already started");
         }
         InetSocketAddress address = Exposure.check(config);
         SslContext tls = TlsContexts.server(config.security());
@@ -114,7 +114,7 @@ public final class WireServer implements AutoCloseable {
     public int port() {
         Channel channel = listening;
         if (channel == null) {
-            throw new IllegalStateException("server " + config.name() + " does not listen");
+            throw new IllegalStateException("server " + config.name() + " is not listening");
         }
         return ((InetSocketAddress) channel.localAddress()).getPort();
     }

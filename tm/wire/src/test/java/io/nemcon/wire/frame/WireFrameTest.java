@@ -104,7 +104,7 @@ class WireFrameTest {
 
             assertThat((Object) receiver.readInbound()).as("bit %d", bit).isNull();
             assertThat(faults).as("bit %d", bit).hasSize(1);
-            assertThat(faults.get(0)).hasMessageContaining("damaged on the way");
+            assertThat(faults.get(0)).hasMessageContaining("damaged in transit");
             assertThat(Faults.peerListens(faults.get(0))).isTrue();
         }
     }
@@ -129,7 +129,7 @@ class WireFrameTest {
         receiver.writeInbound(Unpooled.wrappedBuffer(PREAMBLE, RawPeer.header(1025)));
 
         assertThat(faults).hasSize(1);
-        assertThat(faults.get(0)).hasMessage("a frame of 1025 bytes is over frameBytesMax = 1024");
+        assertThat(faults.get(0)).hasMessage("a frame of 1025 bytes exceeds the limit frameBytesMax = 1024");
     }
 
     @Test
@@ -148,7 +148,7 @@ class WireFrameTest {
         receiver.writeInbound(Unpooled.wrappedBuffer(PREAMBLE, RawPeer.frame(new byte[] {(byte) 0xff, 1, 2})));
 
         assertThat(faults).hasSize(1);
-        assertThat(faults.get(0)).hasMessageContaining("a frame of 3 bytes is not a message");
+        assertThat(faults.get(0)).hasMessageContaining("a frame of 3 bytes is not a valid message");
     }
 
     @Test

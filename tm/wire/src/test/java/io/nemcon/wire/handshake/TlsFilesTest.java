@@ -81,7 +81,7 @@ class TlsFilesTest {
                         + " -out FILE.plain",
                 "ec.p12 | it is a PKCS 12 file or a Java key store. Put its password on | openssl pkcs12 -nodes -in"
                         + " FILE -out FILE.pem",
-                "ec-sec1.crt | there is a CERTIFICATE in it and no private key | private key FILE",
+                "ec-sec1.crt | it contains a CERTIFICATE but no private key | private key FILE",
                 "rsa-pkcs1.key | certificate | does not belong to it; openssl x509 -noout -pubkey -in"
             })
     void aKeyThatIsOfNoUseIsToldWithWhatMakesItSo(String key, String what, String command) {

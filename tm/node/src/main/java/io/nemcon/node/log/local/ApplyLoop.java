@@ -203,7 +203,7 @@ final class ApplyLoop {
             refuseGathered(why);
             return;
         }
-        noteSpace(true, "the log has room again");
+        noteSpace(true, "the log's disk has free space again");
         snapshots.appended(record.bytes());
         for (Proposal next = gathered.peek(); next != null; next = gathered.peek()) {
             List<Result> results = listener.onCommitted(lastIndex + 1, term, next.entry());

@@ -42,7 +42,7 @@ final class ChannelFile implements LogFile {
         while (into.hasRemaining()) {
             int count = await(channel.read(piece(into), at));
             if (count < 0) {
-                throw new EOFException("the file ends at " + at + ", " + into.remaining() + " bytes too early");
+                throw new EOFException("the file ends at offset " + at + ", " + into.remaining() + " bytes too early");
             }
             into.position(into.position() + count);
             at += count;

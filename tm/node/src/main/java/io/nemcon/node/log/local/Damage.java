@@ -8,13 +8,13 @@ import io.nemcon.node.log.DamagedLogException;
  */
 final class Damage {
 
-    private static final String WAY_OUT = ": nothing was changed; restore the folder from a backup,"
-            + " or move it away to begin a new log and resolve what the old one left by hand";
+    private static final String WAY_OUT = "; nothing was changed: restore the folder from a backup, or move it"
+            + " away to begin a new log and resolve the old log's in-doubt transactions by hand";
 
     private Damage() {}
 
     static DamagedLogException at(String file, long offset, String what) {
-        return of("file " + file + " offset " + offset + " " + what);
+        return of("file " + file + " at offset " + offset + " " + what);
     }
 
     static DamagedLogException of(String what) {

@@ -107,7 +107,7 @@ public final class EntryLog implements Closeable {
      */
     public synchronized void append(long at, List<byte[]> entries) throws IOException {
         if (at < index.first() || at > index.last() + 1) {
-            throw new IllegalArgumentException("entry " + at + " does not fit into the log " + this);
+            throw new IllegalArgumentException("entry " + at + " can't be written at that index of the log " + this);
         }
         int taken = 0;
         while (taken < entries.size()) {
@@ -126,7 +126,7 @@ public final class EntryLog implements Closeable {
     private static byte[] checked(byte[] entry) {
         if (entry.length > ENTRY_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "an entry has at most " + ENTRY_BYTES_MAX + " bytes, this one has " + entry.length);
+                    "a log entry may have at most " + ENTRY_BYTES_MAX + " bytes, but this one has " + entry.length);
         }
         return entry;
     }
@@ -142,7 +142,7 @@ public final class EntryLog implements Closeable {
     /** Gives up the entries after this index. */
     public synchronized void cutAfter(long last) throws IOException {
         if (last < index.first() - 1) {
-            throw new IllegalArgumentException("entry " + last + " is before the log " + this);
+            throw new IllegalArgumentException("entry " + last + " is before the start of the log " + this);
         }
         if (last < index.last()) {
             place(new EntryPlace(index.first(), last + 1));
@@ -162,7 +162,7 @@ public final class EntryLog implements Closeable {
 
     private void begin(EntryPlace place) throws IOException {
         if (closed || failed) {
-            throw new IOException("the log in " + open.files().folder() + " takes nothing more: "
+            throw new IOException("the log in " + open.files().folder() + " accepts no more entries: "
                     + (closed ? "it was closed" : "a write has failed"));
         }
         record.begin(lastItem + 1, open.term());

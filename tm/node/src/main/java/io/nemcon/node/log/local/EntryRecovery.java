@@ -50,7 +50,7 @@ final class EntryRecovery implements SegmentReplay.Taker {
             throw gap != null
                     ? gap
                     : Damage.of("entry " + index.missing() + " is in no segment of " + files.folder()
-                            + ", which begin at " + FileNames.segment(segments.get(0)));
+                            + "; the first segment is " + FileNames.segment(segments.get(0)));
         }
         return new Recovered(replay.lastIndex(), index.oldestSegment() - 1, replay.bytes(), last.tail());
     }

@@ -51,7 +51,7 @@ record FormatFile(String kind, long logId, long term, long end) {
         Matcher line = LINE.matcher(text);
         if (!line.matches() || Integer.parseUnsignedInt(line.group(6), 16) != checksum(line.group(1))) {
             throw new DamagedLogException(
-                    "the file " + FILE + " in " + files.folder() + " is not as it was written",
+                    "the file " + FILE + " in " + files.folder() + " has invalid content or a wrong checksum",
                     ": restore it from a backup, or choose another folder");
         }
         return new FormatFile(

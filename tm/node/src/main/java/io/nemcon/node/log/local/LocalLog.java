@@ -64,7 +64,7 @@ public final class LocalLog implements ReplicatedLog {
     public void start(LogListener listener) throws LogException {
         if (!started.compareAndSet(false, true)) {
             throw new IllegalStateException(
-                    "the log in " + files.folder() + " was started or closed before: make a new one");
+                    "the log in " + files.folder() + " was already started or closed: create a new LocalLog");
         }
         LogRunner run = new LogRunner(files, config, inbox, listener);
         Thread work = new LogThread("nemcon-log", run);
@@ -78,8 +78,9 @@ public final class LocalLog implements ReplicatedLog {
     @Override
     public void propose(byte[] entry, long expectedTerm, ProposeCallback callback) {
         if (entry.length > config.recordBytesMax()) {
-            throw new IllegalArgumentException("an entry has at most recordBytesMax = " + config.recordBytesMax()
-                    + " bytes, this one has " + entry.length);
+            throw new IllegalArgumentException("a log entry may have at most recordBytesMax = "
+                    + config.recordBytesMax()
+                    + " bytes, but this one has " + entry.length);
         }
         LogState now = state();
         if (now.role() != Role.LEADER) {
@@ -89,13 +90,14 @@ public final class LocalLog implements ReplicatedLog {
         if (now.term() != expectedTerm) {
             callback.failed(
                     ProposeFailure.NOT_LEADER,
-                    "this log leads in term " + now.term() + ", not in term " + expectedTerm);
+                    "the log is in term " + now.term() + ", but the entry was proposed for term " + expectedTerm);
             return;
         }
         switch (inbox.offer(new ApplyTask.Proposal(entry, callback), config.queueMax())) {
             case TAKEN -> {}
             case FULL ->
-                callback.failed(ProposeFailure.BUSY, "queueMax = " + config.queueMax() + " entries are waiting");
+                callback.failed(ProposeFailure.BUSY, "the log's queue is full: queueMax = " + config.queueMax()
+                        + " entries are waiting");
             case SEALED -> callback.failed(ProposeFailure.NOT_LEADER, stopped());
         }
     }
@@ -115,7 +117,8 @@ public final class LocalLog implements ReplicatedLog {
         switch (inbox.offer(new ApplyTask.Read(callback), READ_ROOM * config.queueMax())) {
             case TAKEN -> {}
             case FULL ->
-                callback.failed(READ_ROOM + " x queueMax = " + config.queueMax() + " proposals and reads are waiting");
+                callback.failed("the log's queue is full: " + READ_ROOM + " x queueMax = " + config.queueMax()
+                        + " proposals and reads are waiting");
             case SEALED -> callback.failed(stopped());
         }
     }

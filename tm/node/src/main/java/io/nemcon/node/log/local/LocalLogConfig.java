@@ -27,21 +27,21 @@ public record LocalLogConfig(
     public LocalLogConfig {
         List<String> wrong = new ArrayList<>();
         if (segmentBytesMax > SEGMENT_BYTES_LIMIT) {
-            wrong.add("segmentBytesMax is at most " + SEGMENT_BYTES_LIMIT + ", here " + segmentBytesMax);
+            wrong.add("segmentBytesMax must be at most " + SEGMENT_BYTES_LIMIT + ", but is " + segmentBytesMax);
         }
         if (recordBytesMax < 1) {
-            wrong.add("recordBytesMax is at least 1, here " + recordBytesMax);
+            wrong.add("recordBytesMax must be at least 1, but is " + recordBytesMax);
         }
         long smallest = SegmentHeader.BYTES + RecordFormat.bytesFor(recordBytesMax);
         if (segmentBytesMax < smallest) {
-            wrong.add("segmentBytesMax must hold one entry of recordBytesMax, that is at least " + smallest + ", here "
+            wrong.add("segmentBytesMax must be at least " + smallest + " to hold one entry of recordBytesMax, but is "
                     + segmentBytesMax);
         }
         if (queueMax < 1 || queueMax > Inbox.LIMIT_MAX) {
-            wrong.add("queueMax lies in 1.." + Inbox.LIMIT_MAX + ", here " + queueMax);
+            wrong.add("queueMax must be between 1 and " + Inbox.LIMIT_MAX + ", but is " + queueMax);
         }
         if (snapshotAfterBytes < 1) {
-            wrong.add("snapshotAfterBytes is at least 1, here " + snapshotAfterBytes);
+            wrong.add("snapshotAfterBytes must be at least 1, but is " + snapshotAfterBytes);
         }
         if (!wrong.isEmpty()) {
             throw new IllegalArgumentException("log in " + folder + ": " + String.join("; ", wrong));

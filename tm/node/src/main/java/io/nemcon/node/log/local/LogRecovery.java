@@ -60,8 +60,8 @@ final class LogRecovery {
         }
         long first = segments.get(from);
         if (first > snapshotIndex + 1) {
-            throw Damage.of("the entries " + (snapshotIndex + 1) + " to " + (first - 1)
-                    + " are in no whole snapshot and no segment of " + files.folder());
+            throw Damage.of("the entries " + (snapshotIndex + 1) + " to " + (first - 1) + " are missing: they"
+                    + " are in no intact snapshot and no segment of " + files.folder());
         }
         return segments.subList(from, segments.size());
     }

@@ -53,7 +53,7 @@ final class LogRunner implements Runnable {
             if (e.getCause() instanceof LogException refused) {
                 throw refused;
             }
-            throw new LogException("the log in " + files.folder() + " cannot be read back: " + e.getCause(), e);
+            throw new LogException("the log in " + files.folder() + " cannot be replayed: " + e.getCause(), e);
         }
     }
 
@@ -102,7 +102,8 @@ final class LogRunner implements Runnable {
 
     private void stop(long term, ApplyLoop loop, @Nullable Throwable failure) {
         String why =
-                failure == null ? "it was closed" : "it failed (" + failure + "), restart to read back what it holds";
+                failure == null ? "it was closed" : "it failed (" + failure + "); restart the process to"
+                        + " recover the log from disk";
         become(new LogState(Role.STOPPED, term, ""), why);
         loop.abandonAll("the log in " + files.folder() + " has stopped: " + why);
         try {

@@ -89,7 +89,7 @@ final class MemoryFiles implements LogFiles {
         @Override
         public synchronized void read(ByteBuffer into, long position) throws IOException {
             if (position + into.remaining() > size) {
-                throw new EOFException("the file ends at " + size);
+                throw new EOFException("the file ends at offset " + size);
             }
             into.put(bytes, Math.toIntExact(position), into.remaining());
         }

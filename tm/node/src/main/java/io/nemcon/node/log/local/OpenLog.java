@@ -40,7 +40,7 @@ record OpenLog(
         try {
             step.close();
         } catch (IOException e) {
-            LOG.warn("the log in {} was not closed cleanly; it opens again all the same", files.folder(), e);
+            LOG.warn("the log in {} was not closed cleanly; it can still be opened again", files.folder(), e);
         }
     }
 }

@@ -33,17 +33,17 @@ record SegmentHeader(long logId, long firstIndex, long bytes) {
         if (segment.limit() < BYTES
                 || segment.getLong(0) != MAGIC
                 || segment.getInt(CHECKED_BYTES) != checksum(segment)) {
-            throw Damage.at(name, 0, "is no valid segment header");
+            throw Damage.at(name, 0, "has no valid segment header");
         }
         if (segment.getInt(8) != VERSION) {
-            throw Damage.at(name, 8, "names the unknown segment version " + segment.getInt(8));
+            throw Damage.at(name, 8, "has the unknown segment version " + segment.getInt(8));
         }
         SegmentHeader header = new SegmentHeader(segment.getLong(12), segment.getLong(20), segment.getLong(28));
         if (header.logId != logId || header.firstIndex != firstIndex) {
-            throw Damage.at(name, 12, "is the header of another log or segment");
+            throw Damage.at(name, 12, "has the header of another log or segment");
         }
         if (segment.limit() < header.bytes) {
-            throw Damage.at(name, segment.limit(), "is the end of a file that had " + header.bytes + " bytes");
+            throw Damage.at(name, segment.limit(), "ends too early: it should have " + header.bytes + " bytes");
         }
         return header;
     }

@@ -60,7 +60,7 @@ final class SegmentReplay {
                 DamagedLogException damage = Damage.at(
                         scan.name(),
                         scan.end(),
-                        "should hold entry " + nextIndex + ", the next segment begins at " + first);
+                        "should hold entry " + nextIndex + ", but the next segment begins at entry " + first);
                 if (first < nextIndex) {
                     throw damage;
                 }
@@ -83,8 +83,8 @@ final class SegmentReplay {
                 throw Damage.at(
                         scan.name(),
                         offset,
-                        "holds entry " + record.firstIndex() + " of term " + record.term() + " where entry " + nextIndex
-                                + " of a term " + newestTerm + ".." + format.term() + " belongs");
+                        "holds entry " + record.firstIndex() + " of term " + record.term() + ", but should hold"
+                                + " entry " + nextIndex + " of a term between " + newestTerm + " and " + format.term());
             }
             newestTerm = record.term();
             taker.take(record, first, offset, scan.end());
@@ -102,14 +102,16 @@ final class SegmentReplay {
     void requireNothingLost(SegmentScan last, long durable) throws LogException {
         int later = last.laterRecord();
         if (later >= 0) {
-            throw Damage.at(last.name(), last.end(), "is no valid record, and a whole one follows at " + later);
+            throw Damage.at(last.name(), last.end(), "has no valid record, although an intact one follows at"
+                    + " offset " + later);
         }
         long end = Math.max(format.end(), durable);
         if (nextIndex <= end) {
             throw Damage.at(
                     last.name(),
                     last.end(),
-                    "is no valid record, and the entries " + nextIndex + " to " + end + " were on the disk");
+                    "has no valid record, although the entries " + nextIndex + " to " + end
+                            + " had been written to disk");
         }
     }
 }

@@ -78,7 +78,8 @@ final class SnapshotTaker {
             writtenIndex = snapshot.index();
             store.purge(snapshot.index());
         } catch (IOException e) {
-            LOG.warn("snapshot after entry {} failed, the log is kept whole instead", snapshot.index(), e);
+            LOG.warn("the snapshot after entry {} could not be written, so the log is not compacted",
+                    snapshot.index(), e);
         } finally {
             writing = false;
             whenWritten.run();

@@ -231,8 +231,8 @@ public final class StoredEntries {
         for (int at = 0; at < bytes.limit(); ) {
             int offset = stretch.offset() + at;
             if (!RecordFormat.isRecord(bytes, at, logId, stretch.segment(), offset)) {
-                throw new IOException(files.folder() + ": file " + name + " offset " + offset
-                        + " is no valid record any more: check the disk");
+                throw new IOException(files.folder() + ": file " + name + " at offset " + offset
+                        + " no longer has a valid record: check the disk");
             }
             int length = bytes.getInt(at);
             List<byte[]> items = ScannedRecord.decode(bytes.slice(at, length)).entries();

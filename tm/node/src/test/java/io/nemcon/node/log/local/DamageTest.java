@@ -108,7 +108,7 @@ class DamageTest {
             byte[] damaged = whole.clone();
             damaged[at] ^= 0x10;
             disk.overwrite(FIRST_SEGMENT, damaged);
-            requireRefused(FIRST_SEGMENT + " offset " + from);
+            requireRefused(FIRST_SEGMENT + " at offset " + from);
         }
         disk.overwrite(FIRST_SEGMENT, whole);
         try (OpenedLog opened = open()) {
@@ -123,7 +123,7 @@ class DamageTest {
         byte[] damaged = disk.content(FIRST_SEGMENT);
         damaged[endOfRecords() - 1] ^= 1;
         disk.overwrite(FIRST_SEGMENT, damaged);
-        requireRefused("the entries 2 to 2 were on the disk");
+        requireRefused("the entries 2 to 2 had been written to disk");
     }
 
     @Test
@@ -134,7 +134,7 @@ class DamageTest {
         byte[] damaged = disk.content(FIRST_SEGMENT);
         damaged[endOfRecords() - 10] ^= 1;
         disk.overwrite(FIRST_SEGMENT, damaged);
-        requireRefused(FIRST_SEGMENT + " offset");
+        requireRefused(FIRST_SEGMENT + " at offset");
     }
 
     @Test
@@ -160,9 +160,9 @@ class DamageTest {
         live("a");
         byte[] content = disk.content(FIRST_SEGMENT);
         disk.overwrite(FIRST_SEGMENT, Arrays.copyOf(content, content.length - 1));
-        requireRefused(FIRST_SEGMENT + " offset " + (content.length - 1));
+        requireRefused(FIRST_SEGMENT + " at offset " + (content.length - 1));
         disk.overwrite(FIRST_SEGMENT, new byte[0]);
-        requireRefused(FIRST_SEGMENT + " offset 0");
+        requireRefused(FIRST_SEGMENT + " at offset 0");
     }
 
     @Test

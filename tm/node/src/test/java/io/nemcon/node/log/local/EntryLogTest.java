@@ -173,7 +173,7 @@ class EntryLogTest {
         Arrays.fill(content, end - 50, end, (byte) 0);
         disk.overwrite(name, content);
 
-        requireRefused("were on the disk");
+        requireRefused("had been written to disk");
     }
 
     @Test
@@ -205,7 +205,8 @@ class EntryLogTest {
                     .hasMessageNotContaining("by itself");
             long last = log.last();
             disk.usable(Long.MAX_VALUE);
-            assertThatThrownBy(() -> log.append(last + 1, entries(1, 1))).hasMessageContaining("takes nothing more");
+            assertThatThrownBy(() -> log.append(last + 1, entries(1, 1))).hasMessageContaining("accepts no more"
+                    + " entries");
         }
         try (EntryLog log = open()) {
             assertThat(log.last()).isGreaterThan(10);
@@ -233,8 +234,8 @@ class EntryLogTest {
     void entriesThatWouldLeaveAGapAreRefused() throws Exception {
         try (EntryLog log = open()) {
             log.append(1, entries(1, 2));
-            assertThatThrownBy(() -> log.append(4, entries(4, 4))).hasMessageContaining("entry 4 does not fit");
-            assertThatThrownBy(() -> log.append(0, entries(0, 0))).hasMessageContaining("entry 0 does not fit");
+            assertThatThrownBy(() -> log.append(4, entries(4, 4))).hasMessageContaining("entry 4 can't be written");
+            assertThatThrownBy(() -> log.append(0, entries(0, 0))).hasMessageContaining("entry 0 can't be written");
         }
     }
 

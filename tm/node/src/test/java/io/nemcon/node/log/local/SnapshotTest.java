@@ -180,7 +180,7 @@ class SnapshotTest {
         var before = disk.picture();
         assertThatThrownBy(this::open)
                 .isInstanceOf(LogException.class)
-                .hasMessageContainingAll("the log is damaged", "entries 1 to", "no whole snapshot");
+                .hasMessageContainingAll("the log is damaged", "entries 1 to", "no intact snapshot");
         assertThat(disk.picture()).isEqualTo(before);
     }
 

@@ -36,8 +36,9 @@ public final class CopiedLog {
         } else if (Files.isDirectory(log)) {
             Folders.copy(log, scratch);
         } else if (Files.exists(folder.resolve("vote"))) {
-            throw new IOException("it has no folder log, and the newest decisions were in that: copy the whole folder"
-                    + " again, or make an empty folder log in the copy if nobody has it any more");
+            throw new IOException("its subfolder 'log', which holds the newest decisions, is missing: copy the"
+                    + " whole data folder again, or create an empty subfolder 'log' in the copy if the"
+                    + " original is lost");
         }
         StoredEntries entries = StoredEntries.upToDamage(scratch);
         DamagedLogException damage = entries.damage();

@@ -60,6 +60,6 @@ public interface EarlierLog {
                 .orElseThrow(() -> new LogException(log + " was written by an earlier release, and the library that"
                         + " reads it is missing: add nemcon-log-takeover (to the folder lib of an installation, or to"
                         + " the dependencies of an application; in a checkout 'mvn -pl tm/distribution -am package"
-                        + " -DskipTests -Peverything' makes it) and start again; nothing was changed"));
+                        + " -DskipTests -Peverything' builds it) and start again; nothing was changed"));
     }
 }

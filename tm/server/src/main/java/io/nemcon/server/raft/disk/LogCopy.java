@@ -42,7 +42,7 @@ final class LogCopy implements EarlierLog.Taker, Closeable {
     public void take(byte[] encoded) throws IOException, DamagedFileException {
         LogEntry entry = LogEntryV2CodecFactory.getInstance().decoder().decode(encoded);
         if (entry == null || entry.isCorrupted()) {
-            throw new DamagedFileException("entry " + next + " can't be read");
+            throw new DamagedFileException("log entry " + next + " can't be read");
         }
         long index = entry.getId().getIndex();
         if (next == 0) {
@@ -50,7 +50,7 @@ final class LogCopy implements EarlierLog.Taker, Closeable {
             next = index;
         }
         if (index != next) {
-            throw new DamagedFileException("entry " + next + " is missing, and entry " + index + " is there");
+            throw new DamagedFileException("log entry " + next + " is missing; the next entry found is " + index);
         }
         batch.add(StoredEntry.encode(entry, encoded));
         batchBytes += encoded.length;

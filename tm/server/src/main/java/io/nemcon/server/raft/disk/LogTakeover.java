@@ -49,8 +49,9 @@ public final class LogTakeover {
     void requireNotOnItsWayBack() throws LogException {
         Path newer = log.resolveSibling(NEWER);
         if (!Files.exists(log) && Files.exists(newer)) {
-            throw new LogException(log + " was on its way back to an earlier release: run ReturnLog again to go on with"
-                    + " that, or rename " + newer + " to " + log + " to stay with this release");
+            throw new LogException("the conversion of " + log + " to the format of an earlier release was"
+                    + " interrupted: run ReturnLog again to finish it, or rename " + newer + " to " + log
+                    + " to stay with this release");
         }
     }
 
@@ -79,7 +80,7 @@ public final class LogTakeover {
             throws IOException, LogException {
         long first = Math.max(end.first(), snapshot + 1);
         long last = Math.max(end.last(), first - 1);
-        LOG.info("taking over {}, which an earlier release wrote: entries {} to {}", log, first, last);
+        LOG.info("converting {} from the format of an earlier release: entries {} to {}", log, first, last);
         Folders.delete(making);
         try {
             try (LogCopy copy = new LogCopy(making, first)) {
@@ -90,14 +91,14 @@ public final class LogTakeover {
         } catch (IOException | LogException | DamagedFileException | RuntimeException e) {
             Folders.delete(making); // it may be what fills the disk
             throw new LogException(
-                    log + " was written by an earlier release and can't be taken over (" + e.getMessage()
-                            + "): it is as it was; the disk needs room for it a second time",
+                    log + " was written by an earlier release and can't be converted (" + e.getMessage()
+                            + "): it is unchanged; the disk needs room for a second copy of it",
                     e);
         }
         Folders.delete(old);
         rename(log, old);
         rename(making, log);
-        LOG.info("took over {}", log);
+        LOG.info("converted {} to the current format", log);
     }
 
     /** Reads both logs again, and compares them byte by byte. */
@@ -108,7 +109,7 @@ public final class LogTakeover {
         reader.read(log, first - 1, encoded -> {
             byte[] copied = copy.read(next[0]);
             if (copied == null || !Arrays.equals(encoded, 0, encoded.length, copied, 1, copied.length)) {
-                throw new IOException("entry " + next[0] + " was not copied as it is");
+                throw new IOException("the copy of entry " + next[0] + " differs from the original");
             }
             next[0]++;
         });

@@ -31,7 +31,7 @@ final class MemberEntries implements EntryLog.Contents {
         for (byte[] bytes : entries.values()) {
             LogEntry entry = StoredEntry.decode(bytes);
             if (entry == null) {
-                throw new IOException("an entry with the group's members can't be read");
+                throw new IOException("a log entry that lists the group's members can't be read");
             }
             ConfigurationEntry members = new ConfigurationEntry();
             members.setId(entry.getId());

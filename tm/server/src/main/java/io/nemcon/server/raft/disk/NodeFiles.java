@@ -46,7 +46,7 @@ public record NodeFiles(Path log, Path vote, Path snapshots, Path reached) {
             requireWhole(end, snapshot);
             takeover.run(reader, end, snapshot, beforeReplacing);
         } else if (!replaced && Files.exists(vote) && !StoredEntries.isIn(log)) { // JRaft creates the log first
-            throw new DamagedFileException(log + " is empty or gone, and this node had one");
+            throw new DamagedFileException(log + " is empty or missing, although this node had a log before");
         }
         LogInspection inspected = LogInspection.of(log);
         requireWhole(inspected.end(), snapshot);
@@ -57,17 +57,18 @@ public record NodeFiles(Path log, Path vote, Path snapshots, Path reached) {
     private void requireWhole(LogEnd end, long snapshot) throws DamagedFileException, IOException {
         long term = VoteFile.term(vote);
         if (term < end.term()) {
-            throw new DamagedFileException(vote + " holds term " + term + ", and " + log + " an entry of term "
-                    + end.term() + ": this node's latest vote is gone");
+            throw new DamagedFileException(vote + " holds term " + term + ", but " + log + " holds an entry of term "
+                    + end.term() + ": this node's latest vote is lost");
         }
         if (end.first() > snapshot + 1) {
-            throw new DamagedFileException(log + " begins with entry " + end.first() + ", and "
+            throw new DamagedFileException(log + " begins with entry " + end.first() + ", but "
                     + (snapshot == 0 ? "there is no snapshot" : "the newest snapshot ends with entry " + snapshot));
         }
         long last = Math.max(end.last(), snapshot);
         long before = Reached.read(reached);
         if (last < before) {
-            throw new DamagedFileException(log + " ends with entry " + last + ", and had entry " + before);
+            throw new DamagedFileException(log + " ends with entry " + last + ", but had previously reached"
+                    + " entry " + before);
         }
     }
 

@@ -104,7 +104,7 @@ public final class NodeLog implements LogStorage {
             }
             LogEntry entry = StoredEntry.decode(bytes);
             if (entry == null) {
-                throw new IOException("its bytes are not those of an entry");
+                throw new IOException("its bytes are not a valid log entry");
             }
             return entry;
         } catch (IOException e) {

@@ -95,7 +95,7 @@ final class AppendPace {
                 timed = true;
                 return true;
             } catch (RejectedExecutionException closing) {
-                LOG.trace("closing, so nothing waits any more", closing);
+                LOG.trace("the node is closing, so delayed AppendEntries requests are not scheduled", closing);
                 return false;
             }
         }
@@ -119,7 +119,7 @@ final class AppendPace {
                     try {
                         line.accept(call);
                     } catch (RuntimeException | Error unexpected) { // those behind it are sent all the same
-                        LOG.error("a request with entries failed", unexpected);
+                        LOG.error("an AppendEntries request failed", unexpected);
                     }
                 }
             }

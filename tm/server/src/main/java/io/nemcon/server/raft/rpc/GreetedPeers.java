@@ -197,17 +197,18 @@ final class GreetedPeers {
 
         private void complain(boolean serious, @Nullable Throwable failure) {
             if (!serious || complained) {
-                LOG.debug("{} did not take the greeting of group {}", peer, group, failure);
+                LOG.debug("the Raft handshake with {} for group {} failed", peer, group, failure);
                 return;
             }
             complained = true;
             if (failure == null) {
                 LOG.error(
-                        "{} lost its disk, and may have lost entries and votes: its vote does not count until it is"
+                        "{} now has a different data folder, so it may have lost log entries and votes: its"
+                                + " vote does not count until it is"
                                 + " removed from the group and added again",
                         peer);
             } else {
-                LOG.error("{} refuses this node: {}", peer, failure.getMessage());
+                LOG.error("{} refuses the Raft handshake of this node: {}", peer, failure.getMessage());
             }
         }
 
@@ -215,7 +216,7 @@ final class GreetedPeers {
             try {
                 greeter.schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
             } catch (RejectedExecutionException e) {
-                LOG.trace("closing, so {} is no longer greeted", peer, e);
+                LOG.trace("the node is closing, so the handshake with {} is not retried", peer, e);
             }
         }
     }

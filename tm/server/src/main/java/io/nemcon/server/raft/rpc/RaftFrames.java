@@ -33,7 +33,8 @@ final class RaftFrames {
     /** Returns the incarnation that the sender expects of the receiver. */
     static long incarnationOf(byte[] request) throws InvalidProtocolBufferException {
         if (request.length < INCARNATION_BYTES) {
-            throw new InvalidProtocolBufferException("a request of " + request.length + " bytes is cut off");
+            throw new InvalidProtocolBufferException("the request is truncated: it has only " + request.length
+                    + " bytes");
         }
         return ByteBuffer.wrap(request).getLong();
     }
@@ -50,7 +51,7 @@ final class RaftFrames {
 
     static Message answerOf(byte[] answer, RaftMethod method) throws InvalidProtocolBufferException {
         if (answer.length < TAG_BYTES) {
-            throw new InvalidProtocolBufferException("an empty answer to " + method);
+            throw new InvalidProtocolBufferException("the answer to " + method + " is empty");
         }
         return parse(answer, TAG_BYTES, answer[0] == ERROR ? ErrorResponse.getDefaultInstance() : method.response());
     }
@@ -61,7 +62,8 @@ final class RaftFrames {
         try {
             message.writeTo(out);
         } catch (IOException e) {
-            throw new IllegalStateException("a message that said it has " + (frame.length - head) + " bytes", e);
+            throw new IllegalStateException("a Raft message could not be serialized into its declared size of "
+                    + (frame.length - head) + " bytes", e);
         }
         return frame;
     }

@@ -62,7 +62,8 @@ final class RaftReceiver {
         }
         RaftMethod method = RaftMethod.ofNumber(call.method());
         if (method == null) {
-            call.fail(WireStatus.UNKNOWN_METHOD, "Raft has no method " + call.method(), "");
+            call.fail(WireStatus.UNKNOWN_METHOD, "this node's version does not support the request (Raft"
+                    + " method " + call.method() + ")", "");
             return;
         }
         byte[] payload = call.payload();
@@ -84,7 +85,8 @@ final class RaftReceiver {
     private boolean isForAnother(WireCall call, long incarnation) {
         boolean another = incarnation != self.incarnation();
         if (another) {
-            call.fail(WireStatus.REFUSED, "addressed to this node with another disk", "");
+            call.fail(WireStatus.REFUSED, "the request was meant for an earlier incarnation of this node, which"
+                    + " had a different data folder", "");
         }
         return another;
     }
@@ -111,13 +113,13 @@ final class RaftReceiver {
         try {
             executor.execute(answering);
         } catch (RejectedExecutionException e) {
-            call.fail(WireStatus.BUSY, "too many Raft requests wait: " + e.getMessage(), "");
+            call.fail(WireStatus.BUSY, "too many Raft requests are waiting: " + e.getMessage(), "");
         }
     }
 
     private void greet(WireCall call, Greeting greeting) {
         if (!greeting.group().equals(group)) {
-            call.fail(WireStatus.REFUSED, "this node is of group " + group + ", not of " + greeting.group(), "");
+            call.fail(WireStatus.REFUSED, "this node belongs to group " + group + ", not to " + greeting.group(), "");
             return;
         }
         if (greeting.expectedIncarnation() != 0
@@ -125,8 +127,8 @@ final class RaftReceiver {
                 && !complained) {
             complained = true;
             LOG.error(
-                    "{} knew this node with another disk: if it is a voter, remove it from the group and add it again;"
-                            + " until then it does not count",
+                    "{} remembers this node with a different data folder: if this node is a voter, remove"
+                            + " it from the group and add it again; until then its vote does not count",
                     call.peer().name());
         }
         call.peer().prefer();

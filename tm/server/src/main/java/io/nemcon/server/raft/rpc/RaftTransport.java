@@ -53,7 +53,7 @@ public final class RaftTransport implements AutoCloseable {
     /** Begins to take requests. May be called once. */
     public synchronized void start(String group, long incarnation, LifeBook incarnations, LeaderWatch watch) {
         if (started != null) {
-            throw new IllegalStateException("the Raft transport of group " + group + " was started before");
+            throw new IllegalStateException("the Raft transport of group " + group + " was already started");
         }
         ScheduledThreadPoolExecutor greeter =
                 new ScheduledThreadPoolExecutor(1, new DaemonThreads("nemcon-raft-greeter"));

@@ -38,7 +38,7 @@ final class WireRpcClient implements RpcClient {
 
     private GreetedPeers peers() {
         if (peers == null) {
-            throw new IllegalStateException("this client was made without its node's TransportOptions");
+            throw new IllegalStateException("this client was created without its node's TransportOptions");
         }
         return peers;
     }
@@ -132,7 +132,7 @@ final class WireRpcClient implements RpcClient {
         try {
             executor.execute(completion);
         } catch (RejectedExecutionException e) {
-            LOG.debug("the node is closing or overloaded, so an answer is handled where it came in", e);
+            LOG.debug("the node is closing or overloaded, so an answer is handled on the thread that received it", e);
             completion.run();
         }
     }
@@ -147,7 +147,7 @@ final class WireRpcClient implements RpcClient {
         try {
             message = RaftFrames.answerOf(answer, method);
         } catch (InvalidProtocolBufferException e) {
-            callback.complete(null, new RemotingException("an answer to " + method + " that is no " + method, e));
+            callback.complete(null, new RemotingException("the answer to " + method + " is malformed", e));
             return;
         }
         callback.complete(message, null);

@@ -26,7 +26,7 @@ public final class WireRpcFactory implements RaftRpcFactory {
     @Override
     public ConfigHelper<RpcClient> defaultJRaftClientConfigHelper(RpcOptions options) {
         if (!(options instanceof TransportOptions own)) {
-            throw new IllegalArgumentException("a Raft node of Nemcon is made with TransportOptions, not with "
+            throw new IllegalArgumentException("a Raft node of Nemcon must be created with TransportOptions, not with "
                     + options.getClass().getName());
         }
         return client -> ((WireRpcClient) client)
@@ -44,6 +44,7 @@ public final class WireRpcFactory implements RaftRpcFactory {
 
     @Override
     public RpcServer createRpcServer(Endpoint endpoint, @Nullable ConfigHelper<RpcServer> helper) {
-        throw new UnsupportedOperationException("the node's wire server listens at " + endpoint);
+        throw new UnsupportedOperationException("JRaft can't create its own RPC server, because the node's"
+                + " server already listens at " + endpoint);
     }
 }
