@@ -195,7 +195,7 @@ final class AskedDecisions implements UnreportedCommits.Group {
         if (before == null || host.nanoTime() - before >= ESCALATE_AGAIN_NANOS) {
             RecoveryRound.report(
                     asked,
-                    new SessionCommand.OpenIncident(
+                    SessionCommand.OpenIncident.of(
                             IncidentKind.FORGOTTEN_BRANCH, resource.name(), gtrid.toString(), why));
             escalatedNanos.put(gtrid, host.nanoTime());
         }

@@ -378,7 +378,7 @@ final class ResourceAgent implements AutoCloseable {
 
     /** The next complete scan closes this incident; an agent that can finish the branches does one. */
     private SessionCommand incidentOf(String hindrance) {
-        return new SessionCommand.OpenIncident(
+        return SessionCommand.OpenIncident.of(
                 IncidentKind.RESOURCE_NOT_SCANNED,
                 resource.name(),
                 "",

@@ -232,7 +232,7 @@ final class SetBack {
     /** Returns the number of the incident; 0 if the group has opened none. */
     private long report(ResourceName resource, String evidence) throws GroupUnreachableException, InterruptedException {
         Result result =
-                group.request(new SessionCommand.OpenIncident(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence));
+                group.request(SessionCommand.OpenIncident.of(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence));
         return result instanceof Result.IncidentOpened opened ? opened.incident() : 0;
     }
 

@@ -78,7 +78,7 @@ final class UnreportedCommits {
                     + session.suspicion()
                     + ": transactions that it committed in its last seconds may be missing from this database";
             group.report(
-                    new SessionCommand.OpenIncident(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence), evidence);
+                    SessionCommand.OpenIncident.of(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence), evidence);
         }
         forEachBatch(new Gtrid(key.group(), key.incarnation(), key.session(), 1), this::report);
         records.remove(List.of(key));

@@ -237,4 +237,21 @@ class LeftToOthersTest {
         able.close();
         unable.close();
     }
+
+    @Test
+    void aReasonThatIsTooLongForAnIncidentIsCutAndStillReported() throws Exception {
+        wrong.hindrance = "the driver says: " + "x".repeat(2_000);
+        wrong.prepare(BranchId.of(shop.gtrid(1), right.name(), 0), 60_000);
+        Process.get(shop.commit(shop.gtrid(1), right));
+        shop.kill();
+        ParticipantAgent unable = ParticipantAgent.of(billing);
+        unable.register(wrong);
+
+        eventually().untilAsserted(() -> assertThat(billing.incidents())
+                .singleElement()
+                .satisfies(incident -> assertThat(incident.evidence())
+                        .contains("the driver says: xxx")
+                        .hasSize(1_000)));
+        unable.close();
+    }
 }

@@ -79,14 +79,6 @@ record BranchIncidents(Sessions sessions, Gtrid gtrid) {
     private void callAPerson(IncidentKind kind, Enlistment branch, String evidence) {
         LOG.error("tx {}: {}", gtrid, evidence);
         BranchId id = BranchId.of(gtrid, branch.resource(), branch.number());
-        sessions.report(new SessionCommand.OpenIncident(kind, branch.resource(), id.toString(), cut(evidence)));
-    }
-
-    private static String cut(String evidence) {
-        int max = SessionCommand.OpenIncident.EVIDENCE_LENGTH_MAX;
-        if (evidence.length() <= max) {
-            return evidence;
-        }
-        return evidence.substring(0, Character.isHighSurrogate(evidence.charAt(max - 1)) ? max - 1 : max);
+        sessions.report(SessionCommand.OpenIncident.of(kind, branch.resource(), id.toString(), evidence));
     }
 }

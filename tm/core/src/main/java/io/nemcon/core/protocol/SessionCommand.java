@@ -135,11 +135,25 @@ public sealed interface SessionCommand
         /** Characters in the evidence of an incident. */
         public static final int EVIDENCE_LENGTH_MAX = 1_000;
 
+        private static final int BRANCH_LENGTH_MAX = 400;
+
         public OpenIncident {
-            if (branch.length() > 400 || evidence.length() > EVIDENCE_LENGTH_MAX) {
+            if (branch.length() > BRANCH_LENGTH_MAX || evidence.length() > EVIDENCE_LENGTH_MAX) {
                 throw new IllegalArgumentException("incident text too long: branch " + branch.length()
-                        + " of 400, evidence " + evidence.length() + " of " + EVIDENCE_LENGTH_MAX + " characters");
+                        + " of " + BRANCH_LENGTH_MAX + ", evidence " + evidence.length() + " of " + EVIDENCE_LENGTH_MAX + " characters");
             }
+        }
+
+        /** Cuts texts that are too long, such as a driver's message, because the incident must be opened anyway. */
+        public static OpenIncident of(IncidentKind kind, ResourceName resource, String branch, String evidence) {
+            return new OpenIncident(kind, resource, cut(branch, BRANCH_LENGTH_MAX), cut(evidence, EVIDENCE_LENGTH_MAX));
+        }
+
+        private static String cut(String text, int max) {
+            if (text.length() <= max) {
+                return text;
+            }
+            return text.substring(0, Character.isHighSurrogate(text.charAt(max - 1)) ? max - 1 : max);
         }
 
         @Override

@@ -18,7 +18,6 @@ final class ReportedIncidents {
     private static final long REPEAT_MS = 600_000;
 
     private static final int REMEMBERED_MAX = 10_000;
-    private static final int BRANCH_LENGTH_MAX = 400;
 
     private final ResourceName resource;
     private final Map<String, Long> toldMs = new Remembered(REMEMBERED_MAX);
@@ -51,10 +50,10 @@ final class ReportedIncidents {
         }
         toldMs.put(key, nowMs);
         ofRound.add(key);
-        return new RecoveryStep.Report(new SessionCommand.OpenIncident(
+        return new RecoveryStep.Report(SessionCommand.OpenIncident.of(
                 kind,
                 resource,
-                branch.substring(0, Math.min(branch.length(), BRANCH_LENGTH_MAX)),
-                evidence.substring(0, Math.min(evidence.length(), SessionCommand.OpenIncident.EVIDENCE_LENGTH_MAX))));
+                branch,
+                evidence));
     }
 }
