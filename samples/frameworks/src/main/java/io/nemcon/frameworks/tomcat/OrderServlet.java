@@ -14,6 +14,7 @@ public final class OrderServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
     @Override
+    @SuppressWarnings("BanJNDI") // the names are constants, and local to the container
     protected void doPost(HttpServletRequest request, HttpServletResponse response) throws ServletException {
         try {
             UserTransaction tx = InitialContext.doLookup("java:comp/UserTransaction");
