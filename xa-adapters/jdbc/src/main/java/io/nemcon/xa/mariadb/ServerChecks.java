@@ -106,8 +106,7 @@ final class ServerChecks {
                     product
                             + " is too old: it rolls a prepared branch back when its connection ends; 10.5.2 is the"
                             + " first that keeps it",
-                    "upgrade the server to 10.5.2 or later; a server that cannot keep prepared branches would need "
-                            + CommitMode.UNDO_REDO.label() + " mode");
+                    "upgrade the server to 10.5.2 or later");
         } else {
             findings.add(Finding.ok("server version", product));
         }

@@ -141,7 +141,7 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> {
     }
 
     private static String foreign(Listed listed) {
-        return listed.text() + " is not a branch of Nemcon, and is left alone";
+        return listed.text() + " was not created by Nemcon, so Nemcon does not commit or roll it back";
     }
 
     private static String told(UndoLog.State is, UndoLog.State wanted) {
