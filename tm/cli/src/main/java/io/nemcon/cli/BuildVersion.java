@@ -13,7 +13,8 @@ public final class BuildVersion implements IVersionProvider {
         Properties build = new Properties();
         try (InputStream in = BuildVersion.class.getResourceAsStream("version.properties")) {
             if (in == null) {
-                throw new IOException("version.properties is not beside " + BuildVersion.class.getName()
+                throw new IOException("version.properties is missing from the package of "
+                        + BuildVersion.class.getName()
                         + ": this build is incomplete");
             }
             build.load(in);

@@ -30,7 +30,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
             configurator.doConfigure(file);
             return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
         } catch (JoranException unreadable) {
-            addError("no log: " + file + " can't be read", unreadable);
+            addError("logging is not configured, because " + file + " can't be read", unreadable);
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
     }

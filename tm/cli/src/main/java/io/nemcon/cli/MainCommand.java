@@ -62,7 +62,7 @@ import picocli.CommandLine.HelpCommand;
             CompletionCommand.class,
             HelpCommand.class
         },
-        footer = {"", "Options of a command: nemcon help COMMAND", "Nemcon at work on this machine: nemcon demo"})
+        footer = {"", "Options of a command: nemcon help COMMAND", "A demonstration on this machine: nemcon demo"})
 public class MainCommand implements UserSettings.Heeded {
 
     private final UserSettings userSettings;

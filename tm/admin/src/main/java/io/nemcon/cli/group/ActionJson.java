@@ -13,10 +13,10 @@ public final class ActionJson {
 
     /** What every change takes. */
     public record Request(
-            @Doc("Who asks for it. Whoever has logged in counts in its place.") @Optional
+            @Doc("The operator's name. If a user is logged in, that user's name is used instead.") @Optional
             String who,
 
-            @Doc("The reason, kept in the group's log. Not needed for a dry run.") @Optional
+            @Doc("The reason, recorded in the audit log. Not needed for a dry run.") @Optional
             String why,
 
             @Doc("Change nothing; only say what would happen.") @Optional
@@ -27,7 +27,7 @@ public final class ActionJson {
             @Inline Request request) {}
 
     public record RemoveRequest(
-            @Doc("You have settled by hand what is left there.") @Optional
+            @Doc("Confirms that you have resolved its remaining branches and incidents by hand.") @Optional
             boolean settled,
 
             @Inline Request request) {}
@@ -43,7 +43,7 @@ public final class ActionJson {
     public record Acceptance(
             boolean dryRun,
 
-            @Doc("False only in a dry run: a refusal is an error.")
+            @Doc("Can be false only in a dry run. Otherwise a refusal is returned as an error.")
             boolean accepted,
 
             @Doc("Why it would be refused.") @Nullable String refusal) {
@@ -60,16 +60,16 @@ public final class ActionJson {
 
     public record Released(
             @Inline Acceptance acceptance,
-            @Doc("As it was before.") LockJson.@Nullable Lock lock) {}
+            @Doc("The lock before the release.") LockJson.@Nullable Lock lock) {}
 
     public record Removed(
             @Inline Acceptance acceptance,
-            @Doc("As it was before.") ReportJson.Resource resource) {}
+            @Doc("The resource before its removal.") ReportJson.Resource resource) {}
 
     public record MembersChanged(
             @Inline Acceptance acceptance,
 
-            @Doc("False if it was so already.") @Optional @Nullable
+            @Doc("False if the group was already in the requested state.") @Optional @Nullable
             Boolean changed,
 
             @Inline NodeJson.@Nullable Membership members) {}
@@ -83,14 +83,15 @@ public final class ActionJson {
     public record Transfer(
             String before,
             String leader,
-            @Doc("False if it was so already.") boolean changed) {}
+            @Doc("False if the group was already in the requested state.") boolean changed) {}
 
     @SuppressWarnings("JavaLangClash") // the name of its schema
     public record Error(
             @Doc("What went wrong, and what to do.") String error,
 
             @Doc(
-                    "What the command line exits with: 1 refused or unknown, 2 wrong request, 3 no leader, 4 it may have been done.")
+                    "The exit code of the equivalent command: 1 refused or not found, 2 invalid request, 3 no leader,"
+                            + " 4 outcome unknown.")
             int exitCode) {}
 
     public record LoginRequest(

@@ -13,27 +13,31 @@ public final class Advice {
 
     public static String meaning(IncidentInfo incident) {
         if (incident.isNotUndone()) {
-            return "decided ABORT, but not undone: somebody changed one of its rows, bypassing the triggers of undo"
-                    + " mode";
+            return "decided ABORT, but the branch could not be rolled back: somebody changed one of its rows,"
+                    + " bypassing the triggers of undo mode";
         }
         if (incident.isUnanswered()) {
-            return "its outcome is unknown: this database may have committed it and lost the record; its branches in"
-                    + " other databases stay prepared";
+            return "the transaction's outcome is unknown: this database, its last resource, may have committed it and"
+                    + " lost the record; its branches in other databases stay prepared";
         }
         return switch (incident.kind()) {
             case FORGOTTEN_BRANCH ->
-                "prepared and holding its locks; the decision is so old that the group no longer has it";
+                "the branch is prepared and holds its locks; the decision is so old that the group no longer has it";
             case LOST_BRANCH ->
-                "decided COMMIT; no longer prepared in its database, and nothing there proves that it committed";
-            case HEURISTIC_COMMIT -> "decided ABORT, but somebody committed it by hand in its database";
-            case HEURISTIC_ROLLBACK -> "decided COMMIT, but somebody rolled it back by hand in its database";
+                "decided COMMIT, but the branch is no longer prepared in its database, and nothing there proves that"
+                        + " it committed";
+            case HEURISTIC_COMMIT -> "decided ABORT, but somebody committed the branch by hand in its database";
+            case HEURISTIC_ROLLBACK -> "decided COMMIT, but somebody rolled the branch back by hand in its database";
             case HEURISTIC_MIXED ->
-                "ended by its resource without a decision: partly committed, partly rolled back, or unknown";
-            case FOREIGN_BRANCH -> "prepared by another transaction manager or another group, and holding its locks";
+                "the resource completed the branch heuristically: it is partly committed and partly rolled back, or"
+                        + " its outcome is unknown";
+            case FOREIGN_BRANCH -> "the branch was prepared by another transaction manager or another group, and holds"
+                    + " its locks";
             case RESOURCE_NOT_SCANNED ->
-                "no agent has scanned it for a long time, so the group keeps old outcomes for it";
+                "no recovery agent has scanned the resource for a long time, so the group has to keep old transaction"
+                        + " outcomes";
             case RESOURCE_SET_BACK ->
-                "its database was restored to an earlier state, for example from a backup: later commits are"
+                "the database was restored to an earlier state, for example from a backup: later commits are"
                         + " missing";
         };
     }
@@ -45,7 +49,8 @@ public final class Advice {
             return steps;
         }
         if (incident.isNotUndone()) {
-            steps.add("The evidence names the row. The command below undoes everything else and leaves that row as it"
+            steps.add("The evidence names the row. The command below rolls back everything else and leaves that row"
+                    + " as it"
                     + " is; correct the row by hand. The incident closes by itself:");
             steps.add("nemcon undo settle --url ... --branch " + incident.branch());
             return steps;
@@ -54,14 +59,16 @@ public final class Advice {
         switch (incident.kind()) {
             case FORGOTTEN_BRANCH -> {
                 String check = incident.isUnanswered()
-                        ? "This database was restored or failed over, or its table of decisions was dropped. Check"
+                        ? "This database was restored or failed over, or its decision table was dropped. Check"
                                 + " whether the transaction's changes are in this database, not in the others, where"
                                 + " they are only prepared,"
-                        : "Its database was away for very long, or was restored. Check in the transaction's other"
+                        : "This database was unreachable for a very long time, or was restored. Check in the"
+                                + " transaction's other"
                                 + " databases, which 'nemcon tx show " + tx(incident) + "' names, whether it committed"
                                 + " there,";
                 steps.add(check
-                        + " and decide the same. Agents carry the decision out, and the incident closes by itself:");
+                        + " and commit or roll back accordingly. Agents apply the decision, and the incident closes by"
+                        + " itself:");
                 steps.add("nemcon tx resolve " + tx(incident) + " commit --reason \"...\"");
                 steps.add("nemcon tx resolve " + tx(incident) + " rollback --reason \"...\"");
             }
@@ -86,24 +93,24 @@ public final class Advice {
                 steps.add(close);
             }
             case FOREIGN_BRANCH -> {
-                steps.add("Nemcon never touches it. Let the transaction manager that prepared it end it. If that one is"
-                        + " gone, such as an old group that lost its disks, commit or roll it back by the"
-                        + " database's own statement (ROLLBACK PREPARED '...', XA ROLLBACK ...). Then:");
+                steps.add("Nemcon never touches this branch. Let the transaction manager that prepared it finish it."
+                        + " If that manager is gone, such as an old group that lost its disks, commit or roll back the"
+                        + " branch in SQL (ROLLBACK PREPARED '...', XA ROLLBACK ...). Then:");
                 steps.add(close);
             }
             case RESOURCE_SET_BACK -> {
-                steps.add("No transaction commits there until this incident is closed. Was a backup restored, or did a"
-                        + " replica take over that lagged behind? If there is a newer copy, restore it."
+                steps.add("No transaction can commit in this database until this incident is closed. Was a backup"
+                        + " restored, or did a lagging replica take over? If there is a newer copy, restore it."
                         + " Otherwise compare with the other databases, and repeat by hand what is missing."
-                        + " Then, to go on with the database as it is:");
+                        + " Then, to continue with the database as it is:");
                 steps.add(close);
             }
             case RESOURCE_NOT_SCANNED -> {
                 steps.add("Start an agent for the resource, or check why its agent can't reach the database or finish"
-                        + " its branches; the evidence names a missing right: nemcon"
+                        + " its branches; if a privilege is missing, the evidence names it. See nemcon"
                         + " resource show "
                         + incident.resource()
-                        + ". The incident closes with the next scan. If the database is gone for good:");
+                        + ". The incident closes with the next scan. If the database is permanently gone:");
                 steps.add("nemcon resource remove " + incident.resource() + " --reason \"...\"");
             }
         }

@@ -33,7 +33,7 @@ public record AuditPage(boolean kept, Page<Answer.AuditRow> page) {
             throw failed.exitCode() == ExitCodes.FAILED
                     ? new AskFailedException(
                             ExitCodes.FAILED,
-                            "the audit log can't be read; nodes with ledger version 1 have none: "
+                            "the audit log can't be read (nodes with ledger version 1 do not have one): "
                                     + failed.getMessage())
                     : failed;
         }
@@ -48,7 +48,7 @@ public record AuditPage(boolean kept, Page<Answer.AuditRow> page) {
     }
 
     public record Audit(
-            @Doc("False while an older version of the ledger is in force.")
+            @Doc("False until all nodes support ledger version 5. Until then nothing is recorded.")
             boolean kept,
 
             List<AuditRow> audit,
@@ -67,10 +67,10 @@ public record AuditPage(boolean kept, Page<Answer.AuditRow> page) {
             @Doc("The command, such as 'tx resolve commit'.")
             String what,
 
-            @Doc("What it was about.") String subject,
+            @Doc("The target of the command, such as a transaction or a lock.") String subject,
             String reason,
             @Doc("False if it was refused, or failed.") boolean done,
-            @Doc("What came of it.") String outcome) {
+            @Doc("The result of the command.") String outcome) {
         static AuditRow of(Answer.AuditRow row) {
             return new AuditRow(
                     row.row(),

@@ -14,6 +14,7 @@ import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.QueryCodec;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.ResultCodec;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.host.Host;
@@ -94,8 +95,8 @@ public final class GroupClient implements AutoCloseable {
             throw failed.exitCode() == ExitCodes.UNKNOWN_OUTCOME
                     ? new AskFailedException(
                             ExitCodes.UNKNOWN_OUTCOME,
-                            subject + ": " + failed.getMessage() + "; '" + lookup
-                                    + "' tells once a leader answers. The command can safely be repeated")
+                            subject + ": " + failed.getMessage() + "; check with '" + lookup + "' when a leader is"
+                                    + " available. The command can safely be repeated")
                     : failed;
         }
         if (result instanceof Result.Refused refused) {
@@ -237,7 +238,8 @@ public final class GroupClient implements AutoCloseable {
         } catch (MalformedBytesException | IllegalArgumentException | ClassCastException otherVersion) {
             throw new AskFailedException(
                     changes ? ExitCodes.UNKNOWN_OUTCOME : ExitCodes.FAILED,
-                    "the node's answer can't be read, it runs another version: " + otherVersion.getMessage());
+                    "the node's answer can't be decoded, probably because it runs a different version: "
+                            + otherVersion.getMessage());
         }
     }
 
@@ -251,7 +253,8 @@ public final class GroupClient implements AutoCloseable {
                 changes
                         ? new AskFailedException(
                                 ExitCodes.UNKNOWN_OUTCOME,
-                                "no answer within " + timeout.toMillis() + " ms, so it may or may not have been done ("
+                                "no answer within " + Durations.exact(timeout.toMillis())
+                                    + ", so the change may or may not have been made ("
                                         + group.describeNodes() + ")")
                         : noLeader();
             case NOT_DONE -> noLeader();
@@ -261,7 +264,7 @@ public final class GroupClient implements AutoCloseable {
     private AskFailedException noLeader() {
         return new AskFailedException(
                 ExitCodes.NO_LEADER,
-                "no leader answered within " + timeout.toMillis() + " ms (" + group.describeNodes()
+                "no leader answered within " + Durations.exact(timeout.toMillis()) + " (" + group.describeNodes()
                         + "); 'nemcon status' shows the nodes");
     }
 

@@ -28,7 +28,7 @@ public record LeaderAction(
         }
         // The leader answers nothing while it hands over, so the next answer tells who leads after that
         WireEndpoint leader = GroupClient.askAfter(
-                before.leader() + " hands leadership over",
+                before.leader() + " has begun the leadership transfer",
                 () -> client.members(MemberRequest.list()).leader());
         boolean done = wanted == null ? !leader.equals(before.leader()) : leader.equals(wanted);
         String missed = wanted == null ? "the other voter" : wanted.toString();

@@ -31,7 +31,9 @@ public record LevelRequest(String who, String logger, String level, long forMs) 
         for (String text : new String[] {who, logger, level}) {
             if (text.length() > TEXT_MAX || text.chars().anyMatch(Character::isISOControl)) {
                 throw new IllegalArgumentException(
-                        "a name has up to " + TEXT_MAX + " characters in one line, and not " + text.length());
+                        "the operator name, logger and level must each be one line of at most " + TEXT_MAX
+                                + " characters, but one has control characters or is too long (" + text.length()
+                                + " characters)");
             }
         }
     }
@@ -53,7 +55,7 @@ public record LevelRequest(String who, String logger, String level, long forMs) 
     public static LevelRequest fromBytes(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
         LevelRequest request = new LevelRequest(in.readString(), in.readString(), in.readString(), in.readVar());
-        in.requireEnd("a request about a log level");
+        in.requireEnd("a log level request");
         return request;
     }
 }

@@ -3,6 +3,7 @@ package io.nemcon.cli.group;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
+import io.nemcon.core.text.Durations;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ public record LevelRow(String logger, String level, String usual, long leftMs) {
     /** Returns a length of time as text, rounded up. */
     public static String time(long ms) {
         long seconds = (ms + 999) / 1_000;
-        return seconds < 120 ? seconds + " s" : (seconds + 59) / 60 + " min";
+        return Durations.exact(seconds < 120 ? seconds * 1_000 : (seconds + 59) / 60 * 60_000);
     }
 
     public static void write(JsonGenerator json, List<LevelRow> rows) throws IOException {

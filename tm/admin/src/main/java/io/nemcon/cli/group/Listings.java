@@ -153,7 +153,7 @@ public final class Listings {
                 client.query(new RegistryQuery.Instances(service, after, limit), RegistryAnswer.Instances.class);
         if (page.instances().isEmpty() && after.isEmpty()) {
             throw AskFailedException.missing(
-                    "service " + service + " has no instance: 'nemcon service list' shows all services");
+                    "service " + service + " has no registered instance: 'nemcon service list' shows all services");
         }
         String next = next(page.instances(), page.more(), row -> row.key().id());
         Page<RegisteredInstance> rows = Page.of(

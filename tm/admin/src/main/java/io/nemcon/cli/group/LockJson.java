@@ -23,9 +23,9 @@ public final class LockJson {
             Integer permits,
 
             int holderCount,
-            @Doc("The first 16.") List<Claimant> holders,
+            @Doc("The first 16 holders.") List<Claimant> holders,
             int waiterCount,
-            @Doc("The first 16.") List<Claimant> waiters) {
+            @Doc("The first 16 waiters.") List<Claimant> waiters) {
         public static Lock of(LockInfo lock) {
             return new Lock(
                     lock.lock().value(),
@@ -44,15 +44,15 @@ public final class LockJson {
             boolean alone,
             int permits,
 
-            @Doc("Number of the session's transaction that it is for; 0 for none.")
+            @Doc("Sequence number of the transaction that requested the lock; 0 for none.")
             long transaction,
 
             @Doc("Fencing token; 0 while it waits.") long token,
 
-            @Doc("Since the grant, or since it began to wait.")
+            @Doc("Time since the lock was granted, or since the wait began.")
             long ageMs,
 
-            @Doc("How long the session lives on in silence.")
+            @Doc("How long the session survives without a heartbeat.")
             int leaseMs,
 
             @Nullable String note) {

@@ -23,7 +23,8 @@ public final class Lookups {
                 client.query(new Query.Incident(id), Answer.Incidents.class).incidents();
         if (found.isEmpty()) {
             throw AskFailedException.missing(
-                    "there is no incident " + id + " (any more): 'nemcon incident list' shows the open ones");
+                    "there is no incident " + id + ", or it is no longer kept: 'nemcon incident list' shows the open"
+                            + " ones");
         }
         return found.get(0);
     }
@@ -42,7 +43,7 @@ public final class Lookups {
                 client.query(new Query.Resource(name), Answer.Resources.class).resources();
         if (found.isEmpty()) {
             throw AskFailedException.missing("there is no resource " + name
-                    + ": no agent registered it, or it was removed. 'nemcon resource list' shows all");
+                    + ": no agent registered it, or it was removed. 'nemcon resource list' shows all resources");
         }
         return found.get(0);
     }

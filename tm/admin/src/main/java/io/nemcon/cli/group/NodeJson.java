@@ -19,34 +19,34 @@ public final class NodeJson {
     private NodeJson() {}
 
     public record Status(
-            @Doc("The node that answers.") String self,
+            @Doc("The node that answered this request.") String self,
 
-            @Doc("Whether it is still reading its log. Until then it answers nothing else.")
+            @Doc("Whether this node is still replaying its log. Until it is done, it answers no other request.")
             boolean reading,
 
-            @Doc("Null if there is none.") @Nullable String leader,
+            @Doc("The leader's address; null if there is no leader.") @Nullable String leader,
 
-            @Doc("How many more; negative without a majority.") @Nullable
+            @Doc("How many more voters can fail without losing the quorum; negative if it is lost.") @Nullable
             Long votersThatMayFail,
 
-            @Doc("The version in force.") @Nullable Integer ledgerVersion,
+            @Doc("The ledger version in force, which all nodes support.") @Nullable Integer ledgerVersion,
             List<Node> nodes,
 
-            @Doc("The newest that any of these nodes has seen, the last one first.")
+            @Doc("The latest leader elections that any of these nodes has seen, newest first.")
             List<LeaderElection> elections) {}
 
     public record Node(
             @Doc("Its address.") String node,
 
-            @Doc("Null if it is no member, or nobody leads.") @OneOf({"voter", "observer"}) @Nullable
+            @Doc("Null if the node is not a member, or if there is no leader.") @OneOf({"voter", "observer"}) @Nullable
             String kind,
 
-            @Doc("Whether the leader hears it.") @Nullable Boolean answers,
+            @Doc("Whether the leader can reach the node.") @Nullable Boolean answers,
 
-            @Doc("How many entries of the log it is behind the leader.") @Nullable
+            @Doc("How many log entries the node is behind the leader.") @Nullable
             Long behind,
 
-            @Doc("Why it did not answer. Then the rest is missing.") @Nullable
+            @Doc("Why the node did not answer. If this is set, the fields of its state are absent.") @Nullable
             String error,
 
             @Inline @Nullable State state) {}
@@ -59,7 +59,7 @@ public final class NodeJson {
             String role,
 
             long term,
-            @Doc("The leader that it knows; empty if none.") String leader,
+            @Doc("The leader according to this node; empty if it knows none.") String leader,
             long appliedIndex,
             int sessionsAlive,
 

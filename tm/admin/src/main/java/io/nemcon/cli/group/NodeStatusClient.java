@@ -1,5 +1,6 @@
 package io.nemcon.cli.group;
 
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.node.Reply;
@@ -63,7 +64,7 @@ public class NodeStatusClient implements AutoCloseable {
             return last;
         }
         if (failure instanceof TimeoutException) {
-            return "no answer within " + timeout.toMillis() + " ms";
+            return "no answer within " + Durations.exact(timeout.toMillis());
         }
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
         return String.valueOf(cause.getMessage());

@@ -17,7 +17,7 @@ public record Page<T>(List<T> rows, @Nullable String next, Record json) {
     public record More(
             @Doc("Whether there is another page.") boolean more,
 
-            @Doc("Where it begins: the value of 'after'.") @Nullable
+            @Doc("The value to pass as 'after' to get the next page.") @Nullable
             String next) {}
 
     public Page {

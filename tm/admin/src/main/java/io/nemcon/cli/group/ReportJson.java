@@ -21,7 +21,7 @@ public final class ReportJson {
             @Doc("Its name.") String resource,
             @Nullable Agent activeAgent,
             List<Agent> standbyAgents,
-            @Doc("How many there are.") int agents,
+            @Doc("Number of agents, active and standby.") int agents,
             @Nullable Instant lastFullScanAt,
             boolean scanWanted,
 
@@ -52,10 +52,11 @@ public final class ReportJson {
     public record Agent(String session, String name, SessionKind kind) {}
 
     public record Reports(
-            @Doc("What the active agent has reported to the leader; null if nothing for half a minute.") @Nullable
+            @Doc("The active agent's latest report to the leader; null if there was none for 30 s.") @Nullable
             AgentReport report,
 
-            @Doc("The last hour. Only with a single database, and not if an older release leads.") @Optional @Nullable
+            @Doc("The last hour's reports. Present only if a single resource is requested, and absent if the leader"
+                    + " runs an older release.") @Optional @Nullable
             ReportHistory history) {}
 
     public record AgentReport(
@@ -64,20 +65,20 @@ public final class ReportJson {
             @Doc("Prepared transactions in the whole server, whoever prepared them.") @Nullable
             Long prepared,
 
-            @Doc("Null if the server has none.") @Nullable Long preparedLimit,
-            @Doc("Of the group's own branches.") @Nullable Instant oldestPreparedSince,
+            @Doc("The server's limit on prepared transactions; null if it has none.") @Nullable Long preparedLimit,
+            @Doc("When the oldest prepared branch of this group was prepared.") @Nullable Instant oldestPreparedSince,
 
             @Doc("Null if the database is not in undo mode.") @Nullable
             UndoReport undo,
 
-            @Doc("All that was committed until then is in the redo log; null if there is none.") @Nullable
+            @Doc("The redo log has all commits up to this time; null if there is no redo log.") @Nullable
             Instant redoCopiedAt,
 
-            @Doc("Branches of others that the agent has committed since it was started.")
+            @Doc("Branches that the agent has committed in recovery since it was started.")
             long committed,
 
-            @Doc("Those that it has rolled back.") long rolledBack,
-            @Doc("What is wrong.") List<String> faults) {
+            @Doc("Branches that the agent has rolled back in recovery since it was started.") long rolledBack,
+            @Doc("Problems that the agent has found.") List<String> faults) {
         public static AgentReport of(io.nemcon.node.recent.AgentReport report) {
             long atMs = System.currentTimeMillis() - report.agoMs();
             var undo = report.undo();
@@ -103,14 +104,14 @@ public final class ReportJson {
             @Doc("Branches that wait for the decision.") long undecided,
             @Nullable Instant oldestUndecidedSince,
 
-            @Doc("Branches that are over, and still take up room.")
+            @Doc("Finished branches that have not been cleaned up yet.")
             long unclean) {}
 
     public record ReportHistory(
-            @Doc("Since when the leader keeps it, in its memory: a new leader begins anew.")
+            @Doc("Start of the history. The leader keeps it in memory, so a new leader starts with none.")
             Instant since,
 
-            @Doc("The highest numbers of each minute, the oldest first; none where no agent reported any.")
+            @Doc("The maximum values of each minute, oldest first. Minutes without a report are omitted.")
             List<ReportPoint> points) {
         static ReportHistory of(io.nemcon.node.recent.ReportHistory history) {
             Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
@@ -136,7 +137,7 @@ public final class ReportJson {
             @Doc("Branches in the undo log that waited for the decision.") @Nullable
             Long undecided,
 
-            @Doc("Branches in the undo log that were over, and still took up room.") @Nullable
+            @Doc("Finished branches in the undo log that had not been cleaned up yet.") @Nullable
             Long unclean,
 
             @Doc("How far the redo log was behind.") @Nullable

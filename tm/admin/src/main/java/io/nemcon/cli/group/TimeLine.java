@@ -70,13 +70,18 @@ final class TimeLine {
         String there = event.resource().isEmpty() ? "a database" : event.resource();
         return switch (event.what()) {
             case JOINED -> by + " joined it";
-            case ANNOUNCED -> by + " works in " + there + ", where others see that before the decision";
-            case DECIDED -> decision(event.outcome()) + " decided for " + by + because(event.reason());
+            case ANNOUNCED ->
+                by + " announced undo-mode work in " + there + ", which others can see before the decision";
+            case DECIDED -> decision(event.outcome()) + " decided at the request of "
+                    + by + because(event.reason());
             case TOO_LATE ->
-                by + " came too late with another decision: it was " + event.outcome() + because(event.reason());
-            case ASKED -> by + " found it prepared in " + there + "; a database that may have decided it is asked";
-            case ANSWERED -> there + (event.outcome() == Outcome.COMMITTED ? " had" : " had not") + " committed it";
-            case TOLD -> "COMMIT decided by a database, as " + by + " reported";
+                by + " requested a different decision, but the transaction was already "
+                        + event.outcome() + because(event.reason());
+            case ASKED -> by + " found it prepared in " + there + "; the possible last resources are asked whether"
+                    + " they committed it";
+            case ANSWERED -> there + " answered that it"
+                    + (event.outcome() == Outcome.COMMITTED ? " had" : " had not") + " committed the transaction";
+            case TOLD -> "COMMIT decided by the last resource, as reported by " + by;
             case FINISHED ->
                 (info.outcome() == Outcome.COMMITTED ? "committed in " : "rolled back in ") + there + " by " + by;
             case SESSION_ENDED -> by + " exited before this transaction finished";
@@ -124,17 +129,17 @@ final class TimeLine {
             case NONE -> "";
             case APPLICATION -> ": its application rolled it back";
             case VOTED_NO -> ": a branch could not be prepared";
-            case PREPARE_UNANSWERED -> ": a database did not answer when it was to prepare";
-            case TIMEOUT -> ": its deadline had passed";
+            case PREPARE_UNANSWERED -> ": a database did not answer the prepare request";
+            case TIMEOUT -> ": the transaction timed out";
             case SESSION_ENDED -> ": the session of the application that began it had ended";
             case OWNER_UNKNOWN -> ": the application that began it does not know it";
-            case BELOW_WATERMARK -> ": the application that began it had given it up";
+            case BELOW_WATERMARK -> ": the application that began it had already abandoned it";
             case OPERATOR -> ": an operator decided";
             case LIMIT_REACHED -> ": a limit of the group was reached";
-            case OWNER_FAILED -> ": an error in its application";
-            case JOINED_VOTED_NO -> ": a branch of a process that had joined could not be prepared";
-            case JOINED_UNANSWERED -> ": a process that had joined did not vote in time";
-            case JOINED_SESSION_ENDED -> ": a process that had joined ended";
+            case OWNER_FAILED -> ": its application failed with an error";
+            case JOINED_VOTED_NO -> ": a branch of a process that had joined it could not be prepared";
+            case JOINED_UNANSWERED -> ": a process that had joined it did not vote in time";
+            case JOINED_SESSION_ENDED -> ": the session of a process that had joined it ended";
             case LOCK_LOST -> ": a lock that it relied on was lost";
         };
     }

@@ -27,20 +27,20 @@ public final class TransactionJson {
     public record Transaction(
             @Doc("Id of the transaction.") String tx,
 
-            @Doc("PENDING: a database decides, and is being asked. FORGOTTEN: a person has to decide.")
+            @Doc("PENDING: the last resource is being asked for the outcome. FORGOTTEN: an operator has to decide.")
             Outcome outcome,
 
             @Doc("Why it was rolled back.") Reason reason,
 
-            @Doc("When it was decided, or first reported where a person has to decide.") @Nullable
+            @Doc("When it was decided or, if an operator has to decide, when it was first reported.") @Nullable
             Instant since,
 
             @Doc("The application that began it.") Session owner,
-            @Doc("How many branches the decision named.") int branches,
-            @Doc("How many of them are not finished.") int unfinished,
-            @Doc("Where they are, up to 8.") List<String> resources,
+            @Doc("Number of branches in the decision.") int branches,
+            @Doc("Number of branches that are not finished.") int unfinished,
+            @Doc("Resources of the unfinished branches, up to 8.") List<String> resources,
 
-            @Doc("Place in the list: 'after' of the next page.")
+            @Doc("Position in the list. Pass it as 'after' to continue after this row.")
             long place) {
         static Transaction of(TransactionInfo info) {
             Session owner = new Session(
@@ -101,7 +101,7 @@ public final class TransactionJson {
             String resource,
             @Doc("Its id.") String branch,
 
-            @Doc("What proves its commit in the database.") @Nullable
+            @Doc("The commit marker: the evidence in the database that the branch committed.") @Nullable
             String witness) {
         static Branch of(TransactionInfo info, DecidedBranch branch) {
             return new Branch(
@@ -121,8 +121,8 @@ public final class TransactionJson {
     }
 
     public record History(
-            @Doc("Databases that may have decided it.") List<String> deciders,
-            @Doc("Those that have not answered.") List<String> silent,
+            @Doc("Databases that may have been its last resource.") List<String> deciders,
+            @Doc("Possible last resources that have not answered yet.") List<String> silent,
 
             @Doc("What has happened, in order. The leader remembers the newest 20,000 events of all transactions; the"
                     + " decision, incidents and an operator's decision are kept longer.")
@@ -168,7 +168,7 @@ public final class TransactionJson {
             Instant openedAt,
             Instant lastSeenAt,
             @Doc("How often agents have reported it.") int reports,
-            @Doc("How it was settled.") @Nullable Note closing,
+            @Doc("Who closed it, when and why; null while it is open.") @Nullable Note closing,
             String meaning,
 
             @Doc("The steps, each followed by its commands.")

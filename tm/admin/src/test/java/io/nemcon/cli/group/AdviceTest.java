@@ -19,7 +19,7 @@ class AdviceTest {
     void whoeverCommittedABranchByHandIsLookedFor() {
         IncidentInfo incident = committed("committed though its transaction was aborted");
 
-        assertThat(Advice.meaning(incident)).contains("somebody committed it by hand");
+        assertThat(Advice.meaning(incident)).contains("somebody committed the branch by hand");
         assertThat(Advice.whatToDo(incident)).last().asString().startsWith("nemcon incident close 1");
     }
 

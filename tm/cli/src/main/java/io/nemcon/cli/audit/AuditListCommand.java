@@ -27,12 +27,14 @@ import picocli.CommandLine.Option;
         name = "list",
         mixinStandardHelpOptions = true,
         description = {
-            "Lists what operators did, the newest first: decisions, closed incidents, locks taken away, removed databases,"
+            "Lists what operators did, the newest first: decisions, closed incidents, released locks, removed"
+                    + " databases,"
                     + " changes of members and leaders, backups.",
-            "The group keeps the newest 10000 for a year."
+            "The group keeps the newest 10000 entries for a year."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:done", "1:the nodes keep no audit yet", "2:wrong usage", "3:no leader answered"},
+        exitCodeList = {"0:done", "1:the nodes do not support the audit log yet", "2:wrong usage", "3:no leader"
+                + " answered"},
         footer = {"", "Example:", "  nemcon audit list --what member --since 7d"})
 final class AuditListCommand extends GroupTask {
 
@@ -59,10 +61,10 @@ final class AuditListCommand extends GroupTask {
             names = "--since",
             paramLabel = "TIME",
             converter = Moment.class,
-            description = "Only since 2026-05-31T09:30, or 7d for the last seven days.")
+            description = "Only actions since this time, such as 2026-05-31T09:30, or 7d for the last seven days.")
     private @Nullable Instant since;
 
-    @Option(names = "--long", description = "Show everything about each, in several lines.")
+    @Option(names = "--long", description = "Show all details of each action, on several lines.")
     private boolean isLong;
 
     @Override
@@ -79,7 +81,8 @@ final class AuditListCommand extends GroupTask {
             table(rows).print(out);
         }
         if (!audit.kept()) {
-            say("nothing is kept before version 5 of the ledger is in force: 'nemcon member list' shows which node has"
+            say("the audit log records nothing until all nodes support ledger version 5: 'nemcon member list' shows"
+                    + " which node has"
                     + " to be upgraded");
         }
         sayMore(audit.page());
@@ -87,7 +90,7 @@ final class AuditListCommand extends GroupTask {
     }
 
     private static Table table(List<AuditRow> rows) {
-        Table table = new Table("AT", "WHO", "WHAT", "ON", "DONE", "REASON");
+        Table table = new Table("AT", "WHO", "WHAT", "TARGET", "DONE", "REASON");
         for (AuditRow row : rows) {
             table.row(
                     time(row.lastMs()),

@@ -9,7 +9,7 @@ import picocli.CommandLine.HelpCommand;
         mixinStandardHelpOptions = true,
         description = {
             "Saves the state of a running group to a file, and shows what is in one.",
-            "'nemcon server --restore-from FILE' makes a new group of it if all nodes are lost."
+            "'nemcon server --restore-from FILE' restores the group from it if all nodes are lost."
         },
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {BackupSaveCommand.class, BackupShowCommand.class, HelpCommand.class})

@@ -22,7 +22,7 @@ record BackupContents(Path file, BackupFile backup, int ledgerVersion, long entr
     static BackupContents of(Path file, BackupFile backup) throws IOException {
         Ledger ledger = backup.ledger();
         if (ledger.group() == null) {
-            throw new IOException("the backup is of a time before the group was formed");
+            throw new IOException("the backup was taken before the group was formed");
         }
         return new BackupContents(
                 file, backup, ledger.version(), ledger.timeMs(), (Answer.Status) ledger.answer(new Query.Status()));
@@ -47,7 +47,7 @@ record BackupContents(Path file, BackupFile backup, int ledgerVersion, long entr
                 "saved", Instant.ofEpochMilli(backup.savedMs()) + " from " + backup.node() + " by " + backup.release());
         out.line(
                 "state",
-                "after entry " + status.index() + " of " + Instant.ofEpochMilli(entryMs) + ", "
+                "after log entry " + status.index() + " of " + Instant.ofEpochMilli(entryMs) + ", "
                         + size(backup.state().length) + ", version " + ledgerVersion + " of the ledger");
         out.line(
                 "holds",

@@ -33,14 +33,15 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Saves the state of the running group to a file, without interrupting it.",
-            "It holds all that was acknowledged before the command began, and is read back before the file gets its name."
+            "The backup contains everything that was acknowledged before the command began. It is verified before the"
+                    + " file gets its final name."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:saved",
             "1:the file exists or can't be written, or the nodes can't send a backup; nothing was saved",
             "2:wrong usage",
-            "3:no node answered, or no node leads; nothing was saved"
+            "3:no node answered, or there is no leader; nothing was saved"
         },
         footer = {"", "Example:", "  nemcon backup save /var/backups/nemcon --nodes tm1:7650,tm2:7650,tm3:7650"})
 final class BackupSaveCommand extends GroupTask {
@@ -50,7 +51,8 @@ final class BackupSaveCommand extends GroupTask {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "File to write; in a folder that exists, the file is named after the time.")
+            description = "File to write, or an existing folder in which a file with a timestamp in its name is"
+                    + " created.")
     private Path file = Path.of("");
 
     @Option(names = "--force", description = "Replace the file if it exists.")
@@ -95,9 +97,9 @@ final class BackupSaveCommand extends GroupTask {
         String path = saved.file().toAbsolutePath().normalize().toString();
         OperatorCommand note = OperatorCommand.Note.of("backup save", path, true, saved.origin());
         try {
-            client.refusalOf(operator.asks(note), false, "the note for the audit", "nemcon audit list");
+            client.refusalOf(operator.asks(note), false, "the audit log entry", "nemcon audit list");
         } catch (AskFailedException lost) {
-            say("saved, but not noted in the audit: " + lost.getMessage());
+            say("the backup is saved, but was not recorded in the audit log: " + lost.getMessage());
         }
     }
 }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Verifies a whole backup, and shows its group, its time and its contents.",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:the backup is whole", "1:it is damaged, or can't be read", "2:wrong usage"})
+        exitCodeList = {"0:the backup is intact", "1:it is damaged, or can't be read", "2:wrong usage"})
 final class BackupShowCommand implements Callable<Integer> {
 
     @Parameters(paramLabel = "FILE", description = "A file that 'nemcon backup save' wrote.")

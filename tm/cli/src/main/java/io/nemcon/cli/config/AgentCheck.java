@@ -33,6 +33,6 @@ record AgentCheck(AgentConfig config, LocalMachine machine, ConfigFindings findi
                     machine.whyNotFree("health.port", new WireEndpoint(health.getHostString(), health.getPort())));
         }
         new HttpCheck(config.http(), machine, findings).run(findings::warningIfAny); // this agent may have the port
-        findings.note("databases were not asked: 'nemcon doctor' checks one with the user's rights");
+        findings.note("the databases were not contacted: 'nemcon doctor' checks a database and its user's privileges");
     }
 }

@@ -24,10 +24,10 @@ import picocli.CommandLine.Spec;
         description = {
             "Checks whether a node or an agent would start with a configuration, and could be reached.",
             "",
-            "Beyond mistakes in the file it finds what otherwise shows at the start or later: ports that are taken,"
-                    + " folders that can't be written to, certificates that end soon or don't fit, secrets that others"
-                    + " can read, names without an address. Run it on the machine and as the user that it is for. It"
-                    + " changes nothing, and connects to nobody."
+            "Besides mistakes in the file, it finds problems that otherwise appear at startup or later: ports in use,"
+                    + " folders that are not writable, certificates that expire soon or don't match, secrets that"
+                    + " other users can read, and host names that don't resolve. Run it on the target machine, as the"
+                    + " user that will run the process. It changes nothing and opens no connection."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:it would start", "2:wrong usage", "5:something needs a fix; the output says what and how"},

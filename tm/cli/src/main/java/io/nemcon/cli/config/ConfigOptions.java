@@ -38,7 +38,7 @@ final class ConfigOptions {
     @Option(
             names = "--of",
             paramLabel = "KIND",
-            description = "Whose configuration it is: ${COMPLETION-CANDIDATES} (default: as its keys say).")
+            description = "Whose configuration it is: ${COMPLETION-CANDIDATES} (default: detected from its keys).")
     private @Nullable Kind kind;
 
     @Nullable

@@ -53,15 +53,16 @@ class LocalMachine {
             return "";
         } catch (IOException taken) {
             return isOwn(address.get())
-                    ? key + "=" + listen + ": the port can't be used (" + taken.getMessage() + "). 'ss -ltnp' shows who"
-                            + " has it: unless that is this very process, stop it or take another port"
+                    ? key + "=" + listen + ": the port can't be used (" + taken.getMessage() + "). 'ss -ltnp' shows"
+                            + " which process uses it. Unless that is the node or agent being checked, stop it or"
+                            + " choose another port"
                     : key + "=" + listen + ": " + address.get().getHostAddress()
-                            + " is no address of this machine. 'ip address' shows those that are";
+                            + " is not an address of this machine. 'ip address' lists its addresses";
         }
     }
 
     static String unresolved(String host) {
-        return "no address is known for " + host + ": add it to your DNS or to /etc/hosts, or write the address itself";
+        return "host name " + host + " can't be resolved: add it to your DNS or to /etc/hosts, or use an IP address";
     }
 
     /** @param key where the folder is configured */
@@ -71,17 +72,17 @@ class LocalMachine {
             there = there.getParent();
         }
         if (!Files.isDirectory(there)) {
-            return key + "=" + folder + ": " + there + " is no folder";
+            return key + "=" + folder + ": " + there + " is not a folder";
         }
         if (Files.isWritable(there)) {
             return "";
         }
         return there.equals(folder.toAbsolutePath().normalize())
                 ? key + "=" + folder + ": " + user()
-                        + " may not write to it: give it to the user that runs this process"
-                        + " (chown), or check as that user"
-                : key + "=" + folder + ": there is no such folder, and " + user() + " may not make it in " + there
-                        + ": make it, and give it to the user that runs this process (chown)";
+                        + " may not write to it: make the user that runs the node or agent its owner (chown), or run"
+                        + " this check as that user"
+                : key + "=" + folder + ": there is no such folder, and " + user() + " may not create it in " + there
+                        + ": create it, and make the user that runs the node or agent its owner (chown)";
     }
 
     /** Says that a disk is almost full; empty if it is not, or if nobody can tell. */

@@ -22,7 +22,7 @@ record NodeCheck(NodeConfig config, LocalMachine machine, ConfigFindings finding
     void run() {
         boolean running = FolderCheck.isInUse(config.folder());
         if (running) {
-            findings.note("a node runs with " + FOLDER + "=" + config.folder()
+            findings.note("a node is running with " + FOLDER + "=" + config.folder()
                     + " now, so its ports and its folder were not checked");
         } else {
             folder();
@@ -76,15 +76,17 @@ record NodeCheck(NodeConfig config, LocalMachine machine, ConfigFindings finding
                 .anyMatch(address -> !address.isLoopbackAddress());
         if (othersElsewhere && listen.filter(InetAddress::isLoopbackAddress).isPresent()) {
             findings.fault(
-                    LISTEN + "=" + config.listen() + " is " + listen.get().getHostAddress()
-                            + " here, which other machines can't reach: write this machine's address, or correct the name in"
+                    LISTEN + "=" + config.listen() + " resolves to the loopback address "
+                    + listen.get().getHostAddress()
+                    + ", which other machines can't reach: use this machine's address, or correct the name in"
                             + " /etc/hosts");
         }
         machine.find(config.address().host())
                 .filter(address -> !machine.isOwn(address))
-                .ifPresent(address -> findings.warning("others reach this node at " + config.address() + ", which is "
-                        + address.getHostAddress()
-                        + " here and no address of this machine: this is correct only if something forwards the port"));
+                .ifPresent(address -> findings.warning("others reach this node at " + config.address()
+                        + ", which resolves to " + address.getHostAddress()
+                        + ". That is not an address of this machine: this is correct only if something forwards the"
+                        + " port"));
     }
 
     void names() {

@@ -8,11 +8,11 @@ import picocli.CommandLine.HelpCommand;
         name = "context",
         mixinStandardHelpOptions = true,
         description = {
-            "Gives groups a name, so that commands need no options to find them.",
+            "Saves a group's addresses and credentials under a name, so that commands need no options for them.",
             "",
-            "Each setting of a command comes from the first place that has it: its option, the variable, the context."
-                    + " A context that --context names goes before the variables. It holds no secret, but the name of"
-                    + " the file with it."
+            "A command takes each setting from its option, otherwise from the environment variable, otherwise from the"
+                    + " context. A context given with --context takes precedence over the variables. A context stores"
+                    + " the path of a secret file, never the secret itself."
         },
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {

@@ -44,7 +44,7 @@ record ContextFile(Path path) {
     /** @throws IllegalArgumentException if no context can have this name */
     static String checked(String name) {
         if (!NAME.matcher(name).matches() || name.equals(Contexts.NONE) || name.equals(CURRENT)) {
-            throw new IllegalArgumentException("'" + name + "' can't be the name of a context: take up to 63 letters,"
+            throw new IllegalArgumentException("'" + name + "' can't be the name of a context: use up to 63 letters,"
                     + " digits, - and _, and neither '" + Contexts.NONE + "' nor '" + CURRENT + "'");
         }
         return name;
@@ -94,8 +94,9 @@ record ContextFile(Path path) {
 
     private IllegalArgumentException unknown(String line) {
         String keys = Arrays.stream(GroupKey.values()).map(GroupKey::key).collect(Collectors.joining(", "));
-        return new IllegalArgumentException(path + " has an unknown key '" + line + "': a context has " + keys
-                + ", such as prod.nodes. A secret is in a file of its own, which secretFile names");
+        return new IllegalArgumentException(path + " has an unknown key '" + line + "': the keys of a context are "
+                + keys
+                + ", such as prod.nodes. Put a secret in a separate file, and set secretFile to its path");
     }
 
     /** Returns a setting of a context with what it takes to use it. Relative paths start at the file's folder. */

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = "Lists the contexts. The star marks the one that commands use.",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:done", "2:wrong usage, or the file of contexts can't be read"})
+        exitCodeList = {"0:done", "2:wrong usage, or the contexts file can't be read"})
 final class ContextListCommand extends ContextTask {
 
     @Option(names = "--output", description = "Output format: ${COMPLETION-CANDIDATES} (NEMCON_OUTPUT; default table).")
@@ -40,7 +40,7 @@ final class ContextListCommand extends ContextTask {
                 json.writeEndArray();
             }));
         } else if (contexts.all().isEmpty()) {
-            say("there is none yet; 'nemcon context set' makes one");
+            say("there is no context yet; 'nemcon context set' creates one");
         } else {
             int width = contexts.all().keySet().stream()
                     .mapToInt(String::length)

@@ -10,11 +10,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "remove",
         mixinStandardHelpOptions = true,
-        description = "Removes a context. The files that it names stay.",
+        description = "Removes a context. The certificate and secret files that it refers to are not deleted.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
-            "1:the file of contexts can't be written",
+            "1:the contexts file can't be written",
             "2:wrong usage, or there is no such context"
         })
 final class ContextRemoveCommand extends ContextTask {
@@ -28,7 +28,7 @@ final class ContextRemoveCommand extends ContextTask {
         require(before, name);
         user.file().remove(name);
         if (before.current().equals(name)) {
-            say("no context is in use any more: commands ask 127.0.0.1:7650");
+            say("no context is in use any more: commands connect to 127.0.0.1:7650 by default");
         }
         return CommandAnswer.DONE;
     }

@@ -21,13 +21,13 @@ import picocli.CommandLine.Parameters;
         name = "set",
         mixinStandardHelpOptions = true,
         description = {
-            "Makes a context, or changes settings of one. The first one is used at once.",
+            "Creates a context, or changes its settings. The first context becomes the current one.",
             "An empty value removes a setting, as in --timeout \"\"."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
-            "1:the file of contexts can't be written",
+            "1:the contexts file can't be written",
             "2:wrong usage: a value can't be used, or others can read a secret"
         })
 final class ContextSetCommand extends ContextTask {
@@ -69,7 +69,7 @@ final class ContextSetCommand extends ContextTask {
         ContextFile.checked(name);
         Map<GroupKey, String> changes = changes();
         if (changes.isEmpty()) {
-            throw new IllegalArgumentException("say what to set, such as --nodes tm1:7650,tm2:7650,tm3:7650");
+            throw new IllegalArgumentException("give at least one setting, such as --nodes tm1:7650,tm2:7650,tm3:7650");
         }
         Contexts before = user.file().read();
         Map<GroupKey, UserValue> after = new EnumMap<>(GroupKey.class);
@@ -79,7 +79,7 @@ final class ContextSetCommand extends ContextTask {
         user.file().set(name, changes);
         if (before.all().isEmpty() && user.file().read().all().containsKey(name)) {
             user.file().use(name);
-            say("commands use " + name + " from now on");
+            say("commands use context " + name + " from now on");
         }
         return CommandAnswer.DONE;
     }
@@ -103,7 +103,8 @@ final class ContextSetCommand extends ContextTask {
         }
         String text = given.toString().strip();
         if (text.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException(key.option() + " has more than one line");
+            throw new IllegalArgumentException(key.option() + " must not contain line breaks or other control"
+                    + " characters");
         }
         changes.put(
                 key,

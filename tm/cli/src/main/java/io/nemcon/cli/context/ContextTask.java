@@ -52,8 +52,8 @@ abstract class ContextTask implements Callable<Integer> {
         if (!contexts.all().containsKey(name)) {
             throw new IllegalArgumentException("there is no context '" + name + "'"
                     + (contexts.all().isEmpty()
-                            ? "; 'nemcon context set' makes one"
-                            : ", only " + String.join(", ", contexts.all().keySet())));
+                            ? "; 'nemcon context set' creates one"
+                            : "; the existing ones are " + String.join(", ", contexts.all().keySet())));
         }
     }
 }

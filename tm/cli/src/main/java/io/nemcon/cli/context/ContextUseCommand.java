@@ -14,12 +14,12 @@ import picocli.CommandLine.Parameters;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
-            "1:the file of contexts can't be written",
+            "1:the contexts file can't be written",
             "2:wrong usage, or there is no such context"
         })
 final class ContextUseCommand extends ContextTask {
 
-    @Parameters(paramLabel = "NAME", description = "The context; none: commands use no context.")
+    @Parameters(paramLabel = "NAME", description = "The context, or 'none' to use no context.")
     private String name = "";
 
     @Override
@@ -31,7 +31,8 @@ final class ContextUseCommand extends ContextTask {
         user.file().use(none ? "" : name);
         String now = user.current();
         if (!now.equals(none ? "" : name)) {
-            say("the variable " + UserSettings.CONTEXT + " names '" + now + "', and overrides this choice");
+            say("the environment variable " + UserSettings.CONTEXT + " is set to '" + now + "', and overrides this"
+                    + " choice");
         }
         return CommandAnswer.DONE;
     }

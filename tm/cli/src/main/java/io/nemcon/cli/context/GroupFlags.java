@@ -23,7 +23,8 @@ public class GroupFlags extends SecurityOptions {
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            description = "How long to wait for an answer, such as 500ms or 1m (NEMCON_TIMEOUT; default 10s, and 3s for"
+            description = "How long to wait for an answer, such as 500ms or 1min (NEMCON_TIMEOUT; default 10s, and 3s"
+                    + " for"
                     + " the status of a node).")
     private @Nullable String timeout;
 

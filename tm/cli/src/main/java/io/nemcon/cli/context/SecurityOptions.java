@@ -29,8 +29,7 @@ public class SecurityOptions {
             names = "--context",
             paramLabel = "NAME",
             description =
-                    "Group that 'nemcon context set' gave this name; none: no context (NEMCON_CONTEXT; default: the"
-                            + " one of 'nemcon context use').")
+                    "Context to use, or 'none' (NEMCON_CONTEXT; default: the one chosen with 'nemcon context use').")
     private @Nullable String context;
 
     @Option(

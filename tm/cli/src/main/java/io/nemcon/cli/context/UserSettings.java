@@ -67,7 +67,7 @@ public final class UserSettings {
     /** Returns the file of contexts. */
     ContextFile file() {
         if (file == null) {
-            throw new IllegalArgumentException("there are no contexts here");
+            throw new IllegalArgumentException("contexts are not available when the command is run this way");
         }
         return file;
     }
@@ -108,8 +108,9 @@ public final class UserSettings {
             throw new IllegalArgumentException("there is no context '" + name + "' in " + file().path()
                     + (contexts.all().isEmpty()
                             ? ""
-                            : ", only " + String.join(", ", contexts.all().keySet()))
-                    + "; 'nemcon context set' makes one, and '--context " + Contexts.NONE + "' does without");
+                            : "; the existing ones are " + String.join(", ", contexts.all().keySet()))
+                    + "; 'nemcon context set' creates one, and '--context " + Contexts.NONE + "' runs the command"
+                    + " without one");
         }
         String text = contexts.of(name).getOrDefault(key, "");
         return text.isEmpty() ? null : file().value(name, key, text);

@@ -49,10 +49,11 @@ record UserValue(GroupKey key, String text, String source, Path folder) {
         try {
             time = DurationText.parseOrMillis(text);
         } catch (IllegalArgumentException bad) {
-            throw refused(new IllegalArgumentException(bad.getMessage() + ", or milliseconds", bad));
+            throw refused(new IllegalArgumentException(bad.getMessage() + "; a number without a unit means"
+                    + " milliseconds", bad));
         }
         if (time.isZero()) {
-            throw refused(new IllegalArgumentException("at least 1 ms is needed"));
+            throw refused(new IllegalArgumentException("the duration must be at least 1 ms"));
         }
         return time;
     }
@@ -61,7 +62,7 @@ record UserValue(GroupKey key, String text, String source, Path folder) {
         return Arrays.stream(CommandAnswer.Output.values())
                 .filter(one -> one.name().equals(text))
                 .findFirst()
-                .orElseThrow(() -> refused(new IllegalArgumentException("it takes "
+                .orElseThrow(() -> refused(new IllegalArgumentException("the value must be "
                         + Arrays.stream(CommandAnswer.Output.values())
                                 .map(Enum::name)
                                 .collect(Collectors.joining(" or ")))));

@@ -2,6 +2,7 @@ package io.nemcon.cli.doctor;
 
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.agent.internal.DriverObjects;
+import io.nemcon.core.text.Durations;
 import io.nemcon.xa.diagnosis.CommitMode;
 import io.nemcon.xa.diagnosis.Diagnosis;
 import io.nemcon.xa.diagnosis.Facts;
@@ -49,7 +50,7 @@ final class BrokerExamination {
         examiner.setDaemon(true);
         examiner.start();
         examined.completeOnTimeout(
-                silent("no answer within " + LIMIT.toSeconds() + " s", beganNanos),
+                silent("no answer within " + Durations.exact(LIMIT.toMillis()), beganNanos),
                 LIMIT.toMillis(),
                 TimeUnit.MILLISECONDS);
         try {
@@ -67,7 +68,7 @@ final class BrokerExamination {
                     server.getJMSProviderName() + " " + server.getProviderVersion(),
                     driver,
                     true,
-                    List.of(Finding.ok("connection", "it answers")));
+                    List.of(Finding.ok("connection", "the broker answers")));
         } catch (JMSException refused) {
             return silent(String.valueOf(refused.getMessage()), beganNanos);
         }
@@ -83,7 +84,7 @@ final class BrokerExamination {
 
     private Diagnosis silent(String why, long beganNanos) {
         String place = new ResourceAddress(settings.name(), settings.url(), null, null, settings.properties()).place();
-        Finding none = Finding.problem("connection", place + " gives no connection: " + why, "");
+        Finding none = Finding.problem("connection", "can't connect to " + place + ": " + why, "");
         Finding skipped = Finding.skipped("trial", "there is no connection");
         return diagnosis(new Facts("", driver, false, List.of(none)), List.of(skipped), beganNanos);
     }

@@ -117,7 +117,8 @@ final class BrokerTrial {
             }
         }
         if (removed > 0) {
-            found.add(Finding.note(LEFTOVERS, removed + " prepared branches of an interrupted check; rolled back", ""));
+            found.add(Finding.note(LEFTOVERS, removed + " prepared branches left by an interrupted check were rolled"
+                    + " back", ""));
         }
     }
 
@@ -134,7 +135,7 @@ final class BrokerTrial {
                     OWN_SESSION_ENDED,
                     "a prepared branch is gone when its session ends, or this user may not see it: after a crash its"
                             + " messages would be lost",
-                    "let the user recover XA transactions; if it may, use a newer version of the broker"));
+                    "allow the user to recover XA transactions; if that is already allowed, upgrade the broker"));
             return false;
         }
         found.add(Finding.ok(OWN_SESSION_ENDED, "the branch stays prepared, and another session sees it"));
@@ -145,10 +146,11 @@ final class BrokerTrial {
         }
         found.add(
                 arrived
-                        ? Finding.ok(COMMIT, "the message arrived")
+                        ? Finding.ok(COMMIT, "the test message arrived")
                         : Finding.problem(
                                 COMMIT,
-                                refused.isEmpty() ? "the message did not arrive" : "it is refused: " + refused,
+                                refused.isEmpty() ? "the test message did not arrive" : "the commit was refused: "
+                                        + refused,
                                 ""));
         return true;
     }
@@ -163,8 +165,9 @@ final class BrokerTrial {
         boolean gone = find(another, id) == null && arrivals.receiveNoWait() == null;
         found.add(
                 gone
-                        ? Finding.ok(ROLLBACK, "the message is gone")
-                        : Finding.problem(ROLLBACK, "the branch or its message is still there", ""));
+                        ? Finding.ok(ROLLBACK, "the test message was discarded")
+                        : Finding.problem(ROLLBACK, "the branch or its test message is still there after the"
+                                + " rollback", ""));
     }
 
     private static void leaveNothing(RecoverableResource another, BranchId id) throws ResourceUnreachableException {
@@ -186,7 +189,8 @@ final class BrokerTrial {
             resource.end(xid, XAResource.TMSUCCESS);
             int vote = resource.prepare(xid);
             if (vote != XAResource.XA_OK) {
-                found.add(Finding.problem(PREPARE, "a branch with a message voted " + vote + ", not XA_OK", ""));
+                found.add(Finding.problem(PREPARE, "prepare of a branch that sends a message returned " + vote
+                        + ", not XA_OK", ""));
                 return null;
             }
         }

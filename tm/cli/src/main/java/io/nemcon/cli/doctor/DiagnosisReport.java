@@ -2,6 +2,7 @@ package io.nemcon.cli.doctor;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.nemcon.core.text.Durations;
 import io.nemcon.xa.diagnosis.Diagnosis;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
@@ -27,26 +28,26 @@ final class DiagnosisReport {
         }
         out.println();
         out.printf(
-                "%s%s%n%s: %s (%d ms)%n",
+                "%s%s%n%s: %s (%s)%n",
                 diagnosis.facts().server().isEmpty() ? "" : diagnosis.facts().server() + ", ",
                 diagnosis.facts().driver().isEmpty()
                         ? "unknown driver"
                         : diagnosis.facts().driver(),
                 conclusion(diagnosis),
                 diagnosis.mode().label() + " (" + diagnosis.mode().meaning() + ")",
-                diagnosis.took().toMillis());
+                Durations.rounded(diagnosis.took().toMillis()));
     }
 
     private static String conclusion(Diagnosis diagnosis) {
         if (!diagnosis.facts().answered()) {
-            return "no connection to the database; it would take part by";
+            return "no connection to the database; expected commit mode";
         }
         if (diagnosis.fit()) {
-            return "ready to take part, by";
+            return "ready to take part in transactions; commit mode";
         }
         return diagnosis.findings().stream().anyMatch(Finding::unableToPrepare)
-                ? "not ready: fix the problems above; without that it can take part by"
-                : "not ready: fix the problems above; then it takes part by";
+                ? "not ready: fix the problems above; commit mode that works without the fixes"
+                : "not ready: fix the problems above; commit mode after the fixes";
     }
 
     private static String mark(Verdict verdict) {

@@ -32,10 +32,10 @@ import picocli.CommandLine.Spec;
         description = {
             "Checks whether a database or message broker can take part in transactions, and says how to fix what"
                     + " prevents it.",
-            "Reads its version, rights and limits. Then tries the steps of a transaction with the real driver:"
+            "Reads its version, privileges and limits. Then tries the steps of a transaction with the real driver:"
                     + " prepares a branch without rows, ends its session, and commits it from another one; tries a"
                     + " failed and a read-only branch.",
-            "Takes up to five seconds. Changes no data and leaves nothing prepared."
+            "Takes up to 5 s. Changes no data and leaves nothing prepared."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

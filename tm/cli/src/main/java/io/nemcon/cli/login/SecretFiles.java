@@ -14,7 +14,8 @@ public final class SecretFiles {
     public static String openTo(Path file) {
         try {
             return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)
-                    ? "every user of this machine can read " + file + ", which holds a secret: chmod o= " + file
+                    ? "every user of this machine can read " + file + ", which holds a secret; fix this with: chmod o= "
+                            + file
                     : "";
         } catch (IOException | UnsupportedOperationException unknown) {
             return ""; // who reads the file says what is wrong with it

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
         name = "completion",
         mixinStandardHelpOptions = true,
         description = {
-            "Prints a script by which bash or zsh completes commands, options and their values at TAB.",
+            "Prints a tab completion script for bash or zsh, which completes commands, options and their values.",
             "The Debian package has installed it already."
         },
         exitCodeListHeading = "%nExit codes:%n",

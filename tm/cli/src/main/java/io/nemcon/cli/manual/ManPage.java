@@ -185,7 +185,7 @@ final class ManPage {
     private void rest() throws IOException {
         try (InputStream in = ManPage.class.getResourceAsStream(REST_OF_ROOT)) {
             if (in == null) {
-                throw new IOException(REST_OF_ROOT + " is not beside " + ManPage.class.getName());
+                throw new IOException(REST_OF_ROOT + " is missing from the package of " + ManPage.class.getName());
             }
             page.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }

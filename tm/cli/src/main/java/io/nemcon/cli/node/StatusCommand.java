@@ -35,9 +35,10 @@ import picocli.CommandLine.Spec;
         description = {
             "Shows the status of each node.",
             "",
-            "ROLE, TERM and LEADER are what the node believes. APPLIED is the newest log index in its ledger, SESSIONS"
-                    + " counts processes, UNFINISHED transactions that are decided and not carried out everywhere, and"
-                    + " COMMITTED those whose outcome is kept. LEDGER is the version in force."
+            "ROLE, TERM and LEADER are the node's own view. APPLIED is the last log index that it has applied."
+                    + " SESSIONS counts connected processes, UNFINISHED counts transactions that are decided but not"
+                    + " finished in every database, and COMMITTED counts those whose outcome is still stored. LEDGER"
+                    + " is the ledger version in force, which all nodes support."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:the leader answered", "2:wrong usage", "3:no node answered, or none of them is the leader"},
@@ -134,7 +135,7 @@ public class StatusCommand implements Callable<Integer> {
     private static String ledger(NodeStatus status) {
         return status.ledgerVersion() == status.ledgerVersionKnown()
                 ? String.valueOf(status.ledgerVersion())
-                : status.ledgerVersion() + ", knows " + status.ledgerVersionKnown();
+                : status.ledgerVersion() + ", supports " + status.ledgerVersionKnown();
     }
 
     /** A node in JSON: either its state, or why it did not answer. */

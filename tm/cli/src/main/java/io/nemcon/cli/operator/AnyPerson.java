@@ -11,13 +11,13 @@ public final class AnyPerson {
             names = "--reason",
             paramLabel = "TEXT",
             defaultValue = Command.FromOperator.NO_REASON,
-            description = "Reason, for the group's audit: one line, up to 500 characters.")
+            description = "Reason, recorded in the audit log: one line, up to 500 characters.")
     private String reason = Command.FromOperator.NO_REASON;
 
     @Option(
             names = "--who",
             paramLabel = "NAME",
-            description = "Who does this, for the group's audit (default: user@host of this process).")
+            description = "Operator name, recorded in the audit log (default: user@host of this process).")
     private String who = "";
 
     public Operator operator() {

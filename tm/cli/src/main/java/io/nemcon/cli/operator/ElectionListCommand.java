@@ -38,7 +38,7 @@ final class ElectionListCommand extends GroupTask {
 
     private static Table table(List<LockInfo> rows) {
         long nowMs = System.currentTimeMillis();
-        Table table = new Table("LEADER", "ADDRESS", "FOR", "TERM", "CANDIDATES", "ELECTION");
+        Table table = new Table("LEADER", "ADDRESS", "LEADING FOR", "TERM", "CANDIDATES", "ELECTION");
         for (LockInfo row : rows) {
             Claimant leader = LockJson.leader(row);
             table.row(

@@ -68,7 +68,8 @@ final class GroupWatch {
                 } else if (watch.ageNanos() > (began ? timeout.plus(SILENCE) : timeout).toNanos()) {
                     throw new AskFailedException(
                             ExitCodes.NO_LEADER,
-                            "no node sends changes (" + group.describeNodes() + "); 'nemcon status' shows the nodes");
+                            "the watch timed out, because no node sends updates (" + group.describeNodes()
+                                    + "); 'nemcon status' shows the nodes");
                 }
             }
         }

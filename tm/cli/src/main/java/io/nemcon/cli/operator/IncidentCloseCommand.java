@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
         name = "close",
         mixinStandardHelpOptions = true,
         description = {
-            "Closes an incident that you have settled. Its branch counts as finished.",
-            "If the cause is still there, an agent opens a new incident within about ten minutes."
+            "Closes an incident that you have resolved. Its branch counts as finished.",
+            "If the cause is still there, an agent opens a new incident within about 10 min."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "1:refused, or there is no such incident; with --dry-run: would be refused",
             "2:wrong usage",
             "3:no leader answered; nothing was changed",
-            "4:the leader's answer was lost: it may have been closed; 'nemcon incident show' tells"
+            "4:the leader's answer was lost, so it may have been closed; check with 'nemcon incident show'"
         })
 final class IncidentCloseCommand extends GroupTask {
 
@@ -65,8 +65,8 @@ final class IncidentCloseCommand extends GroupTask {
                 "its branch counts as finished, and is reported again if it is still prepared: " + incident.branch();
             case LOST_BRANCH, HEURISTIC_COMMIT, HEURISTIC_ROLLBACK, HEURISTIC_MIXED ->
                 "its branch counts as finished: " + incident.branch();
-            case RESOURCE_SET_BACK -> "transactions commit in " + incident.resource() + " again";
-            case RESOURCE_NOT_SCANNED -> "reported again until an agent scans the resource";
+            case RESOURCE_SET_BACK -> "transactions can commit in " + incident.resource() + " again";
+            case RESOURCE_NOT_SCANNED -> "it will be reported again until an agent scans the resource";
         };
     }
 }

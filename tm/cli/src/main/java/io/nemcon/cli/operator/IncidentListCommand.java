@@ -55,7 +55,7 @@ final class IncidentListCommand extends GroupTask {
 
     private static Table open(List<IncidentInfo> rows) {
         long nowMs = System.currentTimeMillis();
-        Table table = new Table("INCIDENT", "KIND", "RESOURCE", "AGE", "SEEN", "REPORTS", "EVIDENCE");
+        Table table = new Table("INCIDENT", "KIND", "RESOURCE", "AGE", "LAST SEEN", "REPORTS", "EVIDENCE");
         for (IncidentInfo incident : rows) {
             table.row(
                     String.valueOf(incident.incident()),

@@ -40,7 +40,7 @@ final class LockListCommand extends GroupTask {
     }
 
     private static Table table(List<LockInfo> rows) {
-        Table table = new Table("HOLDER", "STATE", "FOR", "HOLDERS", "WAIT", "LOCK");
+        Table table = new Table("HOLDER", "STATE", "AGE", "HOLDERS", "WAITERS", "LOCK");
         rows.forEach(row -> table.row(
                 row.holders().isEmpty() ? "none" : Text.cut(row.holders().get(0).name(), HOLDER_WIDTH),
                 row.holders().isEmpty() ? "-" : Text.lower(row.holders().get(0).state()),

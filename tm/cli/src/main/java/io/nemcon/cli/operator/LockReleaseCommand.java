@@ -19,17 +19,18 @@ import picocli.CommandLine.Parameters;
         name = "release",
         mixinStandardHelpOptions = true,
         description = {
-            "Takes a lock away from its holder.",
-            "The next waiter gets it with a higher token, and the old holder can no longer commit under it. Refused"
+            "Forcibly releases a lock, taking it away from its holder.",
+            "The next waiter gets it with a higher fencing token, and the old holder can no longer commit under it."
+                    + " Refused"
                     + " while committed transactions that rely on the lock are not finished in every database."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:taken away; with --dry-run: would be taken away",
+            "0:released; with --dry-run: would be released",
             "1:refused, or nobody holds it; with --dry-run: would be refused",
             "2:wrong usage",
             "3:no leader answered; nothing was changed",
-            "4:the leader's answer was lost: it may have been taken away; 'nemcon lock show' tells"
+            "4:the leader's answer was lost, so it may have been released; check with 'nemcon lock show'"
         })
 final class LockReleaseCommand extends GroupTask {
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "show",
         mixinStandardHelpOptions = true,
-        description = "Shows a lock: its holders and waiters, with tokens, ages and leases.",
+        description = "Shows a lock: its holders and waiters, with fencing tokens, ages and leases.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:nobody holds the lock or waits for it", "2:wrong usage", "3:no leader answered"})
 final class LockShowCommand extends GroupTask {
@@ -45,7 +45,7 @@ final class LockShowCommand extends GroupTask {
         } else if (lock.holderCount() > lock.holders().size()) {
             out.line("", "and " + (lock.holderCount() - lock.holders().size()) + " more");
         }
-        lock.waiters().forEach(waiter -> out.line("waits", LockText.claimant(lock, waiter)));
+        lock.waiters().forEach(waiter -> out.line("waiter", LockText.claimant(lock, waiter)));
         if (lock.waiterCount() > lock.waiters().size()) {
             out.line("", "and " + (lock.waiterCount() - lock.waiters().size()) + " more");
         }

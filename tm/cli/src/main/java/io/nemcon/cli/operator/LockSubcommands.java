@@ -7,7 +7,7 @@ import picocli.CommandLine.HelpCommand;
 @Command(
         name = "lock",
         mixinStandardHelpOptions = true,
-        description = "Lists and shows locks; takes one away from its holder.",
+        description = "Lists and shows locks; forcibly releases one.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {LockListCommand.class, LockShowCommand.class, LockReleaseCommand.class, HelpCommand.class})
 public class LockSubcommands {}

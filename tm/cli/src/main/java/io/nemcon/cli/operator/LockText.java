@@ -4,6 +4,7 @@ import io.nemcon.core.protocol.LockAnswer.ClaimState;
 import io.nemcon.core.protocol.LockAnswer.Claimant;
 import io.nemcon.core.protocol.LockAnswer.LockInfo;
 import io.nemcon.core.protocol.LockWant;
+import io.nemcon.core.text.Durations;
 
 /** Formats locks as text. */
 final class LockText {
@@ -19,12 +20,12 @@ final class LockText {
         long nowMs = System.currentTimeMillis();
         String how = lock.capacity() != LockWant.WHOLE
                 ? claimant.permits() + " permits"
-                : claimant.permits() == LockWant.WHOLE ? "alone" : "shared";
+                : claimant.permits() == LockWant.WHOLE ? "exclusive" : "shared";
         return claimant.name() + ", session " + claimant.session() + ", " + how
                 + (claimant.sequence() == 0 ? "" : ", for its transaction " + claimant.sequence())
                 + ", " + Text.lower(claimant.state()) + " for " + Text.age(nowMs - claimant.ageMs(), nowMs)
-                + (claimant.token() == 0 ? "" : ", token " + claimant.token())
-                + (claimant.state() == ClaimState.HELD ? ", lease " + claimant.ttlMs() + " ms" : "")
+                + (claimant.token() == 0 ? "" : ", fencing token " + claimant.token())
+                + (claimant.state() == ClaimState.HELD ? ", lease " + Durations.exact(claimant.ttlMs()) : "")
                 + (claimant.note().isEmpty() ? "" : ", " + claimant.note());
     }
 }

@@ -11,6 +11,7 @@ import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.loglevel.LogLevelService;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.OperatorCommand;
+import io.nemcon.core.text.Durations;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireStatus;
@@ -42,15 +43,15 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Shows the log levels of nodes, or changes one for a limited time without a restart.",
-            "Each node in --nodes is asked by itself, with or without a leader. Its log and the group's audit"
-                    + " name who changed it, and it goes back to the level before by itself."
+            "Each node in --nodes is contacted directly, so no leader is needed. The node's log and the audit log"
+                    + " record who made the change. The previous level is restored automatically."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:every node did it", "1:a node refused", "2:wrong usage", "3:a node did not answer"},
+        exitCodeList = {"0:done on every node", "1:a node refused", "2:wrong usage", "3:a node did not answer"},
         footer = {
             "",
             "Example:",
-            "  nemcon log-level debug --for 5m --nodes tm2:7650",
+            "  nemcon log-level debug --for 5min --nodes tm2:7650",
             "  nemcon log-level reset --nodes tm2:7650"
         })
 public class LogLevelCommand implements Callable<Integer> {
@@ -69,22 +70,23 @@ public class LogLevelCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "LEVEL",
             arity = "0..1",
-            description = "${COMPLETION-CANDIDATES}: the new level, or back to the one before (default: only show it).")
+            description = "${COMPLETION-CANDIDATES}: the new level; reset restores the previous one (default: only"
+                    + " show the level).")
     private @Nullable Change change;
 
     @Option(
             names = "--logger",
             paramLabel = "NAME",
             defaultValue = LevelRequest.OURS,
-            description = "Logger to change, with all below it (default ${DEFAULT-VALUE}).")
+            description = "Logger to change, including its child loggers (default ${DEFAULT-VALUE}).")
     private String logger = LevelRequest.OURS;
 
     @Option(
             names = "--for",
             paramLabel = "TIME",
-            defaultValue = "15m",
-            description = "After this time the level goes back, 24h at most (default ${DEFAULT-VALUE}).")
-    private String length = "15m";
+            defaultValue = "15min",
+            description = "Time after which the previous level is restored, at most 24h (default ${DEFAULT-VALUE}).")
+    private String length = "15min";
 
     @Mixin
     private AnyPerson person = new AnyPerson();
@@ -139,7 +141,8 @@ public class LogLevelCommand implements Callable<Integer> {
         }
         Duration time = DurationText.parse(length);
         if (time.isZero() || time.compareTo(LevelRequest.LONGEST) > 0) {
-            throw new IllegalArgumentException("--for " + length + ": up to " + LevelRequest.LONGEST.toHours() + "h");
+            throw new IllegalArgumentException("--for must be between 1 ms and "
+                    + Durations.exact(LevelRequest.LONGEST.toMillis()) + ", but is " + length);
         }
         return new LevelRequest(person.operator().who(), logger, change.name(), time.toMillis());
     }
@@ -147,17 +150,17 @@ public class LogLevelCommand implements Callable<Integer> {
     /** Notes the change in the group's audit. It is made all the same if the group can't take the note. */
     private void note(Set<WireEndpoint> nodes, Change made) throws InterruptedException {
         String subject = nodes.stream().map(WireEndpoint::toString).collect(Collectors.joining(","));
-        String outcome = logger + (made == Change.reset ? " is as before" : " for " + length);
+        String outcome = logger + (made == Change.reset ? " has its previous level" : " for " + length);
         String why;
         try (GroupClient client = new GroupClient(group.endpoints(), group.security(), group.timeout(TIMEOUT))) {
             Command.FromOperator note =
                     person.operator().asks(OperatorCommand.Note.of("log-level " + made, subject, true, outcome));
-            why = client.refusalOf(note, false, "the note", "nemcon audit list");
+            why = client.refusalOf(note, false, "the audit log entry", "nemcon audit list");
         } catch (AskFailedException failed) {
             why = String.valueOf(failed.getMessage());
         }
         if (!why.isEmpty()) {
-            CommandAnswer.say(spec, "done, but not noted in the group's audit: " + why);
+            CommandAnswer.say(spec, "the level was changed, but this was not recorded in the audit log: " + why);
         }
     }
 
@@ -170,7 +173,7 @@ public class LogLevelCommand implements Callable<Integer> {
         WireStatus status = cause instanceof WireException wire ? wire.status() : WireStatus.UNAVAILABLE;
         boolean refused = status == WireStatus.REFUSED || status == WireStatus.UNKNOWN_METHOD;
         String why = status == WireStatus.UNKNOWN_METHOD
-                ? "it runs an older release, whose log level only a restart changes"
+                ? "it runs an older release, which needs a restart to change the log level"
                 : String.valueOf(Objects.requireNonNull(failed.getCause()).getMessage());
         CommandAnswer.say(spec, node + ": " + why);
         return refused ? CommandAnswer.FAILED : CommandAnswer.NO_ANSWER;
@@ -181,7 +184,7 @@ public class LogLevelCommand implements Callable<Integer> {
         return row.leftMs() == 0
                 ? level
                 : level + " for " + LevelRow.time(row.leftMs()) + ", then "
-                        + (row.usual().isEmpty() ? "as before" : row.usual());
+                        + (row.usual().isEmpty() ? "the inherited level" : row.usual());
     }
 
     private static void write(JsonGenerator json, Map<WireEndpoint, List<LevelRow>> answers) throws IOException {

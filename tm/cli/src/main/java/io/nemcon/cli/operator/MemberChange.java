@@ -52,7 +52,7 @@ abstract class MemberChange extends GroupTask {
             return codeOfAlready();
         }
         if (dryRun) {
-            say("would be done; nothing was changed");
+            say("dry run: the change would be accepted; nothing was changed");
         }
         return ExitCodes.DONE;
     }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
             "1:refused: it is not a member, does not answer, or the group would lose its majority",
             "2:wrong usage",
             "3:no leader answered; nothing was changed",
-            "4:the leader's answer was lost: it may have been promoted; 'nemcon member list' tells"
+            "4:the leader's answer was lost, so it may have been promoted; check with 'nemcon member list'"
         })
 final class MemberPromoteCommand extends MemberChange {
 

@@ -11,7 +11,7 @@ final class MemberTable {
     private MemberTable() {}
 
     static void print(Members members, PrintWriter out) {
-        Table table = new Table("KIND", "ROLE", "LEADER HEARS IT", "APPLIED", "BEHIND", "VERSION", "LEDGER", "NODE");
+        Table table = new Table("KIND", "ROLE", "REACHABLE", "APPLIED", "BEHIND", "VERSION", "LEDGER", "NODE");
         for (Member member : members.list().members()) {
             NodeStatus status = members.statuses().get(member);
             Long behind = members.behind(status);
@@ -33,7 +33,7 @@ final class MemberTable {
                         : "Voters that can fail without losing the majority: " + spare);
         Integer inForce = members.ledgerVersion();
         if (inForce != null) {
-            out.println("Version of the ledger in force: " + inForce);
+            out.println("Ledger version in force (supported by all nodes): " + inForce);
         }
     }
 }

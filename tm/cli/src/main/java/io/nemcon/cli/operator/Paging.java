@@ -16,7 +16,7 @@ public final class Paging {
     @Option(
             names = "--after",
             paramLabel = "ROW",
-            description = "Start after this row: the value that the page before printed.")
+            description = "Start after this row: the value printed with the previous page.")
     private String after = "";
 
     public int limit() {

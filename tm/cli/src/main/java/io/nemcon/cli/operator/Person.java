@@ -13,13 +13,13 @@ public final class Person {
             names = "--reason",
             required = true,
             paramLabel = "TEXT",
-            description = "Reason, kept in the group's log: one line, up to 500 characters.")
+            description = "Reason, recorded in the audit log: one line, up to 500 characters.")
     private String reason = "";
 
     @Option(
             names = "--who",
             paramLabel = "NAME",
-            description = "Who does this, kept in the group's log (default: user@host of this process).")
+            description = "Operator name, recorded in the audit log (default: user@host of this process).")
     private String who = "";
 
     public Operator operator() {

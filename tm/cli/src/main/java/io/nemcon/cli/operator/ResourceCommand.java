@@ -7,7 +7,7 @@ import picocli.CommandLine.HelpCommand;
 @Command(
         name = "resource",
         mixinStandardHelpOptions = true,
-        description = {"Lists and shows databases and queues with their agents; removes one that is gone for good."},
+        description = {"Lists and shows databases and queues with their agents; removes one that is permanently gone."},
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             ResourceListCommand.class,

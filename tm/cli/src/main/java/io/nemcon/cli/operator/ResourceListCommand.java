@@ -106,6 +106,6 @@ final class ResourceListCommand extends GroupTask {
      */
     static String scan(ResourceRow row, long nowMs) {
         String last = row.scannedMs() == 0 ? "never" : Text.age(row.scannedMs(), nowMs) + " ago";
-        return row.scanWanted() ? last + ", wanted" : last;
+        return row.scanWanted() ? last + ", rescan due" : last;
     }
 }

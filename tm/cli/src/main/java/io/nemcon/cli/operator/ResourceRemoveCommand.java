@@ -19,8 +19,9 @@ import picocli.CommandLine.Parameters;
         name = "remove",
         mixinStandardHelpOptions = true,
         description = {
-            "Removes a database or queue that is gone for good.",
-            "Until it is removed, the group keeps outcomes that its next scan would need. Refused while a running"
+            "Removes a database or queue that is permanently gone.",
+            "Until it is removed, the group keeps the transaction outcomes that its next recovery scan would need."
+                    + " Refused while a running"
                     + " process uses or used the resource, and while it has unfinished branches or open incidents"
                     + " (see --settled)."
         },
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "1:refused, or there is no such resource; with --dry-run: would be refused",
             "2:wrong usage",
             "3:no leader answered; nothing was changed",
-            "4:the leader's answer was lost: it may have been removed; 'nemcon resource show' tells"
+            "4:the leader's answer was lost, so it may have been removed; check with 'nemcon resource show'"
         },
         footer = {"", "Example:", "  nemcon resource remove stock --reason \"merged into orders\" --dry-run"})
 final class ResourceRemoveCommand extends GroupTask {
@@ -44,7 +45,8 @@ final class ResourceRemoveCommand extends GroupTask {
     @Option(
             names = "--settled",
             description =
-                    "You have settled by hand what is left: its branches count as finished, its incidents as closed.")
+                    "Confirms that you have resolved by hand what is left: its branches count as finished, its"
+                            + " incidents as closed.")
     private boolean settled;
 
     @Option(names = "--dry-run", description = "Change nothing; only show what would happen.")
@@ -71,7 +73,7 @@ final class ResourceRemoveCommand extends GroupTask {
 
     private void print(ResourceRow before, Details out) {
         out.line("resource", before.resource().value());
-        out.line(dryRun ? "would be" : "is", "removed; the group no longer keeps outcomes for it");
+        out.line(dryRun ? "would be" : "is", "removed; the group no longer keeps transaction outcomes for it");
         if (before.unfinished() + before.incidentsOpen() > 0) {
             out.line(
                     "settled",

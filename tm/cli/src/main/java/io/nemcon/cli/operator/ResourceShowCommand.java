@@ -69,7 +69,7 @@ final class ResourceShowCommand extends GroupTask {
             label = "standby";
         }
         if (row.agents().isEmpty()) {
-            out.line(label, "no agent: no branch is recovered there until one is started");
+            out.line(label, "no agent: in-doubt branches in this resource are not recovered until an agent is started");
         } else if (row.agentCount() > row.agents().size()) {
             out.line("", "and " + (row.agentCount() - row.agents().size()) + " more");
         }
@@ -86,7 +86,7 @@ final class ResourceShowCommand extends GroupTask {
                     ResourceListCommand.prepared(report) + " transactions in the whole server"
                             + (report.oldestPreparedMs() == AgentReport.NONE
                                     ? ""
-                                    : ", the group's oldest for "
+                                    : "; the oldest of this group has been prepared for "
                                             + Text.age(nowMs - report.oldestPreparedMs(), nowMs)));
         }
         AgentReport.Undo undo = report.undo();
@@ -99,8 +99,7 @@ final class ResourceShowCommand extends GroupTask {
         if (report.redoBehindMs() != AgentReport.NONE) {
             out.line(
                     "redo log",
-                    "all that was committed until " + Text.age(nowMs - report.redoBehindMs(), nowMs)
-                            + " ago is copied");
+                    "contains all commits up to " + Text.age(nowMs - report.redoBehindMs(), nowMs) + " ago");
         }
         out.line(
                 "recovered",

@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
             "0:done",
             "2:wrong usage",
             "3:no leader answered",
-            "5:with --check: a service on this page has no instance that is UP, or a suspect one"
+            "5:with --check: a service on this page has no instance that is UP, or has a suspect one (missed"
+                    + " heartbeats)"
         })
 final class ServiceListCommand extends GroupTask {
 
@@ -36,7 +37,8 @@ final class ServiceListCommand extends GroupTask {
 
     @Option(
             names = "--check",
-            description = "For monitoring: exit with 5 if a service has no instance that is UP, or a suspect one.")
+            description = "For monitoring: exit with 5 if a service has no instance that is UP, or has a suspect one"
+                    + " (missed heartbeats).")
     private boolean check;
 
     @Override

@@ -50,7 +50,7 @@ final class ServiceShowCommand extends GroupTask {
 
     private static Table table(List<RegisteredInstance> rows) {
         long nowMs = System.currentTimeMillis();
-        Table table = new Table("HEALTH", "WEIGHT", "ZONE", "LIVES BY", "SESSION", "SINCE", "ADDRESS", "ID");
+        Table table = new Table("HEALTH", "WEIGHT", "ZONE", "LIVENESS", "SESSION", "SINCE", "ADDRESS", "ID");
         for (RegisteredInstance row : rows) {
             Instance instance = row.instance();
             table.row(

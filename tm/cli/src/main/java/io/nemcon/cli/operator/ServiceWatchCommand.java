@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
                     + " missed, it prints all instances again."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:the time of --for is over", "2:wrong usage", "3:no node answered"})
+        exitCodeList = {"0:the time given with --for has elapsed", "2:wrong usage", "3:no node answered"})
 final class ServiceWatchCommand extends GroupTask {
 
     private static final long EVER_SECONDS = TimeUnit.DAYS.toSeconds(36_500);

@@ -1,16 +1,12 @@
 package io.nemcon.cli.operator;
 
 import io.nemcon.core.id.ForeignText;
+import io.nemcon.core.text.Durations;
 import java.time.Instant;
 import java.util.Locale;
 
 /** Formats texts, times and ages for a terminal. */
 public final class Text {
-
-    private static final long SECOND_MS = 1_000;
-    private static final long MINUTE_MS = 60 * SECOND_MS;
-    private static final long HOUR_MS = 60 * MINUTE_MS;
-    private static final long DAY_MS = 24 * HOUR_MS;
 
     private Text() {}
 
@@ -34,15 +30,7 @@ public final class Text {
         if (sinceMs == 0) {
             return "-";
         }
-        long ms = Math.max(0, nowMs - sinceMs); // the leader's clock may be ahead of the one here
-        if (ms < 2 * MINUTE_MS) {
-            return ms / SECOND_MS + " s";
-        } else if (ms < 2 * HOUR_MS) {
-            return ms / MINUTE_MS + " min";
-        } else if (ms < 2 * DAY_MS) {
-            return ms / HOUR_MS + " h";
-        }
-        return ms / DAY_MS + " d";
+        return Durations.rounded(Math.max(0, nowMs - sinceMs)); // the leader's clock may be ahead of the one here
     }
 
     /** Returns a time, and how long ago it was. */

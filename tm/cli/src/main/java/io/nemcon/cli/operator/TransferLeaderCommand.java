@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
             "1:refused, or the other voter did not take over",
             "2:wrong usage",
             "3:no leader answered; nothing was changed",
-            "4:the leader's answer was lost: it may have been done; 'nemcon status' tells"
+            "4:the leader's answer was lost, so the leader may have changed; check with 'nemcon status'"
         })
 public class TransferLeaderCommand extends GroupTask {
 
@@ -54,7 +54,8 @@ public class TransferLeaderCommand extends GroupTask {
             return ExitCodes.FAILED;
         }
         if (dryRun) {
-            say(transfer.begun() ? "would be tried; nothing was changed" : "it is the leader already");
+            say(transfer.begun() ? "dry run: the transfer would be attempted; nothing was changed" : "it is the leader"
+                    + " already");
         }
         return ExitCodes.DONE;
     }

@@ -20,9 +20,10 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true,
         description = {
             "Lists unfinished transactions, oldest first.",
-            "COMMITTED and ABORTED: decided, and not yet finished in every database. PENDING: a database decides it,"
-                    + " and its agent is being asked. FORGOTTEN: the group no longer has the decision, and waits for"
-                    + " an operator's ('nemcon tx resolve').",
+            "COMMITTED and ABORTED: decided, and not yet finished in every database. PENDING: the agent of its last"
+                    + " resource is being asked for the outcome. FORGOTTEN: the group no longer has the decision, so"
+                    + " an operator has to decide ('nemcon tx resolve'). LEFT is the number of unfinished branches,"
+                    + " out of all.",
             "Transactions that are still active are not listed: only their applications know them."
         },
         exitCodeListHeading = "%nExit codes:%n",

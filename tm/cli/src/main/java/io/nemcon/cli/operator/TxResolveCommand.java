@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Commits or rolls back a transaction that needs an operator. The decision is final; agents carry it out.",
             "FORGOTTEN: commit or rollback, once an agent has reported one of its branches.",
-            "PENDING in 'nemcon tx list': commit or rollback, if the database that decides it is gone for good.",
-            "PENDING and its owner alive: only rollback.",
+            "PENDING in 'nemcon tx list': commit or rollback, if its last resource is permanently gone.",
+            "PENDING while its application is still running: only rollback.",
             "COMMITTED or ABORTED: refused."
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "1:refused; with --dry-run: would be refused",
             "2:wrong usage",
             "3:no leader answered; nothing was changed",
-            "4:the leader's answer was lost: it may have been decided; 'nemcon tx show' tells"
+            "4:the leader's answer was lost, so it may have been decided; check with 'nemcon tx show'"
         },
         footer = {"", "Example:", "  nemcon tx resolve 54..01 rollback --reason \"not in stock\" --dry-run"})
 final class TxResolveCommand extends GroupTask {
@@ -106,13 +106,13 @@ final class TxResolveCommand extends GroupTask {
         out.line("decision", dryRun ? "would be " + decision + "; nothing was changed" : decision + ", final");
         String done = decision == Decision.COMMIT ? "committed" : "rolled back";
         if (agents.isEmpty()) {
-            out.line("branches", "the group knows none; agents end those that they find prepared");
+            out.line("branches", "none are known to the group; agents will finish any that they find prepared");
         }
         agents.forEach((resource, agent) -> out.line(
                 "branch",
                 resource
                         + (agent.isEmpty()
-                                ? ": it has no agent now; " + done + " once one is started"
-                                : ": " + done + " by agent " + agent)));
+                                ? ": it has no agent now; will be " + done + " once one is started"
+                                : ": will be " + done + " by agent " + agent)));
     }
 }

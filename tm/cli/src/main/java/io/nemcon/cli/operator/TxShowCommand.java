@@ -69,7 +69,8 @@ final class TxShowCommand extends GroupTask {
         out.line("tx", info.gtrid().toString());
         out.line("outcome", outcome(info, deciders));
         if (isPresumed(detail)) {
-            out.line("", "presumed; if it changed only one database, it may have been committed there in one phase");
+            out.line("", "presumed abort: if it changed only one database, it may have been committed there in one"
+                    + " phase");
         }
         if (!deciders.resources().isEmpty()) {
             out.line("decided by", describe(deciders, info));
@@ -82,7 +83,7 @@ final class TxShowCommand extends GroupTask {
             String event =
                     switch (info.outcome()) {
                         case FORGOTTEN -> "reported";
-                        case PENDING -> "asked";
+                        case PENDING -> "queried";
                         case COMMITTED, ABORTED -> "decided";
                     };
             out.line(event, Text.moment(info.sinceMs(), nowMs));
@@ -100,7 +101,7 @@ final class TxShowCommand extends GroupTask {
         for (DecidedBranch branch : detail.left()) {
             out.line("", branch.resource() + "  " + branch.id(info.gtrid()));
             if (branch.witness().isPresent()) {
-                out.line("", "  witness " + branch.witness().evidence());
+                out.line("", "  commit marker " + branch.witness().evidence());
             }
         }
         for (IncidentInfo incident : detail.incidents()) {
@@ -115,7 +116,7 @@ final class TxShowCommand extends GroupTask {
     private static String outcome(TransactionInfo info, Deciders deciders) {
         if (info.outcome() == Outcome.PENDING && !deciders.resources().isEmpty()) {
             if (!deciders.silent().isEmpty()) {
-                return "UNKNOWN until a database answers";
+                return "UNKNOWN until its last resource answers";
             }
             return info.ownerAlive() ? "PENDING, or rolled back" : "UNKNOWN: no commit was reported to the group";
         }
@@ -138,7 +139,7 @@ final class TxShowCommand extends GroupTask {
     private static String session(String name, SessionId id, boolean alive) {
         String session = "session " + id;
         if (name.isEmpty()) {
-            return session + ", not known to the group (any more)";
+            return session + ", which the group does not know or no longer knows";
         }
         return name + ", " + session + (alive ? ", alive" : ", ended");
     }
@@ -152,8 +153,9 @@ final class TxShowCommand extends GroupTask {
         }
         return switch (info.outcome()) {
             case PENDING ->
-                info.ownerAlive() ? "only its owner knows them until it decides" : "none left that the group knows";
-            case COMMITTED, ABORTED -> "none left that the group knows";
+                info.ownerAlive() ? "known only to its application until the transaction is decided" : "the group"
+                        + " knows of no unfinished branch";
+            case COMMITTED, ABORTED -> "the group knows of no unfinished branch";
             case FORGOTTEN -> "none reported";
         };
     }

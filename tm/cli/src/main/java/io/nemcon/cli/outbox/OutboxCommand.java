@@ -8,9 +8,9 @@ import picocli.CommandLine.HelpCommand;
         name = "outbox",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows messages that their receiver refuses, tries them again, and drops them.",
-            "A refused message is tried again by itself, at least every minute. The later ones of its topic and key"
-                    + " wait for it."
+            "Lists, retries and drops outbox messages that their receiver refuses.",
+            "A refused message is retried automatically, at least once a minute. Later messages with the same topic"
+                    + " and key wait for it."
         },
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {OutboxListCommand.class, OutboxRetryCommand.class, OutboxDropCommand.class, HelpCommand.class},

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "list",
         mixinStandardHelpOptions = true,
-        description = "Lists the messages that were refused, up to 1,000, and says how many wait in all.",
+        description = "Lists the messages that were refused, up to 1,000, and counts all undelivered messages.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:the messages could not be read", "2:wrong usage", "3:the database does not answer"
         })
@@ -86,6 +86,6 @@ final class OutboxListCommand implements Callable<Integer> {
                     one.failures(),
                     one.failure());
         }
-        options.say(waiting + " messages wait, " + refused.size() + " of them were refused");
+        options.say(waiting + " messages are waiting for delivery, " + refused.size() + " of them were refused");
     }
 }

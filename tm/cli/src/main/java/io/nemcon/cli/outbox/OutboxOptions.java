@@ -52,7 +52,7 @@ final class OutboxOptions {
             try (Connection connection = DriverManager.getConnection(settings.url(), settings.driverProperties())) {
                 OutboxTable table = OutboxTable.of(connection);
                 if (!table.exists(connection)) {
-                    say("there is no " + table.table() + " in this database: nobody has sent a message yet");
+                    say("there is no table " + table.table() + " in this database: no outbox message was sent yet");
                     return CommandAnswer.FAILED;
                 }
                 work.with(connection, table, out);
@@ -84,7 +84,8 @@ final class OutboxOptions {
             int changed = change.executeUpdate();
             if (changed == 0 && message != null) {
                 throw new SQLException(
-                        "message " + message + " is not refused, or delivered by now: see" + " nemcon outbox list");
+                        "message " + message + " was not refused, or has been delivered in the meantime: see nemcon"
+                                + " outbox list");
             }
             if (inJson) {
                 out.println(CommandAnswer.json(json -> json.writeNumberField(done, changed)));

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         name = "apply",
         mixinStandardHelpOptions = true,
         description = {
-            "Repeats the committed transactions that a database lost, in their order.",
+            "Replays the committed transactions that a database lost, in their original order.",
             "Each transaction is replayed completely or skipped: if a row has changed since, the difference is"
                     + " shown, and the next transaction follows. Transactions that the database still has are"
                     + " skipped, so the command can safely be repeated.",
@@ -32,10 +32,10 @@ import picocli.CommandLine.Option;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:the database has every transaction; with --dry-run: would have",
-            "1:transactions were left out, see the output; or a redo file is damaged, and nothing was done",
+            "1:transactions were skipped, see the output; or a redo file is damaged, and nothing was done",
             "2:wrong usage",
             "3:the database does not answer; nothing was done",
-            "4:the connection was lost, and a part may be done: repeat the command"
+            "4:the connection was lost, and some transactions may have been replayed: repeat the command"
         })
 final class RedoApplyCommand implements Callable<Integer> {
 
@@ -72,7 +72,8 @@ final class RedoApplyCommand implements Callable<Integer> {
         try (database) {
             String which = database.database();
             if (!files.database().isEmpty() && !which.equals(files.database())) {
-                options.say("the redo log was written for " + files.database() + ", and this is " + which);
+                options.say("the redo log was written for " + files.database() + ", but the connected database is "
+                        + which);
             }
             Redo.Lost lost = database.lost(files, choice);
             options.say(lost.read() + " branches are in the redo log, "
@@ -80,12 +81,14 @@ final class RedoApplyCommand implements Callable<Integer> {
             try {
                 database.putBack(files, lost.branches(), choice.sinceMs(), dryRun, this::note);
             } catch (SQLException e) {
-                options.say("stopped after " + back + " transactions, repeat the command: " + e.getMessage());
+                options.say("the replay failed after " + back + " transactions; repeat the command. Cause: "
+                        + e.getMessage());
                 return CommandAnswer.UNKNOWN;
             }
             if (!lost.whole() && lost.read() > 0) {
-                options.say("the restored database lacked the first transaction that was read, or more are missing than"
-                        + " one run takes. So it may lack others that are older than the redo log, or than --since");
+                options.say("more transactions may be missing: either the restored database lacked even the first one"
+                        + " that was read, so it may also lack some that are older than the redo log or than --since,"
+                        + " or more are missing than one run can replay");
             }
             boolean whole = refusedCount == 0 && choice.gtrid() == null && lost.whole();
             SetBackIncident.Closing closing = dryRun
@@ -93,7 +96,7 @@ final class RedoApplyCommand implements Callable<Integer> {
                     : incident.close(
                             files.resource(),
                             whole,
-                            back + " transactions that it had lost were put back from the redo log");
+                            back + " lost transactions were replayed from the redo log");
             print(out, files, lost, closing);
         }
         return refusedCount == 0 ? CommandAnswer.DONE : CommandAnswer.FAILED;
@@ -119,7 +122,7 @@ final class RedoApplyCommand implements Callable<Integer> {
         }
         for (Redo.Result result : refused) {
             out.printf(
-                    "left out: %s of %s%s, %d rows%n",
+                    "skipped: %s of %s%s, %d rows%n",
                     result.branch().id().gtrid(),
                     Instant.ofEpochMilli(result.branch().votedMs()),
                     result.branch().application().isEmpty()
@@ -129,8 +132,8 @@ final class RedoApplyCommand implements Callable<Integer> {
             result.differences().forEach(difference -> out.printf("  %s%n", difference));
         }
         out.printf(
-                "%s%d transactions with %d rows put back, %d left out, %d were there already%n",
-                dryRun ? "would be: " : "",
+                "%s%d transactions with %d rows replayed, %d skipped because of conflicts, %d already present%n",
+                dryRun ? "dry run: " : "",
                 back,
                 rows,
                 refusedCount,

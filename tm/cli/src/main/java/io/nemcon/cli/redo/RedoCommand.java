@@ -9,7 +9,7 @@ import picocli.CommandLine.HelpCommand;
         mixinStandardHelpOptions = true,
         description = {
             "Shows the redo log of a database, and replays committed transactions that the database lost.",
-            "A database loses commits if a backup is restored, or if a replica takes over that lagged behind. An"
+            "A database loses commits if a backup is restored, or if a lagging replica takes over. An"
                     + " agent writes the redo log if resource.NAME.redo.folder is set."
         },
         synopsisSubcommandLabel = "COMMAND",

@@ -59,7 +59,7 @@ final class RedoListCommand implements Callable<Integer> {
 
     private int list(PrintWriter out) throws SQLException, IOException {
         if (limit < 1 || limit > 100_000) {
-            throw new IllegalArgumentException("--limit " + limit + ": 1 to 100000");
+            throw new IllegalArgumentException("--limit must be between 1 and 100000, but is " + limit);
         }
         Redo.Choice choice = options.choice();
         RedoFiles files = options.files();

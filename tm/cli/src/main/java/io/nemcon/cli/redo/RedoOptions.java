@@ -46,7 +46,7 @@ final class RedoOptions {
             names = "--since",
             paramLabel = "TIME",
             converter = Moment.class,
-            description = "Only transactions since 2026-05-31T09:30, or 2h for the last two hours.")
+            description = "Only transactions since this time, such as 2026-05-31T09:30, or 2h for the last two hours.")
     private @Nullable Instant since;
 
     @Option(names = "--gtrid", paramLabel = "ID", description = "Only the transaction with this id.")

@@ -74,30 +74,35 @@ final class SetBackIncident extends SecurityOptions {
             return new Closing(
                     null,
                     whole
-                            ? "if " + resource + " is suspended: nemcon incident list shows the incident " + KIND
-                                    + "; nemcon incident close ID --reason \"" + reason + "\""
+                            ? "if " + resource + " still refuses transactions, find its " + KIND
+                                    + " incident with 'nemcon incident list', and run: nemcon incident close ID"
+                                    + " --reason \"" + reason + "\""
                             : "");
         }
         String list = ask("list", "--limit", "1000");
         Long incident = list == null ? null : find(list, resource);
         if (list == null) {
             return new Closing(
-                    null, "the group did not say whether " + resource + " is suspended: nemcon incident list");
+                    null, "could not ask the group whether an incident suspends " + resource + ": check with 'nemcon"
+                            + " incident list'");
         }
         if (incident == null) {
-            return new Closing(null, resource + " is not suspended");
+            return new Closing(null, resource + " is not suspended: it has no open " + KIND + " incident");
         }
         String by = "nemcon incident close " + incident + " --nodes " + group + " --reason \"...\"";
         if (!whole) {
             return new Closing(
                     null,
                     resource + " stays suspended by incident " + incident
-                            + ", because more may be missing than was replayed. When you have checked that: " + by);
+                            + ", because more may be missing than was replayed. When you have checked that, run: "
+                            + by);
         }
         return ask("close", String.valueOf(incident), "--reason", reason) == null
-                ? new Closing(null, "everything is replayed, but incident " + incident + " was not closed: " + by)
+                ? new Closing(null, "everything is replayed, but incident " + incident + " could not be closed; run: "
+                        + by)
                 : new Closing(
-                        incident, "incident " + incident + " is closed: transactions commit in " + resource + " again");
+                        incident, "incident " + incident + " is closed: transactions can commit in " + resource
+                                + " again");
     }
 
     /**

@@ -50,7 +50,8 @@ final class UndoInstallCommand implements Callable<Integer> {
             split = ",",
             hideParamSyntax = true,
             description =
-                    "Database users of applications and agents, comma-separated. They get the rights that they need.")
+                    "Database users of applications and agents, comma-separated. They get the privileges that they"
+                            + " need.")
     private List<String> roles = List.of();
 
     @Option(
@@ -61,7 +62,8 @@ final class UndoInstallCommand implements Callable<Integer> {
                             + " itself (default ${DEFAULT-VALUE}).")
     private Capture capture = Capture.undo;
 
-    @Option(names = "--dry-run", description = "Change nothing; print the script, for psql, mariadb or H2's RunScript.")
+    @Option(names = "--dry-run", description = "Change nothing; print the SQL script for psql, mariadb or H2's"
+            + " RunScript.")
     private boolean dryRun;
 
     enum Capture {
@@ -112,7 +114,7 @@ final class UndoInstallCommand implements Callable<Integer> {
         }
         UndoOptions.tables(out, captured);
         notes.forEach(options::say);
-        options.say(captured.size() + " tables are captured");
+        options.say(captured.size() + " tables are captured by the undo log");
         return CommandAnswer.DONE;
     }
 

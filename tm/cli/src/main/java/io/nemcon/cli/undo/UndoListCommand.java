@@ -3,6 +3,7 @@ package io.nemcon.cli.undo;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.core.text.Durations;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.undo.Undo;
 import io.nemcon.xa.undo.UndoRecovery;
@@ -53,7 +54,8 @@ final class UndoListCommand implements Callable<Integer> {
             return CommandAnswer.DONE;
         }
         UndoOptions.tables(out, captured);
-        branches.forEach(one -> out.printf("undecided for %d ms: %s%n", one.preparedAgoMs(), one.text()));
+        branches.forEach(one -> out.printf(
+                "undecided for %s: %s%n", Durations.rounded(one.preparedAgoMs()), one.text()));
         options.say(captured.size() + " tables are captured, " + branches.size() + " branches are undecided");
         return CommandAnswer.DONE;
     }

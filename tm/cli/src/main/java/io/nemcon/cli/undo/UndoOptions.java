@@ -6,6 +6,7 @@ import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.cli.context.UserSettings;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.login.DatabaseLogin;
+import io.nemcon.core.text.Durations;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.Undo;
@@ -88,7 +89,7 @@ final class UndoOptions {
 
     private void sayProgress(long beganNanos) {
         int begun = statements.get();
-        say("Working for " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos) + " s"
+        say("Working for " + Durations.rounded(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos))
                 + (begun == 0 ? "" : "; statements run so far: " + begun));
     }
 

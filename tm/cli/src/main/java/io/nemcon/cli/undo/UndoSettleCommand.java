@@ -20,14 +20,15 @@ import picocli.CommandLine.Option;
         name = "settle",
         mixinStandardHelpOptions = true,
         description = {
-            "Finishes the undo of a branch whose rows somebody changed, bypassing the triggers of undo mode.",
-            "Leaves those rows as they are, and undoes everything else. The output shows each of these rows with its"
+            "Finishes the rollback of a branch whose rows somebody changed, bypassing the triggers of undo mode.",
+            "Leaves those rows as they are, and rolls back everything else. The output shows each of these rows with"
+                    + " its"
                     + " old values: correct them by hand. The branch's incident closes by itself."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
-            "1:refused: this branch is not being undone",
+            "1:refused: this branch is not being rolled back",
             "2:wrong usage",
             "3:the database does not answer"
         })
@@ -52,7 +53,7 @@ final class UndoSettleCommand implements Callable<Integer> {
             throws SQLException, ResourceUnreachableException, IOException {
         BranchId id = BranchId.parse(branch);
         if (id == null) {
-            throw new IllegalArgumentException("'" + branch + "' is not a branch id of Nemcon");
+            throw new IllegalArgumentException("'" + branch + "' is not a Nemcon branch id");
         }
         List<String> left;
         try (UndoRecovery branches = Undo.branches(settings)) {
@@ -66,7 +67,8 @@ final class UndoSettleCommand implements Callable<Integer> {
             }));
         } else {
             left.forEach(out::println);
-            options.say("undone, except " + left.size() + " rows that were changed since");
+            options.say("the branch is rolled back, except for " + left.size() + " rows that somebody else has"
+                    + " changed");
         }
         return CommandAnswer.DONE;
     }

@@ -34,7 +34,8 @@ final class UndoUninstallCommand implements Callable<Integer> {
     @Mixin
     private UndoOptions options = new UndoOptions();
 
-    @Option(names = "--dry-run", description = "Change nothing; print the script, for psql, mariadb or H2's RunScript.")
+    @Option(names = "--dry-run", description = "Change nothing; print the SQL script for psql, mariadb or H2's"
+            + " RunScript.")
     private boolean dryRun;
 
     @Override
@@ -59,7 +60,7 @@ final class UndoUninstallCommand implements Callable<Integer> {
         } else if (dryRun) {
             out.print(text);
         } else {
-            options.say(script.steps().isEmpty() ? "there was nothing to remove" : "removed");
+            options.say(script.steps().isEmpty() ? "there was nothing to remove" : "the undo log is removed");
         }
         return script.refusals().isEmpty() ? CommandAnswer.DONE : CommandAnswer.FAILED;
     }

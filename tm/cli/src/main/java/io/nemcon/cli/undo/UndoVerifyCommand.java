@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "verify",
         mixinStandardHelpOptions = true,
-        description = "Checks that the undo log is intact and fits the tables as they are now.",
+        description = "Checks that the undo log is intact and matches the tables as they are now.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:the undo log is intact",
@@ -51,7 +51,7 @@ final class UndoVerifyCommand implements Callable<Integer> {
         } else {
             differences.forEach(one -> out.println(UndoCommandLine.addressed(one.sentence(), settings.url())));
             if (differences.isEmpty()) {
-                out.println("intact: " + captured.size() + " tables are captured");
+                out.println("intact: " + captured.size() + " tables are captured by the undo log");
             }
         }
         return differences.isEmpty() ? CommandAnswer.DONE : CommandAnswer.UNWELL;

@@ -71,8 +71,8 @@ class ConfigCommandTest {
 
             assertThat(run("check", file.toString())).isEqualTo(5);
             assertThat(out.toString())
-                    .contains("the port can't be used", "'ss -ltnp' shows who has it")
-                    .contains("letter is no folder", "2 faults need a fix.");
+                    .contains("the port can't be used", "'ss -ltnp' shows which process uses it")
+                    .contains("letter is not a folder", "2 faults need a fix.");
 
             Files.createDirectories(folder.resolve("mail"));
             Files.writeString(folder.resolve("mail/letter"), "dear");
@@ -138,10 +138,11 @@ class ConfigCommandTest {
                 .extracting(ConfigFindings.Finding::words)
                 .satisfiesExactly(
                         first -> assertThat(first)
-                                .contains("no address is known for tm3: add it to your DNS or to /etc/hosts"),
+                                .contains("host name tm3 can't be resolved: add it to your DNS or to /etc/hosts"),
                         second -> assertThat(second)
                                 .startsWith(
-                                        "node.listen=tm1:7650 is 127.0.1.1 here, which other machines can't reach"));
+                                        "node.listen=tm1:7650 resolves to the loopback address 127.0.1.1, which other"
+                                                + " machines can't reach"));
     }
 
     @Test

@@ -125,7 +125,7 @@ class ContextTest {
     @Test
     void theFirstContextIsUsedAtOnceAndAnotherOneWhenItIsChosen() {
         output("context", "set", "prod", "--nodes", "tm1:7650");
-        assertThat(err.toString()).contains("commands use prod from now on");
+        assertThat(err.toString()).contains("commands use context prod from now on");
         output("context", "set", "test", "--nodes", "test1:7650");
         assertThat(output("probe")).startsWith("[tm1:7650]");
 
@@ -138,7 +138,7 @@ class ContextTest {
         environment.put("NEMCON_CONTEXT", "prod");
         assertThat(output("probe")).startsWith("[tm1:7650]");
         output("context", "use", "test");
-        assertThat(err.toString()).contains("NEMCON_CONTEXT names 'prod', and overrides this choice");
+        assertThat(err.toString()).contains("NEMCON_CONTEXT is set to 'prod', and overrides this choice");
 
         environment.remove("NEMCON_CONTEXT");
         output("context", "remove", "test");
@@ -227,30 +227,30 @@ class ContextTest {
     void whatCanNotBeUsedIsRefusedByName() throws Exception {
         output("context", "set", "prod", "--nodes", "tm1:7650");
         for (List<String> one : List.of(
-                List.of("probe --context prdo", "there is no context 'prdo'", "only prod"),
-                List.of("probe --timeout soon", "--timeout soon: a duration is a number", "or milliseconds"),
+                List.of("probe --context prdo", "there is no context 'prdo'", "the existing ones are prod"),
+                List.of("probe --timeout soon", "--timeout soon: a duration is a number", "means milliseconds"),
                 List.of("probe --nodes tm1", "--nodes tm1: \"tm1\" is not host:port"),
-                List.of("context use prdo", "there is no context 'prdo', only prod"),
+                List.of("context use prdo", "there is no context 'prdo'; the existing ones are prod"),
                 List.of("context remove prdo", "there is no context 'prdo'"),
                 List.of("context set none --nodes a:1", "'none' can't be the name"),
                 List.of("context set a.b --nodes a:1", "'a.b' can't be the name"),
-                List.of("context set prod", "say what to set"),
+                List.of("context set prod", "give at least one setting"),
                 List.of("context set prod --nodes a", "--nodes a: \"a\" is not host:port"),
                 List.of("context set prod --trust no.pem", "no.pem: there is no such file"),
                 List.of("context set prod --certificate pom.xml", "a certificate and its private key go together"),
-                List.of("context set prod --output xml", "--output xml: it takes table or json"))) {
+                List.of("context set prod --output xml", "--output xml: the value must be table or json"))) {
             assertThat(run(one.get(0).split(" "))).as(one.get(0)).isEqualTo(2);
             assertThat(err.toString()).contains(one.subList(1, one.size()));
         }
 
         environment.put("NEMCON_OUTPUT", "xml");
         assertThat(run("probe")).isEqualTo(2);
-        assertThat(err.toString()).contains("NEMCON_OUTPUT xml: it takes table or json");
+        assertThat(err.toString()).contains("NEMCON_OUTPUT xml: the value must be table or json");
 
         Files.writeString(file, "prod.secret=" + SECRET + "\n");
         assertThat(run("context", "list")).isEqualTo(2);
         assertThat(err.toString())
-                .contains("unknown key 'prod.secret'", "which secretFile names")
+                .contains("unknown key 'prod.secret'", "set secretFile to its path")
                 .doesNotContain(SECRET);
     }
 
@@ -266,7 +266,7 @@ class ContextTest {
 
         environment.put("NEMCON_OUTPUT", "xml");
         assertThat(run("backup", "show", "none")).isEqualTo(2);
-        assertThat(err.toString()).contains("NEMCON_OUTPUT xml: it takes table or json");
+        assertThat(err.toString()).contains("NEMCON_OUTPUT xml: the value must be table or json");
     }
 
     /** The database may be a copy to try it out, and the group that of production. */

@@ -99,7 +99,7 @@ class LogLevelTest {
 
         assertThat(run(node, "debug", "--for", "300ms")).isZero();
         assertThat(out.toString()).contains("io.nemcon  DEBUG for 1 s, then INFO");
-        assertThat(err.toString()).contains("done, but not noted in the group's audit: ", "no ledger here");
+        assertThat(err.toString()).contains("but this was not recorded in the audit log: ", "no ledger here");
         while (level(PART) != Level.INFO) {
             TimeUnit.MILLISECONDS.sleep(10);
         }
@@ -131,7 +131,7 @@ class LogLevelTest {
 
         older.close();
         assertThat(run(node, "debug", "--for", "2d")).isEqualTo(2);
-        assertThat(err.toString()).contains("--for 2d: up to 24h");
+        assertThat(err.toString()).contains("--for must be between 1 ms and 24 h, but is 2d");
         assertThat(run(node, "loud")).isEqualTo(2);
         assertThat(run(node, "debug", "--reason", "x".repeat(501))).isEqualTo(2);
         assertThat(err.toString()).contains("the reason has 501 characters");
@@ -149,7 +149,7 @@ class LogLevelTest {
         assertThat(posted(route, "{}")).startsWith("400 {\"error\":").contains("is missing");
         assertThat(posted(route, "{\"level\":\"loud\"}")).startsWith("400 ").contains("no log level 'loud'");
         assertThat(posted(route, "{\"level\":\"off\"}")).startsWith("400 ").contains("no log level 'off'");
-        assertThat(posted(route, "debug")).startsWith("400 ").contains("the body is no JSON");
+        assertThat(posted(route, "debug")).startsWith("400 ").contains("the request body is not valid JSON");
         route.close();
     }
 

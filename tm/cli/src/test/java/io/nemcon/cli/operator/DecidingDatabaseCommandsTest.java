@@ -32,7 +32,7 @@ class DecidingDatabaseCommandsTest {
             assertThat(terminal.out)
                     .contains("outcome     UNKNOWN: no commit was reported to the group")
                     .contains("the application exited without reporting the outcome; look for its changes in: stock")
-                    .contains("none left that the group knows");
+                    .contains("the group knows of no unfinished branch");
             assertThat(terminal.type(node.endpoint(), "tx", "resolve", tx, "rollback", "--reason", "it is late"))
                     .isOne();
             assertThat(terminal.err).contains("the group does not know the outcome of tx " + tx);
@@ -53,13 +53,13 @@ class DecidingDatabaseCommandsTest {
             assertThat(terminal.out.lines().skip(1))
                     .singleElement()
                     .asString()
-                    .matches(tx + "  PENDING  \\d+ s  1/1   shop   orders");
+                    .matches(tx + "  PENDING  \\d+ m?s  1/1   shop   orders");
             assertThat(terminal.type(node.endpoint(), "tx", "show", tx.toString()))
                     .isZero();
             assertThat(terminal.out)
-                    .contains("outcome     UNKNOWN until a database answers")
+                    .contains("outcome     UNKNOWN until its last resource answers")
                     .contains("decided by  stock as the last resource; no answer yet from stock")
-                    .contains("\nasked  ", "not reported finished:\n            orders\n");
+                    .contains("\nqueried  ", "not reported finished:\n            orders\n");
             assertThat(terminal.type(node.endpoint(), "resource", "show", "orders", "--output", "json"))
                     .isZero();
             assertThat(terminal.out)

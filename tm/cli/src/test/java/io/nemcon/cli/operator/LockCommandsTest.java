@@ -53,18 +53,18 @@ class LockCommandsTest {
         claim(3, new LockWant(new LockName("pool"), 2, 5), "");
 
         assertThat(run("lock", "list")).isZero();
-        assertThat(terminal.out.lines().skip(1).map(line -> line.replaceAll(" +", " ")))
-                .containsExactly("shop held 0 s 1 1 account:42", "shop held 0 s 1 0 pool");
+        assertThat(terminal.out.lines().skip(1).map(line -> withoutAge(line).replaceAll(" +", " ")))
+                .containsExactly("shop held N ms 1 1 account:42", "shop held N ms 1 0 pool");
         assertThat(run("lock", "list", "--prefix", "p", "--output", "json")).isZero();
         assertThat(terminal.out)
                 .startsWith("{\"locks\":[{\"lock\":\"pool\",\"permits\":5,")
                 .contains("\"more\":false");
 
         assertThat(run("lock", "show", "account:42")).isZero();
-        assertThat(terminal.out)
-                .contains("holder      shop, session " + node.app + ", alone, held for 0 s, token")
+        assertThat(withoutAge(terminal.out))
+                .contains("holder      shop, session " + node.app + ", exclusive, held for N ms, fencing token")
                 .contains("10.0.0.7")
-                .contains("waits       shop, session " + node.app + ", alone, waiting for 0 s");
+                .contains("waiter      shop, session " + node.app + ", exclusive, waiting for N ms");
         assertThat(run("lock", "show", "account")).isEqualTo(ExitCodes.FAILED);
         assertThat(terminal.err).contains("nobody holds lock account, and nobody waits for it");
     }
@@ -92,7 +92,7 @@ class LockCommandsTest {
 
         assertThat(proposals).hasValue(2);
         assertThat(run("lock", "show", "x")).isZero();
-        assertThat(terminal.out).contains("holder").doesNotContain("waits");
+        assertThat(terminal.out).contains("holder").doesNotContain("waiter");
         assertThat(run("lock", "release", "y", "--force", "--reason", "it hangs"))
                 .isEqualTo(ExitCodes.FAILED);
         assertThat(terminal.err).contains("refused: nobody holds lock y");
@@ -111,5 +111,10 @@ class LockCommandsTest {
                 .doesNotContain("election/");
         assertThat(run("election", "list", "--output", "json")).isZero();
         assertThat(terminal.out).contains("\"election\":\"mailer\",\"leader\":\"shop\",\"address\":\"10.0.0.7:80\"");
+    }
+
+    /** Replaces the ages of holders and waiters, which are below a second and differ from run to run. */
+    private static String withoutAge(String text) {
+        return text.replaceAll("\\d+ ms", "N ms");
     }
 }

@@ -107,10 +107,10 @@ class OperatorCommandsTest {
         assertThat(out.lines().skip(1))
                 .singleElement()
                 .asString()
-                .matches(tx + "  FORGOTTEN  \\d+ s  1/1   -      orders");
+                .matches(tx + "  FORGOTTEN  \\d+ m?s  1/1   -      orders");
         assertThat(run("tx", "show", tx.toString())).isZero();
         assertThat(out)
-                .contains("outcome     FORGOTTEN", "not known to the group", "1 reported as prepared:")
+                .contains("outcome     FORGOTTEN", "which the group does not know", "1 reported as prepared:")
                 .contains("orders  " + tx + "-", "incident    " + incident + ", open: FORGOTTEN_BRANCH of orders");
         assertThat(run("incident", "show", String.valueOf(incident))).isZero();
         assertThat(out).contains("nemcon tx resolve " + tx + " rollback --reason \"...\"");
@@ -119,13 +119,13 @@ class OperatorCommandsTest {
                 .isZero();
         assertThat(out)
                 .contains("would be ABORT; nothing was changed")
-                .contains("orders: rolled back by agent agent at db1");
+                .contains("orders: will be rolled back by agent agent at db1");
         assertThat(run("tx", "show", tx.toString())).isZero();
         assertThat(out).contains("outcome     FORGOTTEN");
 
         assertThat(run("tx", "resolve", tx.toString(), "rollback", "--reason", WHY, "--who", "ann"))
                 .isZero();
-        assertThat(out).contains("decision    ABORT, final", "orders: rolled back by agent agent at db1");
+        assertThat(out).contains("decision    ABORT, final", "orders: will be rolled back by agent agent at db1");
         assertThat(run("tx", "show", tx.toString())).isZero();
         assertThat(out).contains("outcome     ABORTED (OPERATOR)", "resolved    ABORT by ann, 20", ": " + WHY);
         node.finished(tx);
@@ -157,15 +157,15 @@ class OperatorCommandsTest {
         assertThat(run("tx", "show", tx.toString())).isZero();
         assertThat(out)
                 .contains("outcome     PENDING", "owner       shop, session " + node.app + ", alive")
-                .contains("only its owner knows them until it decides");
+                .contains("known only to its application until the transaction is decided");
         assertThat(run("tx", "resolve", tx.toString(), "commit", "--reason", "slow"))
                 .isEqualTo(1);
         assertThat(err).contains("only that session knows the branches and can commit; you can roll it back");
         assertThat(run("tx", "resolve", tx.toString(), "rollback", "--reason", "slow"))
                 .isZero();
-        assertThat(out).contains("the group knows none");
+        assertThat(out).contains("none are known to the group");
         assertThat(run("tx", "show", tx.toString())).isZero();
-        assertThat(out).contains("ABORTED (OPERATOR)", "none left that the group knows");
+        assertThat(out).contains("ABORTED (OPERATOR)", "the group knows of no unfinished branch");
     }
 
     @Test
@@ -181,10 +181,11 @@ class OperatorCommandsTest {
         assertThat(run("incident", "list", "--check")).isEqualTo(5);
         assertThat(out)
                 .contains("INCIDENT  KIND")
-                .containsPattern(id + " +HEURISTIC_ROLLBACK  orders +\\d+ s +\\d+ s +2 +decided COMMIT, and");
+                .containsPattern(id + " +HEURISTIC_ROLLBACK  orders +\\d+ m?s +\\d+ m?s +2 +decided COMMIT, and");
         assertThat(run("incident", "show", id)).isZero();
         assertThat(out)
-                .contains("incident    " + id + ", open", "somebody rolled it back by hand", "2 reports", branch)
+                .contains("incident    " + id + ", open", "somebody rolled the branch back by"
+                        + " hand", "2 reports", branch)
                 .contains("nemcon incident close " + id);
         assertThat(run("incident", "close", id, "--reason", "booked by hand", "--dry-run"))
                 .isZero();
@@ -242,7 +243,7 @@ class OperatorCommandsTest {
     void resourcesAreListedWithTheirAgents() throws Exception {
         node.committed(1);
         assertThat(run("resource", "list", "--check")).isZero();
-        assertThat(out).containsPattern("agent at db1 +0 +never +- +1 +\\d+ s +0 +orders");
+        assertThat(out).containsPattern("agent at db1 +0 +never +- +1 +\\d+ m?s +0 +orders");
         assertThat(run("resource", "show", "orders", "--check")).isZero();
         assertThat(out)
                 .contains(
@@ -404,13 +405,14 @@ class OperatorCommandsTest {
                 .isEqualTo(4);
         assertThat(err)
                 .contains(
-                        "tx " + tx + ": no answer within 400 ms, so it may or may not have been done",
-                        "'nemcon tx show " + tx + "' tells");
+                        "tx " + tx + ": no answer within 400 ms, so the change may or may not have been made",
+                        "check with 'nemcon tx show " + tx + "'");
         assertThat(run("incident", "close", String.valueOf(incident), "--reason", WHY, "--timeout", "400"))
                 .isEqualTo(4);
         assertThat(err)
                 .contains(
-                        "incident " + incident + ": no answer within 400 ms, so it may or may not have been done",
+                        "incident " + incident + ": no answer within 400 ms, so the change may or may not have been"
+                                + " made",
                         "nemcon incident show " + incident);
     }
 

@@ -27,7 +27,7 @@ record AgentApi(String agent, Supplier<List<VitalSigns>> vitals) implements Http
     @Override
     public HttpAnswer answer(HttpAsk ask) throws IOException {
         if (!ask.method().equals("GET")) {
-            return error(NOT_ALLOWED, "an agent's API changes nothing: ask a node of its group");
+            return error(NOT_ALLOWED, "an agent's API is read-only: send changes to a node of its group");
         } else if (ask.path().equals(PREFIX + "/openapi.json")) {
             return HttpAnswer.json(OK, description());
         } else if (ask.path().equals(RESOURCES)) {
@@ -35,7 +35,7 @@ record AgentApi(String agent, Supplier<List<VitalSigns>> vitals) implements Http
         } else if (ask.path().startsWith(RESOURCES + "/")) {
             return one(ask.path().substring(RESOURCES.length() + 1));
         }
-        return error(NOT_FOUND, "there is no " + ask.path() + " at an agent: see " + PREFIX + "/openapi.json");
+        return error(NOT_FOUND, "an agent's API has no path " + ask.path() + ": see " + PREFIX + "/openapi.json");
     }
 
     private HttpAnswer one(String name) throws IOException {
@@ -44,7 +44,8 @@ record AgentApi(String agent, Supplier<List<VitalSigns>> vitals) implements Http
                 return HttpAnswer.json(OK, JsonText.of(AgentJson.Resource.of(signs)));
             }
         }
-        return error(NOT_FOUND, "agent " + agent + " has no resource " + name + ": " + RESOURCES + " lists all");
+        return error(NOT_FOUND, "agent " + agent + " has no resource " + name + ": " + RESOURCES + " lists its"
+                + " resources");
     }
 
     private static HttpAnswer error(int status, String why) throws IOException {
@@ -54,7 +55,7 @@ record AgentApi(String agent, Supplier<List<VitalSigns>> vitals) implements Http
     static String description() throws IOException {
         try (var file = AgentApi.class.getResourceAsStream("openapi.json")) {
             if (file == null) {
-                throw new IOException("openapi.json is not beside " + AgentApi.class.getName());
+                throw new IOException("openapi.json is missing from the package of " + AgentApi.class.getName());
             }
             return JsonSchemas.fill(new String(file.readAllBytes(), StandardCharsets.UTF_8), List.of(AgentJson.class));
         }

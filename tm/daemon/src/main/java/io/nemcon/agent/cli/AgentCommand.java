@@ -30,7 +30,8 @@ import picocli.CommandLine.Spec;
             "Runs a standalone agent, which finishes the transactions of crashed applications.",
             "",
             "Every application has such an agent inside. A standalone agent also works when no application runs, and"
-                    + " then only its database user needs the rights for recovery. Run two for each database: one is"
+                    + " then only its database user needs the privileges for recovery. Run two for each database:"
+                    + " one is"
                     + " active, the other takes over when it fails. Stop it with SIGTERM."
         },
         exitCodeListHeading = "%nExit codes:%n",

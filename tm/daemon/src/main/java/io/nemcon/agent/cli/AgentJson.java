@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** A standalone agent and its resources, as {@link JsonText} writes them. */
 public record AgentJson(
         @Doc("Its name.") String agent,
-        @Doc("Whether none of them has a fault.") boolean healthy,
+        @Doc("Whether none of its resources has a fault.") boolean healthy,
         List<Resource> resources) {
     static AgentJson of(String agent, List<VitalSigns> signs) {
         return new AgentJson(
@@ -24,7 +24,7 @@ public record AgentJson(
             @Doc("Its name.") String resource,
             @Doc("Whether its report has no fault.") boolean healthy,
 
-            @Doc("Whether this agent looks after it, and not another one.")
+            @Doc("Whether this agent is the resource's active agent, and not a standby.")
             boolean active,
 
             boolean groupAnswers,

@@ -11,14 +11,14 @@ import java.util.Optional;
 enum AgentKey implements Setting {
     AGENT_NAME("agent.name", "agent", "name of this agent in listings and incidents"),
     GROUP_NODES(
-            "group.nodes", "127.0.0.1:7650", "nodes of the group, host:port, comma-separated; some of them are enough"),
+            "group.nodes", "127.0.0.1:7650", "nodes of the group, host:port, comma-separated; a subset is enough"),
     SESSION_TTL("session.ttl", "10s", "time without a heartbeat after which the group ends this agent's session"),
     SECURITY_SECRET("security.secret", "", "the group's shared secret"),
     SECURITY_SECRET_FILE("security.secretFile", "", "file with the shared secret on its first line"),
     SECURITY_TRUST("security.trust", "", "PEM file of CA certificates that verify the nodes; turns TLS on"),
     SECURITY_CERTIFICATE(
             "security.certificate", "", "PEM file of this agent's certificate chain, if the nodes require one"),
-    SECURITY_PRIVATE_KEY("security.privateKey", "", "PEM file of that certificate's private key"),
+    SECURITY_PRIVATE_KEY("security.privateKey", "", "PEM file of the private key of security.certificate"),
     HTTP_LISTEN(
             "http.listen",
             "",
@@ -26,11 +26,11 @@ enum AgentKey implements Setting {
     HTTP_PASSWORD_FILE(
             "http.passwordFile",
             "",
-            "file with the password for that port on its first line (default: the shared secret)"),
+            "file with the password for the HTTP port on its first line (default: the shared secret)"),
     HTTP_CERTIFICATE(
-            "http.certificate", "", "PEM file of that port's certificate chain (default: security.certificate)"),
-    HTTP_PRIVATE_KEY("http.privateKey", "", "PEM file of that certificate's private key"),
-    HTTP_NAMES("http.names", "", "more host names by which browsers reach that port, comma-separated"),
+            "http.certificate", "", "PEM file of the HTTP port's certificate chain (default: security.certificate)"),
+    HTTP_PRIVATE_KEY("http.privateKey", "", "PEM file of the private key of http.certificate"),
+    HTTP_NAMES("http.names", "", "more host names by which browsers reach the HTTP port, comma-separated"),
     HTTP_PROBES(
             "http.probes",
             "",
@@ -38,7 +38,9 @@ enum AgentKey implements Setting {
     HEALTH_PORT("health.port", "", "port of the health check, GET /health (default: none)"),
     HEALTH_ADDRESS("health.address", "127.0.0.1", "address that the health check listens on, without a password"),
     HEALTH_PREPARED_WARNING(
-            "health.preparedWarning", "80", "percentage of a server's prepared transactions in use that is unhealthy");
+            "health.preparedWarning",
+            "80",
+            "percentage of a server's limit on prepared transactions at which the health check fails");
 
     private final String key;
     private final String byDefault;

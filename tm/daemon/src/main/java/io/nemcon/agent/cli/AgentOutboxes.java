@@ -64,7 +64,8 @@ final class AgentOutboxes implements AutoCloseable {
             }
         }
         throw new IllegalArgumentException(
-                "no library here delivers there; for kafka add nemcon-kafka and kafka-clients" + " to the folder lib");
+                "no library on the class path supports this outbox target; for kafka add nemcon-kafka and"
+                        + " kafka-clients to the folder lib");
     }
 
     /** Opens no connection yet. */

@@ -24,7 +24,7 @@ record HealthPath(String agent, Supplier<List<VitalSigns>> vitals, boolean isPub
     @Override
     public HttpAnswer answer(HttpAsk ask) {
         if (!ask.path().equals(PATH)) {
-            return HttpAnswer.text(NOT_FOUND, "there is only " + PATH + "\n");
+            return HttpAnswer.text(NOT_FOUND, "not found: the health check is at " + PATH + "\n");
         }
         List<VitalSigns> signs = vitals.get();
         return HttpAnswer.json(HealthText.isHealthy(signs) ? OK : UNAVAILABLE, HealthText.of(agent, signs));

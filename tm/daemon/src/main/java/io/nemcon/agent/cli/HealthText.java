@@ -15,11 +15,11 @@ final class HealthText {
             Health check, GET /health: 200 if all is well, otherwise 503. The JSON has
             agent, healthy, and for each of its resources
               resource, healthy, faults     its name, whether all is well, each fault
-              active                        whether this agent works there
+              active                        whether this is the active agent
               groupAnswers, resourceAnswers whether they answered last time
               scannedAgoMs                  time since it read the list of prepared
                                             branches; null if never
-              index                         newest log index that the group told it
+              index                         newest log index received from the group
               unfinished                    decided branches still to be finished
               oldestUnfinishedMs            age of the oldest of them
               oldestPreparedMs              age of the group's oldest prepared branch
@@ -28,7 +28,7 @@ final class HealthText {
             and in undo mode
               undoUndecided                 branches that wait for the decision
               undoOldestUndecidedMs         age of the oldest of them
-              undoUnclean                   finished branches that still take up room
+              undoUnclean                   finished branches not yet cleaned up
             Later releases may add fields.
             """;
 

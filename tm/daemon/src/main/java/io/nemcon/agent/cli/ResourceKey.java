@@ -68,7 +68,7 @@ record ResourceKey(String resource, String field) implements Setting {
     public String meaning() {
         return switch (field) {
             case URL -> "URL of a database or broker to recover; " + resource + " is its name in the applications";
-            case CLASS -> "the driver's XADataSource or XAConnectionFactory, where the URL does not say it";
+            case CLASS -> "the driver's XADataSource or XAConnectionFactory, if the URL does not determine it";
             case USER -> "database user who finishes branches";
             case PASSWORD -> "password of that user";
             case PASSWORD_FILE -> "file with the password on its first line";
@@ -77,11 +77,12 @@ record ResourceKey(String resource, String field) implements Setting {
             case "redo.folder" -> "folder for a redo log, not on the database's disks (default: no redo log)";
             case "redo.keep" -> "how long a redo file is kept after its last write (default: 7d)";
             case "redo.keepInDatabase" -> "how long the changes also stay in the database (default: 24h)";
-            case "redo.sizeMax" -> "size of all redo files; beyond it the oldest are deleted early (default: 100GB)";
+            case "redo.sizeMax" -> "maximum size of all redo files; above it the oldest are deleted early (default:"
+                    + " 100GB)";
             case OUTBOX -> "where messages of the outbox are delivered: kafka (default: by applications)";
             default ->
                 field.startsWith(OUTBOX_PROPERTY)
-                        ? "a setting of that target, such as bootstrap.servers"
+                        ? "a setting of the outbox target, such as bootstrap.servers"
                         : "a property for the driver";
         };
     }

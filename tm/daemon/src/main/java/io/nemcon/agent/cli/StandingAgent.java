@@ -113,7 +113,7 @@ public final class StandingAgent implements AutoCloseable {
     List<VitalSigns> vitals() {
         Map<ResourceName, VitalSigns> known = new TreeMap<>();
         for (ResourceAddress address : config.resources()) {
-            String why = notOpen.getOrDefault(address.name(), "it is being opened for the first time");
+            String why = notOpen.getOrDefault(address.name(), "the agent is still connecting to the resource");
             known.put(address.name(), VitalSigns.notOpen(address.name(), why));
         }
         ParticipantAgent.of(nemcon).vitals().forEach(signs -> known.put(signs.resource(), signs));
@@ -155,7 +155,7 @@ public final class StandingAgent implements AutoCloseable {
             String missing = DriverObjects.whyNotFound(driverClass);
             return "resource." + address.name() + ".class: "
                     + (missing.isEmpty()
-                            ? "nothing on the class path recovers through a " + driverClass
+                            ? "no adapter on the class path can recover transactions with " + driverClass
                                     + ": it is neither an XADataSource nor a broker's XAConnectionFactory"
                             : missing);
         }
@@ -185,10 +185,10 @@ public final class StandingAgent implements AutoCloseable {
             ParticipantAgent.of(nemcon)
                     .register(open(address), new Watching(config.health().preparedWarningPercent()));
             notOpen.remove(address.name());
-            LOG.info("recovers resource {} at {}", address.name(), address.place());
+            LOG.info("this agent now recovers resource {} at {}", address.name(), address.place());
             return true;
         } catch (ResourceUnreachableException unreachable) {
-            notOpen.put(address.name(), "it can't be opened: " + message(unreachable));
+            notOpen.put(address.name(), "the resource can't be opened: " + message(unreachable));
             if (attempt % TOLD_EVERY == 0) {
                 LOG.warn("resource {} can't be opened, trying again: {}", address.name(), message(unreachable));
             }

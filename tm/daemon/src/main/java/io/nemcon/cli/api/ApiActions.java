@@ -45,7 +45,7 @@ final class ApiActions {
     private static <T> T oneOf(Map<String, T> values, ApiAsk ask, String field) {
         T value = values.get(ask.text(field));
         if (value == null) {
-            throw new IllegalArgumentException("'" + field + "' is one of "
+            throw new IllegalArgumentException("'" + field + "' must be one of "
                     + values.keySet().stream().sorted().toList() + ", not '" + ask.text(field) + "'");
         }
         return value;
@@ -115,7 +115,8 @@ final class ApiActions {
                     LeaderAction.run(client, operator, to.isEmpty() ? null : WireEndpoint.parse(to), ask.isDryRun());
             if (transfer.missed() != null) {
                 throw new AskFailedException(
-                        ExitCodes.FAILED, transfer.missed() + " did not take over in time: see whether it lags behind");
+                        ExitCodes.FAILED, transfer.missed() + " did not take over in time: check whether it lags"
+                                + " behind");
             }
             return ApiOperations.json(transfer.json());
         });

@@ -37,8 +37,9 @@ final class ApiAsk {
         this.fields = operation.method().equals("GET") ? ask.query() : read(ask.body());
         for (String field : fields.keySet()) {
             if (!operation.fields().contains(field)) {
-                throw new IllegalArgumentException("'" + field + "' is not known here: "
-                        + (operation.fields().isEmpty() ? "it takes nothing" : "it takes " + operation.fields()));
+                throw new IllegalArgumentException("'" + field + "' is not a known parameter: "
+                        + (operation.fields().isEmpty() ? "this request takes none" : "this request takes "
+                        + operation.fields()));
             }
         }
     }
@@ -48,7 +49,7 @@ final class ApiAsk {
         Map<String, String> fields = new HashMap<>();
         try (JsonParser json = JSON.createParser(body)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
-                throw new IllegalArgumentException("the body is no JSON object");
+                throw new IllegalArgumentException("the request body is not a JSON object");
             }
             while (json.nextToken() != JsonToken.END_OBJECT) {
                 String field = json.currentName();
@@ -56,14 +57,15 @@ final class ApiAsk {
                 if (value == JsonToken.VALUE_STRING || value.isBoolean()) {
                     fields.put(field, json.getText());
                 } else if (value != JsonToken.VALUE_NULL) {
-                    throw new IllegalArgumentException("'" + field + "' is neither text nor true or false");
+                    throw new IllegalArgumentException("'" + field + "' must be a string or a boolean");
                 }
             }
             if (json.nextToken() != null) {
-                throw new IllegalArgumentException("the body goes on after its JSON object");
+                throw new IllegalArgumentException("the request body has extra content after its JSON object");
             }
         } catch (JsonProcessingException damaged) {
-            throw new IllegalArgumentException("the body is no JSON: " + damaged.getOriginalMessage(), damaged);
+            throw new IllegalArgumentException("the request body is not valid JSON: "
+                    + damaged.getOriginalMessage(), damaged);
         }
         return fields;
     }
@@ -81,7 +83,7 @@ final class ApiAsk {
     boolean flag(String field) {
         String value = text(field);
         if (!value.isEmpty() && !value.equals("true") && !value.equals("false")) {
-            throw new IllegalArgumentException("'" + field + "' is neither true nor false");
+            throw new IllegalArgumentException("'" + field + "' must be true or false");
         }
         return value.equals("true");
     }
@@ -129,7 +131,8 @@ final class ApiAsk {
         String why = text("why");
         if (!isDryRun() && (who.isBlank() || why.isBlank())) {
             throw new IllegalArgumentException(
-                    "'" + (who.isBlank() ? "who" : "why") + "' is missing: the group keeps who asked for it, and why");
+                    "'" + (who.isBlank() ? "who" : "why") + "' is missing: the audit log records who requested a"
+                            + " change, and why");
         }
         return new Operator(who.isBlank() ? REHEARSAL : who, why.isBlank() ? REHEARSAL : why);
     }

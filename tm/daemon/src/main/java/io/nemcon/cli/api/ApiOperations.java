@@ -139,7 +139,7 @@ final class ApiOperations {
             return Outcome.valueOf(state.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException unknown) {
             throw new IllegalArgumentException(
-                    "'state' is one of " + Arrays.toString(Outcome.values()) + ", not '" + state + "'", unknown);
+                    "'state' must be one of " + Arrays.toString(Outcome.values()) + ", not '" + state + "'", unknown);
         }
     }
 

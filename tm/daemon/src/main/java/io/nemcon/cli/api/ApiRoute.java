@@ -142,7 +142,8 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
         List<ApiOperation> there =
                 operations.stream().filter(one -> one.matches(path)).toList();
         if (there.isEmpty()) {
-            return error(NOT_FOUND, ExitCodes.USAGE, "there is no " + ask.path() + ": see " + PREFIX + "/openapi.json");
+            return error(NOT_FOUND, ExitCodes.USAGE, "the API has no path " + ask.path() + ": see " + PREFIX
+                    + "/openapi.json");
         }
         for (ApiOperation one : there) {
             if (one.method().equals(ask.method())) {
@@ -150,7 +151,7 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
             }
         }
         String allowed = there.stream().map(ApiOperation::method).collect(Collectors.joining(", "));
-        HttpAnswer refusal = error(NOT_ALLOWED, ExitCodes.USAGE, ask.path() + " takes " + allowed);
+        HttpAnswer refusal = error(NOT_ALLOWED, ExitCodes.USAGE, ask.path() + " allows only " + allowed);
         return new HttpAnswer(
                 refusal.status(), refusal.type(), Map.of("Allow", allowed), refusal.length(), refusal.body());
     }
@@ -162,7 +163,7 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
             return error(
                     UNAVAILABLE,
                     ExitCodes.FAILED,
-                    "limit askingMax of " + ASKING_MAX + " requests at once reached: try again");
+                    "limit askingMax of " + ASKING_MAX + " concurrent API requests reached: try again");
         }
         try {
             return group.ask(client -> operation.handler().answer(ask, client));
@@ -179,7 +180,7 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
     private static String resource(String name) throws IOException {
         try (var file = ApiRoute.class.getResourceAsStream(name)) {
             if (file == null) {
-                throw new IOException(name + " is not beside " + ApiRoute.class.getName());
+                throw new IOException(name + " is missing from the package of " + ApiRoute.class.getName());
             }
             return new String(file.readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -61,7 +61,7 @@ final class GroupAccess implements AutoCloseable {
         lock.lock();
         try {
             if (closed) {
-                throw new IOException("this node is closing");
+                throw new IOException("this node is shutting down");
             }
             if (client == null) {
                 client = new GroupClient(List.of(node), security, timeout);

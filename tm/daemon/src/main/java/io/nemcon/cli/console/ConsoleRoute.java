@@ -40,7 +40,7 @@ public final class ConsoleRoute implements HttpRoute {
     @Override
     public HttpAnswer answer(HttpAsk ask) throws IOException {
         if (!ask.method().equals("GET")) {
-            return HttpAnswer.text(METHOD_NOT_ALLOWED, "the console is only read\n");
+            return HttpAnswer.text(METHOD_NOT_ALLOWED, "the console's files allow only GET\n");
         }
         Matcher file = FILE.matcher(ask.path().equals("/") ? "/console/index.html" : ask.path());
         if (!file.matches() || !TYPES.containsKey(file.group(2))) {
@@ -52,7 +52,7 @@ public final class ConsoleRoute implements HttpRoute {
     }
 
     private static HttpAnswer nothing(HttpAsk ask) {
-        return HttpAnswer.text(NOT_FOUND, "there is no " + ask.path() + "; the console is at /\n");
+        return HttpAnswer.text(NOT_FOUND, "there is no page " + ask.path() + "; the console is at /\n");
     }
 
     /** The browser asks each time whether a file is still the same: after an upgrade no old one meets new ones. */

@@ -111,7 +111,7 @@ final class HttpLogin {
                     Base64.getDecoder().decode(header.substring(BASIC.length()).strip());
             parts = new String(decoded, StandardCharsets.UTF_8).split(":", 2);
         } catch (IllegalArgumentException damaged) {
-            throw new HttpRefusal(BAD_REQUEST, "the header Authorization is damaged");
+            throw new HttpRefusal(BAD_REQUEST, "the Authorization header is not valid Base64");
         }
         checkPassword(exchange, parts.length < 2 ? "" : parts[1]);
         return name(parts[0]);
@@ -144,7 +144,8 @@ final class HttpLogin {
         String name = given.strip();
         if (name.length() > Command.FromOperator.WHO_LENGTH_MAX || name.chars().anyMatch(Character::isISOControl)) {
             throw new HttpRefusal(
-                    BAD_REQUEST, "a name is one line of up to " + Command.FromOperator.WHO_LENGTH_MAX + " characters");
+                    BAD_REQUEST, "the user name must be one line of at most " + Command.FromOperator.WHO_LENGTH_MAX
+                            + " characters");
         }
         return name;
     }

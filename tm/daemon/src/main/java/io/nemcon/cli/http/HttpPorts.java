@@ -99,7 +99,8 @@ public final class HttpPorts implements AutoCloseable {
             return port;
         } catch (BindException taken) {
             if (config.isDefault()) {
-                LOG.info("no HTTP port here, for {} belongs to another process; http.listen sets another one", listen);
+                LOG.info("the HTTP port is disabled, because another process uses its default address {}; set"
+                        + " http.listen to use another one", listen);
                 return null;
             }
             throw new IOException("http.listen=" + listen + ": can't listen there: " + taken.getMessage(), taken);

@@ -118,7 +118,7 @@ final class HttpReplies {
         try {
             answer.body().writeTo(to);
         } catch (InterruptedException late) {
-            throw new InterruptedIOException("took too long");
+            throw new InterruptedIOException("writing the HTTP response timed out or was interrupted");
         }
     }
 
@@ -126,7 +126,8 @@ final class HttpReplies {
         if (!threads.streamBegins()) {
             HttpRefusal full = new HttpRefusal(
                     UNAVAILABLE,
-                    "limit streamsMax of " + HttpThreads.STREAMS_MAX + " reached: close some windows of the console",
+                    "limit streamsMax of " + HttpThreads.STREAMS_MAX + " event streams reached: close some browser"
+                            + " tabs that show the console",
                     Map.of("Retry-After", "30"));
             send(exchange, full.answer(exchange.getRequestURI().getPath()));
             return;

@@ -80,7 +80,7 @@ final class HttpRequests implements HttpHandler {
                 routes.find(path).orElseThrow(() -> new HttpRefusal(NOT_FOUND, "there is nothing at " + path));
         String method = exchange.getRequestMethod().replace("HEAD", "GET");
         if (route.isPublic() && !method.equals("GET")) {
-            throw new HttpRefusal(METHOD_NOT_ALLOWED, "it takes GET", Map.of("Allow", "GET"));
+            throw new HttpRefusal(METHOD_NOT_ALLOWED, "this path allows only GET", Map.of("Allow", "GET"));
         }
         String person = route.isPublic() ? "" : login.require(exchange);
         Map<String, String> query = query(exchange.getRequestURI().getRawQuery());
@@ -90,7 +90,7 @@ final class HttpRequests implements HttpHandler {
         try {
             return route.answer(ask);
         } catch (InterruptedException late) {
-            throw new InterruptedIOException("no answer in time, or the port is closing");
+            throw new InterruptedIOException("the HTTP request timed out, or the port is closing");
         } catch (IOException cantBeHad) {
             throw new HttpRefusal(UNAVAILABLE, String.valueOf(cantBeHad.getMessage()));
         } catch (RuntimeException failed) {
@@ -99,7 +99,7 @@ final class HttpRequests implements HttpHandler {
                     method,
                     ForeignText.shown(exchange.getRequestURI().getRawPath()),
                     ForeignText.shown(failed));
-            throw new HttpRefusal(FAILED, "this failed unexpectedly; the log of this process says why");
+            throw new HttpRefusal(FAILED, "the request failed unexpectedly; the log of this process says why");
         }
     }
 
@@ -133,7 +133,7 @@ final class HttpRequests implements HttpHandler {
             }
             return query;
         } catch (IllegalArgumentException damaged) {
-            throw new HttpRefusal(BAD_REQUEST, "the query is damaged: " + raw);
+            throw new HttpRefusal(BAD_REQUEST, "the query string is not correctly URL-encoded: " + raw);
         }
     }
 

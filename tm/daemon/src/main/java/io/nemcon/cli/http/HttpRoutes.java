@@ -38,7 +38,7 @@ final class HttpRoutes implements AutoCloseable {
                 try {
                     closeable.close();
                 } catch (Exception failed) { // the others have to be closed too
-                    LOG.warn("{} could not be closed", route.getKey(), failed);
+                    LOG.warn("the HTTP handler for {} could not be closed", route.getKey(), failed);
                 }
             }
         }

@@ -33,7 +33,8 @@ final class HttpSessionRequests {
             case "DELETE" -> told(null, Map.of("Set-Cookie", login.close(exchange)));
             default ->
                 throw new HttpRefusal(
-                        METHOD_NOT_ALLOWED, "it takes GET, POST and DELETE", Map.of("Allow", "GET, POST, DELETE"));
+                        METHOD_NOT_ALLOWED, "this path allows only GET, POST and DELETE", Map.of("Allow", "GET, POST,"
+                                + " DELETE"));
         };
     }
 
@@ -44,7 +45,8 @@ final class HttpSessionRequests {
         Map<String, String> fields = fields(body);
         String person = HttpLogin.name(fields.getOrDefault("person", ""));
         if (person.isEmpty()) {
-            throw new HttpRefusal(BAD_REQUEST, "say who you are: your name is noted with what you change");
+            throw new HttpRefusal(BAD_REQUEST, "a name ('person') is required: it is recorded with the changes that"
+                    + " you make");
         }
         login.checkPassword(exchange, fields.getOrDefault("password", ""));
         return told(person, Map.of("Set-Cookie", login.open(exchange, person)));
@@ -70,7 +72,7 @@ final class HttpSessionRequests {
             }
             return fields;
         } catch (IOException damaged) {
-            throw new HttpRefusal(BAD_REQUEST, "the body is no JSON object");
+            throw new HttpRefusal(BAD_REQUEST, "the request body is not a JSON object");
         }
     }
 }

@@ -38,10 +38,12 @@ final class OtherSites {
         if (host != null && !isOurs(host.replaceFirst(":\\d*$", "").toLowerCase(Locale.ROOT))) {
             throw new HttpRefusal(
                     MISDIRECTED,
-                    "this port is not known as " + host + ": if it is reached by that name, add it to http.names");
+                    "the Host header " + host + " is not allowed: if this port is reached by that name, add the name"
+                            + " to http.names");
         }
         if (isFromElsewhere(exchange.getRequestMethod(), headers, host)) {
-            throw new HttpRefusal(FORBIDDEN, "another web site sent this request, and only its own pages may");
+            throw new HttpRefusal(FORBIDDEN, "cross-site request refused: only pages served by this port may send"
+                    + " requests to it");
         }
     }
 

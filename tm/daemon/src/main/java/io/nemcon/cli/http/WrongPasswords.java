@@ -1,5 +1,6 @@
 package io.nemcon.cli.http;
 
+import io.nemcon.core.text.Durations;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.Arrays;
@@ -51,7 +52,11 @@ final class WrongPasswords {
         Count now = new Count(before.sinceNs(), before.wrong() + 1);
         counts.put(owner(from), now);
         if (now.wrong() == MAX) {
-            LOG.warn("{} wrong passwords from {}: refusing more for {} s", MAX, from.getHostAddress(), WINDOW_SECONDS);
+            LOG.warn(
+                    "{} wrong passwords from {}: refusing its logins for up to {}",
+                    MAX,
+                    from.getHostAddress(),
+                    Durations.exact(TimeUnit.SECONDS.toMillis(WINDOW_SECONDS)));
         }
     }
 

@@ -27,7 +27,7 @@ public final class LogLevelRoute implements HttpRoute, AutoCloseable {
 
     public static final String PATH = "/log-level";
 
-    private static final String SOMEBODY = "somebody at the HTTP port";
+    private static final String SOMEBODY = "an anonymous HTTP client";
 
     private final LogLevels levels;
 
@@ -46,7 +46,7 @@ public final class LogLevelRoute implements HttpRoute, AutoCloseable {
                     switch (ask.method()) {
                         case "GET" -> LevelRequest.show();
                         case "POST" -> request(fields(ask.body()), ask.person());
-                        default -> throw new IllegalArgumentException("it takes GET and POST");
+                        default -> throw new IllegalArgumentException("this path allows only GET and POST");
                     };
             List<LevelRow> rows = levels.answer(request);
             return HttpAnswer.json(200, JsonText.object(json -> LevelRow.write(json, rows)));
@@ -58,31 +58,32 @@ public final class LogLevelRoute implements HttpRoute, AutoCloseable {
     private static LevelRequest request(Map<String, String> fields, String person) {
         String level = fields.getOrDefault("level", "");
         if (level.isEmpty()) {
-            throw new IllegalArgumentException("\"level\" is missing: trace, debug, info, warn, error or reset");
+            throw new IllegalArgumentException("\"level\" is missing: use trace, debug, info, warn, error or reset");
         }
         return new LevelRequest(
                 person.isEmpty() ? fields.getOrDefault("who", SOMEBODY) : person,
                 fields.getOrDefault("logger", LevelRequest.OURS),
                 level,
-                DurationText.parse(fields.getOrDefault("for", "15m")).toMillis());
+                DurationText.parse(fields.getOrDefault("for", "15min")).toMillis());
     }
 
     private static Map<String, String> fields(byte[] body) throws IOException {
         Map<String, String> fields = new HashMap<>();
         try (JsonParser json = new JsonFactory().createParser(body)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
-                throw new IllegalArgumentException("the body is no JSON object");
+                throw new IllegalArgumentException("the request body is not a JSON object");
             }
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 String name = json.currentName();
                 if (json.nextToken() != JsonToken.VALUE_STRING) {
-                    throw new IllegalArgumentException("\"" + name + "\" is no text");
+                    throw new IllegalArgumentException("\"" + name + "\" must be a string");
                 }
                 fields.put(name, json.getText());
             }
             return fields;
         } catch (JsonProcessingException damaged) {
-            throw new IllegalArgumentException("the body is no JSON: " + damaged.getOriginalMessage(), damaged);
+            throw new IllegalArgumentException("the request body is not valid JSON: "
+                    + damaged.getOriginalMessage(), damaged);
         }
     }
 

@@ -35,7 +35,7 @@ public final class LogLevelService implements WireService, AutoCloseable {
     @Override
     public void handle(WireCall call) {
         if (call.method() != LEVELS) {
-            call.fail(WireStatus.UNKNOWN_METHOD, "this node's log knows no method " + call.method(), "");
+            call.fail(WireStatus.UNKNOWN_METHOD, "this node's log level service has no method " + call.method(), "");
             return;
         }
         try {

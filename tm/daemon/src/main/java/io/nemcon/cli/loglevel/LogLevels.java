@@ -6,6 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import io.nemcon.cli.group.LevelRequest;
 import io.nemcon.cli.group.LevelRow;
 import io.nemcon.core.id.ForeignText;
+import io.nemcon.core.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,20 +66,22 @@ final class LogLevels implements AutoCloseable {
         Level level = Level.toLevel(request.level(), null);
         if (level == null || !LEVELS.contains(level)) {
             throw new IllegalArgumentException(
-                    "there is no log level '" + request.level() + "': take trace, debug, info, warn, error or reset");
+                    "there is no log level '" + request.level() + "': use trace, debug, info, warn, error or reset");
         }
         if (request.logger().isBlank()) {
-            throw new IllegalArgumentException("name a logger, such as " + LevelRequest.OURS);
+            throw new IllegalArgumentException("a logger name is required, such as " + LevelRequest.OURS);
         }
         if (request.forMs() < 1 || request.forMs() > LevelRequest.LONGEST.toMillis()) {
             throw new IllegalArgumentException(
-                    "a log level is changed for up to " + LevelRequest.LONGEST.toHours() + " hours, and at least 1 ms");
+                    "the duration of a log level change must be between 1 ms and "
+                            + Durations.exact(LevelRequest.LONGEST.toMillis()));
         }
         String name = request.logger();
         Changed earlier = changed.get(name);
         if (earlier == null && changed.size() == LevelRequest.CHANGED_MAX) {
             throw new IllegalArgumentException(
-                    "the levels of " + LevelRequest.CHANGED_MAX + " loggers are changed already: reset some");
+                    "the levels of " + LevelRequest.CHANGED_MAX + " loggers are changed already, which is the limit:"
+                            + " reset some");
         }
         if (earlier != null) {
             earlier.back().cancel(false);
@@ -93,7 +96,7 @@ final class LogLevels implements AutoCloseable {
         set(
                 logger,
                 level,
-                "log level of " + name + " is " + level + " for " + LevelRow.time(request.forMs()) + ", as "
+                "log level of " + name + " is " + level + " for " + Durations.exact(request.forMs()) + ", as "
                         + request.who() + " asked");
     }
 
@@ -112,7 +115,8 @@ final class LogLevels implements AutoCloseable {
             set(
                     logger,
                     present.before(),
-                    "log level of " + name + " is back" + (who.isEmpty() ? "" : ", as " + who + " asked"));
+                    "log level of " + name + " is back to its previous value" + (who.isEmpty() ? "" : ", as " + who
+                            + " asked"));
         }
     }
 

@@ -57,12 +57,13 @@ public final class AgentMeters {
     }
 
     private void addRecovery(ResourceName of) {
-        gauge(of, "recovery.active", "", "1 while this agent looks after the database", now -> now.active() ? 1 : 0);
+        gauge(of, "recovery.active", "", "1 while this agent is the database's active recovery"
+                + " agent", now -> now.active() ? 1 : 0);
         gauge(
                 of,
                 "recovery.healthy",
                 "",
-                "0 if something is wrong, which /health tells",
+                "0 if recovery has a fault; /health describes it",
                 now -> now.isHealthy() ? 1 : 0);
         gauge(
                 of,
@@ -74,7 +75,7 @@ public final class AgentMeters {
                 of,
                 "recovery.pending.age",
                 "seconds",
-                "Time since the oldest of them was decided",
+                "Time since the transaction of the oldest unfinished branch was decided",
                 now -> seconds(now.oldestUnfinishedMs()));
         gauge(
                 of,
@@ -85,7 +86,7 @@ public final class AgentMeters {
         String rounds = "Rounds of recovery";
         counter(of, "recovery.rounds", rounds, RecoveryWork::rounds, "result", "ok");
         counter(of, "recovery.rounds", rounds, RecoveryWork::roundsFailed, "result", "failed");
-        String finished = "Branches that crashed applications left, and this agent has ended";
+        String finished = "Branches that crashed applications left, and this agent has finished";
         counter(of, "recovery.finished", finished, RecoveryWork::committed, "outcome", "committed");
         counter(of, "recovery.finished", finished, RecoveryWork::rolledBack, "outcome", "rolled_back");
     }
@@ -108,14 +109,15 @@ public final class AgentMeters {
                 of,
                 "undo.undecided.age",
                 "seconds",
-                "Age of the oldest of them",
+                "Age of the oldest undecided branch in undo mode",
                 use -> seconds(use.oldestUndecidedMs()));
-        ofUndo(of, "undo.unclean", "", "Finished branches in undo mode that still take up room", UndoUse::unclean);
+        ofUndo(of, "undo.unclean", "", "Finished branches in undo mode that have not been cleaned up"
+                + " yet", UndoUse::unclean);
         gauge(
                 of,
                 "redo.lag",
                 "seconds",
-                "Time since everything committed was copied for the redo log",
+                "Time since the redo log last contained all commits",
                 now -> seconds(now.work().redoBehindMs()));
     }
 

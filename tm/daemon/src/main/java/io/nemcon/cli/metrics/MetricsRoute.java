@@ -30,7 +30,7 @@ final class MetricsRoute implements HttpRoute {
     @Override
     public HttpAnswer answer(HttpAsk ask) throws IOException {
         if (!ask.method().equals("GET")) {
-            HttpAnswer refusal = HttpAnswer.text(METHOD_NOT_ALLOWED, "metrics can only be read\n");
+            HttpAnswer refusal = HttpAnswer.text(METHOD_NOT_ALLOWED, "/metrics allows only GET\n");
             return new HttpAnswer(
                     refusal.status(), refusal.type(), Map.of("Allow", "GET"), refusal.length(), refusal.body());
         }

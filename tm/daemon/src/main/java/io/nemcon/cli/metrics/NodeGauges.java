@@ -32,7 +32,7 @@ final class NodeGauges {
 
     NodeGauges(Meters meters, NodeReadings node) {
         this.node = node;
-        this.peersUp = meters.gauges("raft.peer.up", "1 while the leader hears from this member of the group");
+        this.peersUp = meters.gauges("raft.peer.up", "1 while the leader can reach this member of the group");
         this.peersBehind = meters.gauges("raft.peer.lag", "Committed entries that this member does not have yet");
         addLog(meters);
         addLedger(meters);
@@ -40,16 +40,16 @@ final class NodeGauges {
     }
 
     private void addLog(Meters meters) {
-        meters.gauge("raft.term", "", "Number of the election that this node knows", () -> node.state()
+        meters.gauge("raft.term", "", "Current Raft term of this node", () -> node.state()
                 .term());
         meters.gauge(
-                "raft.leader", "", "1 while this node leads", () -> node.state().role() == Role.LEADER ? 1 : 0);
+                "raft.leader", "", "1 while this node is the leader", () -> node.state().role() == Role.LEADER ? 1 : 0);
         meters.gauge(
                 "raft.has.leader",
                 "",
                 "1 while this node knows a leader",
                 () -> node.state().leader().isEmpty() ? 0 : 1);
-        meters.gauge("raft.commit.index", "", "Newest entry of the log that is committed", node::committedIndex);
+        meters.gauge("raft.commit.index", "", "Index of the newest committed log entry", node::committedIndex);
         meters.gauge(
                 "raft.applied.lag",
                 "",
@@ -58,7 +58,8 @@ final class NodeGauges {
     }
 
     private void addLedger(Meters meters) {
-        meters.gauge("transactions.unfinished.age", "seconds", "Time since the oldest of them was decided", () -> {
+        meters.gauge("transactions.unfinished.age", "seconds", "Time since the oldest unfinished transaction was"
+                + " decided", () -> {
             LedgerFigures now = figures;
             return now == null ? Double.NaN : now.oldestUnfinishedMs() / SECOND_MS;
         });
@@ -71,7 +72,7 @@ final class NodeGauges {
         ledger(
                 meters,
                 "transactions.in.doubt",
-                "Transactions of which a database has to say whether it committed them",
+                "Transactions whose outcome is unknown until their last resource answers",
                 LedgerFigures::inDoubt);
         ledger(meters, "locks.held", "Locks that are held", LedgerFigures::locksHeld);
         ledger(meters, "locks.waiting", "Requests that wait for a lock", LedgerFigures::claimsWaiting);

@@ -41,25 +41,25 @@ public final class NodeMeters implements NodeMetrics {
     public NodeMeters(String group) {
         this.meters = new Meters(Tags.of("group", group));
         this.requests =
-                meters.times("requests", "Requests of applications, agents and operators, until they were answered");
+                meters.times("requests", "Time to answer requests of applications, agents and operators");
         this.commits = meters.times(
                         "raft.commit",
-                        "Entries of the log that this node proposed as the leader, until they were applied")
+                        "Time from proposing a log entry as the leader until it was applied")
                 .series();
-        this.forced = meters.times("raft.fsync", "Writes to the log on this disk, each of them forced")
+        this.forced = meters.times("raft.fsync", "Duration of log writes on this node, including fsync")
                 .series();
         this.snapshots = meters.times(
-                        "raft.snapshot", "Snapshots that were taken, each with the time for which the node stood still")
+                        "raft.snapshot", "Time for which the node paused to take a snapshot")
                 .series();
         this.commands = meters.counter("raft.commands", "Commands in the entries that this node proposed");
         this.elections = meters.counter("raft.leader.changes", "Elections of a leader that this node has seen");
-        String decisions = "Transactions that the group decided, while this node led it";
+        String decisions = "Transactions that the group decided while this node was the leader";
         this.committed = meters.counter("decisions", decisions, "outcome", "committed");
         this.aborted = meters.counter("decisions", decisions, "outcome", "aborted");
-        this.deadlocks = meters.counter("locks.deadlocks", "Waits for locks that a deadlock ended");
+        this.deadlocks = meters.counter("locks.deadlocks", "Lock waits that failed because of a deadlock");
         this.refused = meters.counter(
                 "commands.refused",
-                "Commands that the group refused by a limit or a rule; their sender was told which");
+                "Commands that the group refused because of a limit or a rule; the sender's error names it");
         meters.gauge("raft.snapshot.size", "bytes", "Size of the last snapshot", () -> snapshotBytes);
         ProcessMeters.bindTo(meters.registry());
     }

@@ -2,6 +2,7 @@ package io.nemcon.cli.server;
 
 import io.nemcon.cli.http.HealthRoute;
 import io.nemcon.cli.http.HealthRoute.Check;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.Role;
 import io.nemcon.server.TmServer;
@@ -47,14 +48,16 @@ final class NodeHealth {
 
     HealthRoute ready() {
         Map<String, Check> checks = new LinkedHashMap<>();
-        checks.put("log", () -> node.isStarted() ? "" : "it is still being read");
+        checks.put("log", () -> node.isStarted() ? "" : "the node is still replaying its Raft log");
         checks.put("leader", this::leaderless);
         checks.put("caught up", this::behind);
         return new HealthRoute(checks);
     }
 
     private String failed() {
-        return stopped.isCompletedExceptionally() ? "it has failed; the log of this process says why" : "";
+        return stopped.isCompletedExceptionally()
+                ? "the Raft log has failed; the log output of this process says why"
+                : "";
     }
 
     /** Asks the ledger's thread for an answer, and looks for it next time. */
@@ -66,17 +69,18 @@ final class NodeHealth {
             return "";
         }
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nowNs - askedNs);
-        return seconds <= BUSY_SECONDS_MAX ? "" : "its thread has not answered for " + seconds + " s";
+        return seconds <= BUSY_SECONDS_MAX ? "" : "the ledger thread has not answered for "
+                + Durations.rounded(seconds * 1_000);
     }
 
     private String leaderless() {
         LogState state = node.state();
-        return state.role() == Role.LEADER || !state.leader().isEmpty() ? "" : "none is known";
+        return state.role() == Role.LEADER || !state.leader().isEmpty() ? "" : "this node knows no leader";
     }
 
     private String behind() throws InterruptedException {
         if (!node.isStarted()) {
-            return "the log comes first";
+            return "the node has to replay its Raft log first";
         }
         try {
             node.caughtUp().get(CONFIRMED_WITHIN_MS, TimeUnit.MILLISECONDS);
@@ -86,7 +90,8 @@ final class NodeHealth {
                     ? no.toString()
                     : String.valueOf(no.getCause().getMessage());
         } catch (TimeoutException late) {
-            return "the group has not confirmed it within " + CONFIRMED_WITHIN_MS + " ms";
+            return "the group did not confirm within " + Durations.exact(CONFIRMED_WITHIN_MS) + " that this node is up"
+                    + " to date";
         }
     }
 }

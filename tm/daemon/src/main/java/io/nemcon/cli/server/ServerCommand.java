@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:stopped by SIGTERM",
-            "1:the node could not start, its log failed, or it was stuck",
+            "1:the node could not start, its Raft log failed, or it was stuck",
             "2:wrong usage or configuration"
         })
 public class ServerCommand implements Callable<Integer> {

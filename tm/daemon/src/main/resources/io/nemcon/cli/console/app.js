@@ -117,7 +117,7 @@ function draw() {
             }, "quiet")),
         h("div", { key: page.key, class: `page ${page.route.name}` }, page.view({ watch, act }))));
     page.drawn();
-    const words = !watch.sure ? "" : found ? count(found, "thing is wrong", "things are wrong") : "Nothing is wrong";
+    const words = !watch.sure ? "" : found ? count(found, "problem", "problems") : "Nothing is wrong";
     if (said.textContent !== words) {
         said.textContent = words;
     }
@@ -133,7 +133,7 @@ function health() {
         return link("#/now", icon("bad"), "No connection");
     }
     const { found } = watch;
-    return watch.sure && link("#/now", icon(found[0]?.level ?? "ok"), found.length ? `${found.length} wrong` : "All well");
+    return watch.sure && link("#/now", icon(found[0]?.level ?? "ok"), found.length ? count(found.length, "problem") : "Healthy");
 }
 
 /** Says above every page that what it shows may be old. */
@@ -142,12 +142,12 @@ function trouble() {
     if (watch.lostSince) {
         const others = (watch.answers.status?.nodes ?? []).filter((node) => node.http && node.node !== watch.answers.status.self && !node.error);
         return h("p", { class: "trouble", role: "alert" }, icon("bad"), h("span", {}, h("b", {}, "This node does not answer."),
-            watch.heardAt !== null && as(watch.heardAt), " The page tries again by itself.",
+            watch.heardAt !== null && as(watch.heardAt), " The page retries automatically.",
             others.length > 0 && [" Another node's console: ", others.map((node) => [link(node.http, node.node), " "])]));
     }
     if (watch.answers.status?.reading && page.route.name !== "now") {
         return h("p", { class: "trouble", role: "alert" }, icon("warn"), h("span", {}, h("b", {}, "This node is still reading its log."),
-            " It shows lists when it has."));
+            " Lists are available when it has finished."));
     }
     if (watch.answers.status && !leaderOf(watch.answers.status) && page.route.name !== "now") {
         return h("p", { class: "trouble", role: "alert" }, icon("bad"), h("span", {}, h("b", {}, "The group has no leader."),

@@ -89,7 +89,7 @@ export function decide(change, person, done) {
             done(change.done);
         } catch (problem) {
             failed = problem.lost
-                ? `${problem.message}. The change may have been made all the same. Ask again: nothing is done twice.`
+                ? `${problem.message}. The change may have been made anyway. It is safe to try again.`
                 : problem.message;
             busy = false;
             draw();
@@ -107,10 +107,10 @@ export function decide(change, person, done) {
         }), change.option.label),
         h("p", { class: `outcome ${rehearsed?.level ?? "off"}`, role: "status" },
             icon(rehearsed?.level ?? "off"), h("span", {}, h("b", {}, "Dry run: "), rehearsed?.text ?? "asking the group"),
-            rehearsed?.level === "bad" && button("Ask again", () => rehearse(draw), "quiet")),
-        h("label", {}, h("span", {}, "Reason, kept in the group's log"),
+            rehearsed?.level === "bad" && button("Try again", () => rehearse(draw), "quiet")),
+        h("label", {}, h("span", {}, "Reason, recorded in the audit log"),
             h("input", { name: "why", required: true, maxlength: REASON_MAX, autocomplete: "off", autofocus: true })),
-        !person && h("label", {}, h("span", {}, "Your name, kept with it"),
+        !person && h("label", {}, h("span", {}, "Your name, recorded in the audit log"),
             h("input", { name: "who", required: true, maxlength: WHO_MAX, value: localStorage.getItem(WHO) ?? "" })),
         failed && h("p", { class: "outcome bad", role: "alert" }, icon("bad"), h("span", {}, failed)),
         h("details", {}, h("summary", {}, "In a terminal"), command(change.command)),

@@ -100,7 +100,7 @@ function place(nodes) {
 const cut = (text, most = NAME_MAX) => (text.length > most ? `${text.slice(0, most - 1)}…` : text);
 
 function box({ id, x, y, name, lock, holds, waits }) {
-    const says = waits === null ? `holds ${holds.length === 1 ? cut(holds[0], 22) : `${holds.length} locks`}` : `waits for ${length(waits)}`;
+    const says = waits === null ? `holds ${holds.length === 1 ? cut(holds[0], 22) : `${holds.length} locks`}` : `waiting for ${length(waits)}`;
     return h("a", { key: id, href: to.one("locks", lock), class: waits === null ? "holder" : "waiter" },
         h("title", {}, `${name} ${says}`),
         h("rect", { x, y, width: BOX.width, height: BOX.height, rx: 5 }),

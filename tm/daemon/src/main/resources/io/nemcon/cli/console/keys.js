@@ -6,12 +6,12 @@ import { open } from "./dialog.js";
 const OFF = "nemcon.keys.off";
 
 const HELP = [
-    ["1 to 8", "the pages of the menu"],
-    ["/", "the first filter"],
+    ["1 to 8", "opens a page of the menu"],
+    ["/", "focuses the first filter"],
     ["j  k", "next and previous row"],
     ["Enter", "opens the row"],
-    ["u", "from one thing to its list"],
-    ["?", "these keys"],
+    ["u", "goes up from a detail page to its list"],
+    ["?", "shows these shortcuts"],
 ];
 
 /** @param page returns the page that is shown now */
@@ -48,13 +48,13 @@ function press(key, names, page) {
 }
 
 export function shortcuts() {
-    open("Keys", (draw, close) => [
+    open("Keyboard shortcuts", (draw, close) => [
         h("dl", { class: "keys" }, HELP.map(([key, does]) => h("div", {}, h("dt", {}, h("kbd", {}, key)), h("dd", {}, does)))),
         h("label", { class: "option" }, h("input", {
             type: "checkbox",
             checked: !localStorage.getItem(OFF),
             onchange: ({ target }) => (target.checked ? localStorage.removeItem(OFF) : localStorage.setItem(OFF, "yes")),
-        }), "Use them"),
+        }), "Enable keyboard shortcuts"),
         h("div", { class: "buttons" }, button("Close", close, "main", { autofocus: true })),
     ]);
 }

@@ -20,7 +20,7 @@ export function login(root) {
         };
         const draw = () => patch(root, h("main", { class: "login" }, h("h1", {}, "Nemcon"),
             h("form", { onsubmit: submit },
-                h("label", {}, h("span", {}, "Your name, kept with what you change"),
+                h("label", {}, h("span", {}, "Your name, recorded with your changes"),
                     h("input", { name: "person", required: true, maxlength: 100, autocomplete: "username", autofocus: true })),
                 h("label", {}, h("span", {}, "Password of the group"),
                     h("input", { name: "password", type: "password", required: true, autocomplete: "current-password" })),

@@ -58,7 +58,7 @@ export function bears(status) {
     if (more < 0) {
         return "A majority is missing: the group can't decide transactions";
     }
-    return more === 0 ? "No other node may fail now" : `${count(more, "more node")} may fail`;
+    return more === 0 ? "One more node failure would lose the quorum" : `${count(more, "more node")} can fail without losing the quorum`;
 }
 
 function nodes(status) {
@@ -85,11 +85,11 @@ function nodes(status) {
             what: "The group has no leader",
             why: "Nothing is lost. Transactions that depend on a lock or span several services wait, most others go on.",
             since: null,
-            whose: silent.length ? `whoever runs ${some(silent.map((node) => node.node))}` : "the nodes themselves",
+            whose: silent.length ? `node ${some(silent.map((node) => node.node))}` : "all nodes",
             steps: [{
                 text: silent.length
                     ? "Start the nodes that do not answer: a majority is missing"
-                    : "Wait some seconds: all nodes answer, and elect one",
+                    : "Wait a few seconds: all nodes answer, and are electing a leader",
                 href: to.page("cluster"),
             }],
         });
@@ -102,7 +102,7 @@ function nodes(status) {
             what: `Node ${node.node} does not answer`,
             why: last ? "If one more fails, the group can't decide transactions." : node.error,
             since: null,
-            whose: `whoever runs ${node.node}`,
+            whose: `node ${node.node}`,
             steps: [{ text: "Start it, or read in its log why it stopped", href: to.page("cluster") }],
         });
     }
@@ -114,8 +114,8 @@ function nodes(status) {
                 what: `The disk of ${node.node} is nearly full`,
                 why: "A node whose disk is full stops.",
                 since: null,
-                whose: `whoever runs ${node.node}`,
-                steps: [{ text: "Make room on it", href: to.page("cluster") }],
+                whose: `node ${node.node}`,
+                steps: [{ text: "Free up disk space", href: to.page("cluster") }],
             });
         }
         if (node.behind > BEHIND_MAX) {
@@ -125,7 +125,7 @@ function nodes(status) {
                 what: `Node ${node.node} is ${count(node.behind, "entry", "entries")} behind`,
                 why: "Until it has caught up, commits would be delayed if another node failed.",
                 since: null,
-                whose: `whoever runs ${node.node}`,
+                whose: `node ${node.node}`,
                 steps: [{ text: "See whether it catches up", href: to.page("cluster") }],
             });
         }
@@ -153,7 +153,7 @@ function one(incident, owner) {
         why: sentence(incident.meaning),
         since: incident.openedAt,
         whose: `database ${incident.resource}${owner ? `, application ${owner}` : ""}`,
-        steps: [{ text: `See the evidence and settle incident ${incident.incident}`, href: to.one("incidents", incident.incident) }],
+        steps: [{ text: `See the evidence and resolve incident ${incident.incident}`, href: to.one("incidents", incident.incident) }],
     };
 }
 
@@ -165,7 +165,7 @@ function many(group, all) {
         why: sentence(all[0].meaning),
         since: all[0].openedAt,
         whose: `database ${all[0].resource}`,
-        steps: [{ text: "Settle them, the oldest first", href: to.page("incidents") }],
+        steps: [{ text: "Resolve them, oldest first", href: to.page("incidents") }],
     };
 }
 
@@ -177,7 +177,7 @@ function databases(rows, now) {
             return [{
                 key: `agent ${row.resource}`,
                 level: row.unfinished > 0 ? "bad" : "warn",
-                what: `Nobody finishes transactions in ${row.resource}`,
+                what: `No recovery agent is running for ${row.resource}`,
                 why: row.unfinished > 0
                     ? `${count(row.unfinished, "branch", "branches")} there keep their locks until an agent is back.`
                     : "If an application dies now, its rows there stay locked until an agent is back.",
@@ -201,11 +201,11 @@ function databases(rows, now) {
             key: `late ${row.resource}`,
             level: "warn",
             what: `Transactions can't be finished in ${row.resource}`,
-            why: `${count(row.unfinished, "branch", "branches")} there keep their locks. Is the database away?`,
+            why: `${count(row.unfinished, "branch", "branches")} there keep their locks. Is the database unreachable?`,
             since: row.oldestUnfinishedSince,
             whose: `database ${row.resource}, agent ${row.activeAgent.name}`,
             steps: [
-                { text: "Read in the agent's log why", href },
+                { text: "Check the agent's log for the cause", href },
                 { text: "See the transactions", href: to.page("transactions", { resource: row.resource }) },
             ],
         }];
@@ -216,10 +216,10 @@ function services(rows) {
     return rows.filter((row) => row.up === 0 || row.suspect > 0).map((row) => ({
         key: `service ${row.service}`,
         level: row.up === 0 ? "bad" : "warn",
-        what: row.up === 0 ? `No instance of ${row.service} is up` : `Instances of ${row.service} fell silent`,
+        what: row.up === 0 ? `No instance of ${row.service} is up` : `Instances of ${row.service} stopped sending heartbeats`,
         why: row.up === 0
             ? `${count(row.instances, "instance is", "instances are")} registered.`
-            : `${row.suspect} of ${row.instances} did so together with many others, so the network may be to blame.`,
+            : `${row.suspect} of ${row.instances} stopped at the same time as many others, so the network may be to blame.`,
         since: null,
         whose: `service ${row.service}`,
         steps: [{ text: "See its instances", href: to.one("services", row.service) }],
@@ -231,10 +231,10 @@ function waits(locks, now) {
         key: `lock ${lock.lock}`,
         level: "warn",
         what: `${count(lock.waiterCount, "process waits", "processes wait")} for lock ${lock.lock}`,
-        why: `${lock.holders[0].name} has it.`,
+        why: `${lock.holders[0].name} holds the lock.`,
         since: new Date(now - lock.waiters[0].ageMs).toISOString(),
         whose: `application ${lock.holders[0].name}`,
-        steps: [{ text: "See what the holder does, or take the lock away", href: to.one("locks", lock.lock) }],
+        steps: [{ text: "See what the holder does, or forcibly release the lock", href: to.one("locks", lock.lock) }],
     }));
 }
 

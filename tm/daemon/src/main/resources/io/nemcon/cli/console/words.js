@@ -11,11 +11,11 @@ const REASONS = {
     APPLICATION: "The application rolled it back.",
     VOTED_NO: "A database refused to prepare its branch.",
     PREPARE_UNANSWERED: "A database did not answer when it was asked to prepare.",
-    TIMEOUT: "It took longer than it was allowed to.",
+    TIMEOUT: "The transaction timed out.",
     SESSION_ENDED: "Its application ended before it had decided.",
     OWNER_UNKNOWN: "Its application was asked, and does not know it.",
-    BELOW_WATERMARK: "Its application had told the group that it would never commit it.",
-    OPERATOR: "A person decided.",
+    BELOW_WATERMARK: "Its application had already abandoned it.",
+    OPERATOR: "An operator decided.",
     LIMIT_REACHED: "A limit of the group did not let it commit. The application's error names the limit.",
     OWNER_FAILED: "An error in its application, such as too little memory, ended the commit.",
     JOINED_VOTED_NO: "A service that took part refused to commit.",
@@ -32,11 +32,11 @@ export function why(tx) {
     if (tx.outcome === "COMMITTED") {
         return tx.unfinished > 0
             ? "It is decided. Agents commit what is left as soon as they reach its databases."
-            : "All its branches could commit.";
+            : "All its branches have committed.";
     }
     if (tx.outcome === "FORGOTTEN") {
-        return "A database has a branch of it that is still prepared. It is older than what the group remembers, so a"
-            + " person has to decide.";
+        return "A database has a branch of it that is still prepared. The group no longer has its outcome, so an"
+            + " operator has to decide.";
     }
     if (tx.outcome === "PENDING") {
         return tx.deciders?.length || !tx.owner.alive
@@ -56,14 +56,14 @@ export function shortId(tx) {
 }
 
 export const KINDS = {
-    FORGOTTEN_BRANCH: { level: "bad", text: "Prepared work, older than what the group remembers" },
+    FORGOTTEN_BRANCH: { level: "bad", text: "A prepared branch whose outcome is unknown" },
     LOST_BRANCH: { level: "bad", text: "A commit that cannot be proved" },
     HEURISTIC_COMMIT: { level: "bad", text: "Committed by hand, against the decision" },
     HEURISTIC_ROLLBACK: { level: "bad", text: "Rolled back by hand, against the decision" },
-    HEURISTIC_MIXED: { level: "bad", text: "Ended without a decision" },
-    FOREIGN_BRANCH: { level: "warn", text: "Prepared by somebody else" },
+    HEURISTIC_MIXED: { level: "bad", text: "Mixed or unknown heuristic outcome" },
+    FOREIGN_BRANCH: { level: "warn", text: "Prepared by another transaction manager" },
     RESOURCE_NOT_SCANNED: { level: "warn", text: "No agent has scanned the database" },
-    RESOURCE_SET_BACK: { level: "bad", text: "A database in an older state than before" },
+    RESOURCE_SET_BACK: { level: "bad", text: "A database restored to an earlier state" },
 };
 
 export const kind = (incident) => KINDS[incident.kind] ?? { level: "bad", text: incident.kind };
@@ -75,7 +75,7 @@ export function closing(incident) {
         case "FOREIGN_BRANCH":
             return "Its branch counts as finished, and is reported again if it is still prepared.";
         case "RESOURCE_SET_BACK":
-            return `Transactions commit in ${incident.resource} again.`;
+            return `Transactions can commit in ${incident.resource} again.`;
         case "RESOURCE_NOT_SCANNED":
             return "It is reported again until an agent has scanned the database.";
         default:
@@ -92,7 +92,7 @@ export const CLAIMS = {
 
 export const CLAIM_HELP = {
     COMMITTING: "Its transaction is decided, and not finished everywhere. Until then nobody else gets the lock.",
-    RESERVED: "Its process is gone. The lock is kept from others for the delay that it had asked for.",
+    RESERVED: "The holder's process is gone. Nobody else gets the lock until the delay that it had requested has passed.",
 };
 
 export const HEALTH = {

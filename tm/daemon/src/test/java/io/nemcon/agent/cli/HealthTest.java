@@ -152,7 +152,7 @@ class HealthTest {
             assertThat(ask(whole, "/livez").statusCode()).isEqualTo(200);
             assertThat(ask(whole, "/readyz").statusCode()).isEqualTo(503);
             assertThat(ask(whole, "/readyz").body())
-                    .isEqualTo("[-] group: it does not answer\n[+] databases\nfailed\n");
+                    .isEqualTo("[-] group: the coordinator group does not answer\n[+] databases\nfailed\n");
             assertThat(ask(whole, "/health").body()).contains("the group has not answered yet");
         }
     }

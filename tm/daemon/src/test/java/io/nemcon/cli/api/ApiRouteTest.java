@@ -170,7 +170,8 @@ class ApiRouteTest {
         List<?> timeline = ApiJson.at(caller.get("/transactions/" + tx), "timeline");
         assertThat(timeline)
                 .extracting(event -> (String) ApiJson.at(event, "words"))
-                .containsExactly("begun by shop", "COMMIT decided for shop", "committed in orders by agent at db1");
+                .containsExactly("begun by shop", "COMMIT decided at the request of shop", "committed in orders by"
+                        + " agent at db1");
     }
 
     @Test
@@ -246,7 +247,7 @@ class ApiRouteTest {
     @Test
     void whatCanNotBeUsedIsRefusedInWords() throws Exception {
         assertThat((String) ApiJson.at(caller.get("/transactions?status=x"), "error"))
-                .contains("'status' is not known here: it takes [state, app, resource, after, limit]");
+                .contains("'status' is not a known parameter: this request takes [state, app, resource, after, limit]");
         assertThat((String) ApiJson.at(caller.get("/transactions?state=x"), "error"))
                 .contains("FORGOTTEN", "not 'x'");
         assertThat((String) ApiJson.at(caller.get("/locks?limit=5000"), "error"))
@@ -335,7 +336,7 @@ class ApiRouteTest {
             } while (waiting.status != 200);
             Object answer = waiting.post("/locks/x/release", "{" + WHY + "}");
             assertThat(waiting.status).isEqualTo(504);
-            assertThat((String) ApiJson.at(answer, "error")).contains("may or may not have been done");
+            assertThat((String) ApiJson.at(answer, "error")).contains("may or may not have been made");
             assertThat((Long) ApiJson.at(answer, "exitCode")).isEqualTo(4);
         }
     }

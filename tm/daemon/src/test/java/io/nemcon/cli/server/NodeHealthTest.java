@@ -63,7 +63,7 @@ class NodeHealthTest {
             assertThat(ask(port, "/livez").statusCode()).isEqualTo(200);
             HttpResponse<String> early = ask(port, "/readyz");
             assertThat(early.statusCode()).isEqualTo(503);
-            assertThat(early.body()).startsWith("[-] log: it is still being read");
+            assertThat(early.body()).startsWith("[-] log: the node is still replaying its Raft log");
 
             node.start();
 
@@ -85,7 +85,8 @@ class NodeHealthTest {
             node.start();
 
             assertThat(ask(port, "/livez").statusCode()).isEqualTo(200);
-            assertThat(ask(port, "/readyz").body()).contains("[+] log\n[-] leader: none is known\n[-] caught up: ");
+            assertThat(ask(port, "/readyz").body()).contains("[+] log\n[-] leader: this node knows no leader\n[-]"
+                    + " caught up: ");
         }
     }
 
@@ -107,7 +108,7 @@ class NodeHealthTest {
             assertThat(node.stopped()).isCompletedExceptionally();
             HttpResponse<String> answer = ask(port, "/livez");
             assertThat(answer.statusCode()).isEqualTo(503);
-            assertThat(answer.body()).contains("[-] log: it has failed");
+            assertThat(answer.body()).contains("[-] log: the Raft log has failed");
         }
     }
 }

@@ -5,8 +5,8 @@ import { filters, heading, icon } from "../parts.js";
 import { shortId } from "../words.js";
 
 const WORDS = [
-    ["", "all"], ["tx resolve", "transactions decided"], ["incident close", "incidents closed"], ["lock release", "locks taken away"],
-    ["resource remove", "databases removed"], ["member", "members changed"], ["transfer-leader", "leadership handed over"],
+    ["", "all"], ["tx resolve", "transactions decided"], ["incident close", "incidents closed"], ["lock release", "locks released"],
+    ["resource remove", "databases removed"], ["member", "members changed"], ["transfer-leader", "leadership transferred"],
 ];
 
 export const audit = {

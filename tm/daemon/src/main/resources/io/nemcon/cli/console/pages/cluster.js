@@ -22,9 +22,9 @@ export const cluster = {
 /** @param act lets a person change the group; missing without a leader, for then nobody can */
 function nodes(status, act) {
     return [
-        heading("Cluster", act && button("Hand leadership over…", () => act(lead())),
+        heading("Cluster", act && button("Transfer leadership…", () => act(lead())),
             h("p", { class: "none" }, bears(status))),
-        table(["Node", "Role", "Behind", "Version", "Disk", "Runs for", "Change"],
+        table(["Node", "Role", "Behind", "Version", "Disk", "Uptime", "Actions"],
             status.nodes.map((node) => row(node, status, act)), "Nodes"),
         act && h("form", { class: "filters", onsubmit: (event) => {
             event.preventDefault();
@@ -36,7 +36,7 @@ function nodes(status, act) {
 }
 
 function row(node, status, act) {
-    const name = [h("b", {}, node.node), node.node === status.self && h("small", {}, " this console's"),
+    const name = [h("b", {}, node.node), node.node === status.self && h("small", {}, " serves this console"),
         node.http && node.node !== status.self && h("small", {}, " ", link(node.http, "its console"))];
     if (node.error) {
         return [name, state({ level: "bad", text: "No answer" }, node.error), "", "", "", "", actions(node, act)];
@@ -47,7 +47,7 @@ function row(node, status, act) {
         [state(role), node.kind === "observer" && node.role !== "observer" && h("small", {}, " observer")],
         figure(node.behind ?? Math.max(0, (leaderOf(status)?.appliedIndex ?? node.appliedIndex) - node.appliedIndex)),
         [node.version, node.ledgerVersion !== node.ledgerVersionKnown
-            && h("small", {}, ` ledger ${node.ledgerVersion}, knows ${node.ledgerVersionKnown}`)],
+            && h("small", {}, ` ledger ${node.ledgerVersion}, supports ${node.ledgerVersionKnown}`)],
         node.diskTotal ? `${size(node.diskFree)} of ${size(node.diskTotal)} free` : "–",
         node.upMs == null ? "–" : length(node.upMs),
         actions(node, act),
@@ -63,18 +63,18 @@ function actions(node, act) {
 
 function lead(node) {
     return {
-        title: node ? `Make ${node} the leader` : "Hand leadership over",
-        verb: "Hand over",
+        title: node ? `Make ${node} the leader` : "Transfer leadership",
+        verb: "Transfer",
         effect: "Running transactions pause for a moment and continue.",
         path: "leader",
         body: node ? { node } : {},
         command: `nemcon transfer-leader${node ? ` --to ${node}` : ""}`,
-        done: node ? `${node} is asked to lead` : "Another voter leads",
+        done: node ? `${node} was asked to become the leader` : "Another voter is now the leader",
     };
 }
 
 const MEMBERS = {
-    add: ["Add", "It becomes an observer and reads the log. Promote it once it has caught up."],
+    add: ["Add", "It becomes an observer and replicates the log. Promote it once it has caught up."],
     promote: ["Promote", "From then on it votes, and counts towards the quorum."],
     remove: ["Remove", `Stop the node afterwards, and delete its data before you add it again. Refused if ${UNCLEAN}.`],
 };
@@ -88,12 +88,12 @@ function member(verb, node) {
         path: "members",
         body: { verb, node },
         command: `nemcon member ${verb} ${node}`,
-        done: `${word}: ${node} is done`,
+        done: `${word} ${node}: done`,
     };
 }
 
 function elections({ elections: seen }) {
-    return seen?.length > 0 && section("Who led", h("ol", { class: "line" }, seen.map(({ at, term, leader }) =>
+    return seen?.length > 0 && section("Leader history", h("ol", { class: "line" }, seen.map(({ at, term, leader }) =>
         h("li", { key: term }, h("div", { class: "when" }, clock(at), " · ", ago(at)),
             h("div", {}, leader ? h("b", {}, leader) : "nobody", h("small", {}, ` term ${term}`))))));
 }

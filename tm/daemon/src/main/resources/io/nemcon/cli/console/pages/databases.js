@@ -34,7 +34,7 @@ export const databases = {
         columns: [
             { name: "Database", at: "main", width: "minmax(8rem, 2fr)", cell: (row) => row.resource },
             { name: "State", at: "side", width: "9.5rem", cell: (row) => state(health(row)) },
-            { name: "Agent", at: "meta", width: "minmax(8rem, 2fr)", cell: (row) => row.activeAgent?.name ?? "nobody" },
+            { name: "Agent", at: "meta", width: "minmax(8rem, 2fr)", cell: (row) => row.activeAgent?.name ?? "none" },
             { name: "Standby", width: "5.5rem", cell: (row) => figure(row.standbyAgents.length) },
             { name: "Prepared", width: "7rem", cell: (row) => prepared(row.report) ?? "–" },
             { name: "Unfinished", at: "end", width: "6.5rem", unit: "unfinished", cell: (row) => figure(row.unfinished) },
@@ -66,9 +66,9 @@ function health(row) {
     }
     const late = row.oldestUnfinishedSince && now() - Date.parse(row.oldestUnfinishedSince) > LONG_MS;
     if (late) {
-        return { level: "warn", text: "Late" };
+        return { level: "warn", text: "Overdue" };
     }
-    return row.report?.faults.length ? { level: "warn", text: count(row.report.faults.length, "fault") } : { level: "ok", text: "Well" };
+    return row.report?.faults.length ? { level: "warn", text: count(row.report.faults.length, "fault") } : { level: "ok", text: "Healthy" };
 }
 
 export const database = {
@@ -82,15 +82,15 @@ export const database = {
             ["Unfinished", [link(to.page("transactions", { resource: row.resource }), count(row.unfinished, "branch", "branches")),
                 row.oldestUnfinishedSince && [", the oldest decided ", ago(row.oldestUnfinishedSince)]]],
             ["Incidents", row.incidentsOpen ? link(to.page("incidents"), `${row.incidentsOpen} open`) : "none open"],
-            ["Last looked through", [row.lastFullScanAt ? ago(row.lastFullScanAt) : "never", row.scanWanted && ", wanted again"]],
+            ["Last recovery scan", [row.lastFullScanAt ? ago(row.lastFullScanAt) : "never", row.scanWanted && ", rescan due"]],
         ]),
         report(row),
         hour(row),
         section("Agents", row.activeAgent
-            ? h("ul", { class: "agents" }, agent(row.activeAgent, "active"), row.standbyAgents.map((one) => agent(one, "stands by")))
-            : h("p", {}, "None: what is left prepared there keeps its locks until an application that uses the database,"
+            ? h("ul", { class: "agents" }, agent(row.activeAgent, "active"), row.standbyAgents.map((one) => agent(one, "standby")))
+            : h("p", {}, "None: prepared branches in this database keep their locks until an application that uses the database,"
                 + " or a standalone agent, is started.")),
-        h("div", { class: "buttons" }, button("It is gone for good…", () => act(remove(row)))),
+        h("div", { class: "buttons" }, button("Remove the database…", () => act(remove(row)))),
     ],
 };
 
@@ -99,7 +99,7 @@ function report({ report: said, history, activeAgent }) {
     if (!said) {
         return activeAgent && section("Prepared, undo and redo", h("p", { class: "none" }, history && now() - Date.parse(history.since) < SILENT_MS
             ? "A new leader has just been elected. The agent will report the database's status within seconds."
-            : "Its agent has not reported for half a minute. Agents of releases with ledger version 1 never report."));
+            : "Its agent has not reported for 30 s. Agents of releases with ledger version 1 never report."));
     }
     const { undo } = said;
     return [
@@ -107,12 +107,12 @@ function report({ report: said, history, activeAgent }) {
             said.faults.map((fault) => h("li", { key: fault }, icon("warn"), h("span", {}, sentence(fault)))))),
         section("Prepared, undo and redo", facts([
             ["Prepared in the whole server", prepared(said) && [use(said), said.oldestPreparedSince
-                && [", the group's oldest for ", since(said.oldestPreparedSince)]]],
+                && ["; the oldest of this group has been prepared for ", since(said.oldestPreparedSince)]]],
             ["Undo log", undo ? [`${count(undo.undecided, "branch waits", "branches wait")} for the decision`,
                 undo.undecided > 0 && undo.oldestUndecidedSince && [", the oldest for ", since(undo.oldestUndecidedSince)],
-                undo.unclean > 0 && `, ${figure(undo.unclean)} to be tidied up`] : "none"],
-            ["Redo log", said.redoCopiedAt ? ["has all until ", ago(said.redoCopiedAt)] : "none"],
-            ["Finished for others", `${count(said.committed, "branch", "branches")} committed, ${figure(said.rolledBack)} rolled back`],
+                undo.unclean > 0 && `, ${figure(undo.unclean)} awaiting cleanup`] : "none"],
+            ["Redo log", said.redoCopiedAt ? ["contains all commits up to ", ago(said.redoCopiedAt)] : "none"],
+            ["Recovered by this agent", `${count(said.committed, "branch", "branches")} committed, ${figure(said.rolledBack)} rolled back`],
         ])),
     ];
 }
@@ -127,10 +127,10 @@ function hour({ report: said, history }) {
     const limit = said?.preparedLimit || null;
     return section("The last hour",
         now() - Date.parse(begun) < HOUR_MS && h("p", { class: "none" },
-            "Known since ", ago(begun), ": the leader keeps it in memory, and a new leader starts without it."),
+            "The history starts ", ago(begun), ": the leader keeps it in memory, so a new leader starts without it."),
         h("div", { class: "lines" },
             lines("Prepared", points, [["prepared", most(limit ? `of ${figure(limit)}` : "in the whole server")]], limit),
-            lines("Undo log", points, [["undecided", most("undecided")], ["unclean", most("to be tidied up")]]),
+            lines("Undo log", points, [["undecided", most("undecided")], ["unclean", most("awaiting cleanup")]]),
             lines("Redo log", points, [["redoBehindMs", (ms) => `at most ${length(ms)} behind`]])));
 }
 
@@ -151,10 +151,11 @@ function remove({ resource }) {
     return {
         title: `Remove database ${resource}`,
         verb: "Remove it",
-        effect: "The group no longer keeps outcomes for it. Refused while a process uses it, or something is left there.",
+        effect: "Only for a database that is permanently gone: the group will no longer keep transaction outcomes for it."
+            + " Refused while a process uses it, or while it has unfinished branches or open incidents.",
         path: `resources/${part(resource)}/remove`,
         body: {},
-        option: { name: "settled", label: "I have settled by hand what is left: its branches count as finished, its incidents as closed" },
+        option: { name: "settled", label: "I have resolved by hand what is left: its branches count as finished, its incidents as closed" },
         command: `nemcon resource remove ${resource} --reason "..."`,
         done: `Database ${resource} is removed`,
     };

@@ -64,14 +64,14 @@ export const incident = {
         facts([
             ["Since", ago(found.openedAt)],
             ["Last seen", [ago(found.lastSeenAt), `, ${count(found.reports, "report")}`]],
-            ["Whose", [link(to.one("databases", found.resource), found.resource), tx?.owner.name && `, application ${tx.owner.name}`]],
+            ["Affects", [link(to.one("databases", found.resource), found.resource), tx?.owner.name && `, application ${tx.owner.name}`]],
             ["Transaction", found.tx && link(to.one("transactions", found.tx), h("span", { title: found.tx }, shortId(found.tx)))],
             ["Branch", found.branch && h("code", {}, found.branch)],
         ]),
         section("Evidence", h("p", { class: "evidence" }, found.evidence)),
         tx?.resources.length > 0 && h("p", { key: "databases" }, `Databases of its transaction: ${tx.resources.join(", ")}.`),
         found.closing
-            ? section("How it was settled", h("p", {}, `${found.closing.who}: ${found.closing.reason}`),
+            ? section("How it was resolved", h("p", {}, `${found.closing.who}: ${found.closing.reason}`),
                 h("p", { class: "none" }, clock(found.closing.at), " · ", ago(found.closing.at)))
             : section("What to do", advice(found.whatToDo.filter((step) => !BUTTONS.test(step))),
                 h("div", { class: "buttons" }, decisions(found, act)),

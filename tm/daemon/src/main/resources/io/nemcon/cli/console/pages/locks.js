@@ -22,10 +22,10 @@ export const locks = {
             { name: "Lock", at: "main", width: "minmax(9rem, 2fr)", cell: (lock) => lock.lock },
             { name: "State", at: "side", width: "8.5rem", cell: ({ holders }) => (holders[0] ? state(CLAIMS[holders[0].state]) : "free") },
             { name: "Holder", at: "meta", width: "minmax(8rem, 2fr)", cell: holderOf },
-            { name: "For", width: "5rem", cell: ({ holders }) => (holders[0] ? sinceMs(holders[0].ageMs) : "–") },
+            { name: "Held for", width: "5rem", cell: ({ holders }) => (holders[0] ? sinceMs(holders[0].ageMs) : "–") },
             { name: "Waiting", at: "end", width: "5.5rem", unit: "waiting", cell: ({ waiterCount }) => figure(waiterCount) },
         ],
-        none: () => (route.query.prefix ? "No lock that is held begins with this." : "Nobody holds a lock."),
+        none: () => (route.query.prefix ? "No held lock has a name with this prefix." : "Nobody holds a lock."),
     }),
     load: () => get("waits", { limit: WAITS_MAX }),
     view: ({ route, rows, data }) => [
@@ -48,22 +48,22 @@ export const lock = {
     view: ({ data, act }) => [
         heading(`Lock ${data.lock}`, data.holders[0] && state(CLAIMS[data.holders[0].state]), 
             data.permits && h("p", { class: "none" }, `A semaphore of ${count(data.permits, "permit")}.`)),
-        section("Who has it", data.holders.length === 0 ? h("p", {}, "Nobody") : claimants(data.holders, data.holderCount, "Holders"),
+        section("Holders", data.holders.length === 0 ? h("p", {}, "Nobody") : claimants(data.holders, data.holderCount, "Holders"),
             data.holders.filter((one) => CLAIM_HELP[one.state]).slice(0, 1).map((one) => h("p", {}, CLAIM_HELP[one.state]))),
-        section("Who waits, the next one first", data.waiters.length === 0 ? h("p", {}, "Nobody")
+        section("Waiters, in queue order", data.waiters.length === 0 ? h("p", {}, "Nobody")
             : claimants(data.waiters, data.waiterCount, "Waiters")),
-        data.holders.length > 0 && h("div", { class: "buttons" }, button("Take it away…", () => act(release(data)))),
+        data.holders.length > 0 && h("div", { class: "buttons" }, button("Force release…", () => act(release(data)))),
     ],
 };
 
 function claimants(all, total, label) {
     return [
-        table(["Process", "State", "For", "How", "Transaction", "Note"], all.map((one) => [
+        table(["Process", "State", "Age", "Mode", "Transaction", "Note"], all.map((one) => [
             h("b", {}, one.name),
             state(CLAIMS[one.state], CLAIM_HELP[one.state]),
             sinceMs(one.ageMs),
-            one.permits > 1 ? count(one.permits, "permit") : one.alone ? "alone" : "shared",
-            one.transaction ? `its number ${one.transaction}` : "none",
+            one.permits > 1 ? count(one.permits, "permit") : one.alone ? "exclusive" : "shared",
+            one.transaction ? `#${one.transaction}` : "none",
             one.note,
         ]), label),
         total > all.length && h("p", { class: "none" }, `And ${figure(total - all.length)} more.`),
@@ -72,12 +72,12 @@ function claimants(all, total, label) {
 
 function release({ lock: name, holders }) {
     return {
-        title: "Take the lock away",
-        verb: "Take it away",
-        effect: `${holders[0].name} can no longer commit under ${name}. The next one who waits gets it.`,
+        title: "Forcibly release the lock",
+        verb: "Release",
+        effect: `${holders[0].name} can no longer commit under lock ${name}. The next waiter gets the lock.`,
         path: `locks/${part(name)}/release`,
         body: {},
         command: `nemcon lock release ${quoted(name)} --reason "..."`,
-        done: "The lock is taken away",
+        done: "The lock is released",
     };
 }

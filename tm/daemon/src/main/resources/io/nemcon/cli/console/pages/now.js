@@ -13,7 +13,7 @@ export const now = {
             return [heading("Now"), h("p", { class: "none" }, "Loading")];
         }
         return [
-            heading(found.length ? count(found.length, "thing is wrong", "things are wrong") : "Nothing is wrong", null,
+            heading(found.length ? count(found.length, "problem", "problems") : "Nothing is wrong", null,
                 h("p", { class: "none wide" }, summary(answers.status))),
             found.length > 0 && h("ol", { class: "problems" }, found.map(problem)),
             h("h2", { class: "unseen" }, "Areas"),
@@ -25,10 +25,10 @@ export const now = {
 function summary(status) {
     const leader = leaderOf(status);
     return [
-        leader ? `${leader.node} leads` : !status?.reading && "No leader",
+        leader ? `${leader.node} is the leader` : !status?.reading && "No leader",
         bears(status),
         leader && `${count(leader.sessionsAlive, "process", "processes")} connected`,
-        leader && `${figure(leader.committed)} commits remembered`,
+        leader && `${figure(leader.committed)} commit records kept`,
     ].filter(Boolean).join(" · ");
 }
 
@@ -39,7 +39,7 @@ function problem({ key, level, what, why, since: at, seen, whose, steps }) {
                 h("p", {}, why))),
         h("dl", {},
             h("div", {}, h("dt", {}, at ? "Since" : "Seen for"), h("dd", {}, since(at ?? seen))),
-            h("div", {}, h("dt", {}, "Whose"), h("dd", {}, whose)),
+            h("div", {}, h("dt", {}, "Affects"), h("dd", {}, whose)),
             h("div", { class: "steps" }, h("dt", {}, "What to do"),
                 steps.map(({ text, href }) => h("dd", { key: text }, link(href, text))))));
 }

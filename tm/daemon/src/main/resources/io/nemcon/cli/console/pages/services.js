@@ -21,9 +21,9 @@ export const services = {
             { name: "Service", at: "main", width: "minmax(9rem, 2fr)", cell: (service) => service.service },
             { name: "State", at: "side", width: "10rem", cell: (service) => state(health(service)) },
             { name: "Up", at: "meta", width: "minmax(6rem, 1fr)", cell: ({ up, instances }) => `${figure(up)} of ${figure(instances)}` },
-            { name: "Silent", at: "end", width: "6rem", cell: ({ suspect }) => (suspect ? `${suspect} silent` : "–") },
+            { name: "Suspect", at: "end", width: "6rem", cell: ({ suspect }) => (suspect ? `${suspect} suspect` : "–") },
         ],
-        none: () => (route.query.prefix ? "No service begins with this." : "No service is registered."),
+        none: () => (route.query.prefix ? "No service has a name with this prefix." : "No service is registered."),
     }),
     view: ({ route, rows }) => [
         heading("Services"),
@@ -52,7 +52,7 @@ export const service = {
         columns: [
             { name: "Address", at: "main", width: "minmax(9rem, 2fr)", cell: ({ address, id }) => h("span", { title: id }, address) },
             { name: "Health", at: "side", width: "8rem", cell: (instance) => state(instance.suspect
-                ? { level: "warn", text: "Silent" } : HEALTH[instance.health]) },
+                ? { level: "warn", text: "Suspect" } : HEALTH[instance.health]) },
             { name: "Zone", at: "meta", width: "minmax(5rem, 1fr)", cell: ({ zone }) => zone ?? "no zone" },
             { name: "Since", at: "end", width: "5rem", cell: (instance) => since(instance.since) },
             { name: "Weight", width: "5rem", cell: ({ weight }) => weight },

@@ -5,7 +5,7 @@ import { ago, clock, now, since } from "../time.js";
 import { button, facts, filters, heading, link, section, state, to } from "../parts.js";
 import { OUTCOMES, count, kind, sentence, shortId, some, why } from "../words.js";
 
-const AGES = [["", "any"], ["60", "over a minute"], ["600", "over 10 minutes"], ["3600", "over an hour"], ["86400", "over a day"]];
+const AGES = [["", "any"], ["60", "over 1 min"], ["600", "over 10 min"], ["3600", "over 1 h"], ["86400", "over 1 d"]];
 const STATES = [["", "all"], ...Object.entries(OUTCOMES).map(([value, { text }]) => [value, text])];
 
 export const outcome = (tx) => state(OUTCOMES[tx.outcome] ?? { level: "off", text: tx.outcome }, why(tx));
@@ -30,16 +30,16 @@ export const transactions = {
             { name: "State", at: "side", width: "8.5rem", cell: outcome },
             { name: "Since", at: "end", width: "5rem", cell: (tx) => since(tx.since) },
             { name: "Application", at: "meta", width: "minmax(6rem, 1.5fr)", cell: (tx) => tx.owner.name ?? "unknown" },
-            { name: "Left", width: "6rem", cell: (tx) => `${tx.unfinished} of ${tx.branches}` },
+            { name: "Unfinished", width: "6.5rem", cell: (tx) => `${tx.unfinished} of ${tx.branches}` },
             { name: "Databases", width: "minmax(6rem, 2fr)", cell: (tx) => tx.resources.join(", ") },
         ],
         none: () => (Object.values(route.query).some(Boolean)
-            ? "No unfinished transaction fits these filters."
+            ? "No unfinished transaction matches these filters."
             : "No transaction is unfinished."),
     }),
     view: ({ route, rows }) => [
         heading("Transactions", null, h("p", { class: "none" },
-            "Decided or prepared, and not finished in every database. Only the applications know those that still run.")),
+            "Decided or prepared, and not finished in every database. Active transactions are known only to their applications.")),
         filters(route, [
             { name: "state", label: "State", options: STATES },
             { name: "age", label: "Age", options: AGES },
@@ -59,10 +59,10 @@ export const transaction = {
         decisions(tx, act),
         facts([
             ["Since", tx.since && ago(tx.since)],
-            ["Whose", `${tx.owner.name ?? "unknown application"}, ${tx.owner.alive ? "running" : "ended"}`],
+            ["Application", `${tx.owner.name ?? "unknown application"}, ${tx.owner.alive ? "running" : "ended"}`],
             ["Databases", tx.resources.join(", ")],
-            ["Took part", tx.joined.map((one) => one.name ?? one.session).join(", ")],
-            ["Left", `${tx.unfinished} of ${count(tx.branches, "branch", "branches")}`],
+            ["Joined by", tx.joined.map((one) => one.name ?? one.session).join(", ")],
+            ["Unfinished", `${tx.unfinished} of ${count(tx.branches, "branch", "branches")}`],
             ["Id", h("code", {}, tx.tx)],
         ]),
         tx.incidents.filter((one) => !one.closing).map((one) => h("p", { key: one.incident },
@@ -91,13 +91,13 @@ function end(tx) {
             title: h("b", {}, `Not finished in ${some([...new Set(tx.left.map((branch) => branch.resource))])}.`),
             text: h("ul", {}, tx.left.map((branch) => h("li", { key: branch.branch },
                 link(to.one("databases", branch.resource), branch.resource), " ", h("code", {}, branch.branch),
-                branch.witness && h("small", {}, ` witness ${branch.witness}`)))),
+                branch.witness && h("small", {}, ` commit marker ${branch.witness}`)))),
         };
     }
     const decided = tx.outcome === "COMMITTED" || tx.outcome === "ABORTED";
     const silent = tx.silent.length > 0 && ` No answer yet from ${some(tx.silent)}.`;
     return decided
-        ? { level: "ok", title: h("b", {}, "Finished: nothing of it is left that the group knows.") }
+        ? { level: "ok", title: h("b", {}, "Finished: the group knows of no unfinished branch.") }
         : { level: "warn", title: [h("b", {}, "Not decided."), silent] };
 }
 
@@ -114,13 +114,13 @@ export function resolve(tx, verb) {
     return {
         title: `${verb === "commit" ? "Commit" : "Roll back"} the transaction`,
         verb: verb === "commit" ? "Commit" : "Roll back",
-        effect: "Agents carry the decision out in every database, also in those that turn up later.",
+        effect: "Agents apply the decision in every database, also to branches that they find later.",
         final: true,
         path: `transactions/${part(tx.tx)}/resolve`,
         body: { decision: verb },
         foresee: ({ transaction: now }) => (now?.left.length
             ? `It would be ${done} in ${some([...new Set(now.left.map((branch) => branch.resource))])}.`
-            : "The group knows none of its branches; agents end those that they find."),
+            : "The group knows none of its branches; agents will finish any that they find prepared."),
         command: `nemcon tx resolve ${tx.tx} ${verb} --reason "..."`,
         done: `The transaction is ${done}; agents carry it out`,
     };
