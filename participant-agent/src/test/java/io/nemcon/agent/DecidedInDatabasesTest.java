@@ -215,7 +215,7 @@ class DecidedInDatabasesTest {
     private boolean isAboutTheLostBranch(IncidentInfo incident) {
         return incident.kind() == IncidentKind.LOST_BRANCH
                 && incident.resource().equals(orders.name())
-                && incident.evidence().contains("witness '7'");
+                && incident.evidence().contains("commit marker '7'");
     }
 
     @Test

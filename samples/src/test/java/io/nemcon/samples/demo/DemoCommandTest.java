@@ -19,7 +19,7 @@ class DemoCommandTest {
         "--nodes, tm1, '--nodes tm1: \"tm1\" is not host:port'",
         "--threads, 0, '--threads takes 1 to 64, not 0'",
         "--seconds, 1, '--seconds takes 2 to 3600, not 1'",
-        "--mode, sagas, no mode is called",
+        "--mode, sagas, unknown mode",
         "--db, oracle, expected one of [postgresql",
         "--kill, everyone, expected one of [none"
     })

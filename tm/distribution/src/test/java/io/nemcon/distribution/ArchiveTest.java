@@ -197,9 +197,9 @@ class ArchiveTest {
         Installation here = new Installation(home);
 
         assertThat(here.output("bin/nemcon", "demo", "--seconds", "2", "--nodes", "1", "--threads", "1"))
-                .contains("on H2 in undo mode, for PostgreSQL's", "two H2 databases");
+                .contains("on H2 in undo mode, because this installation has no", "two H2 databases");
         assertThat(here.run("bin/nemcon", "demo", "--db", "postgresql"))
                 .satisfies(refused -> assertThat(refused.code()).isEqualTo(2))
-                .satisfies(refused -> assertThat(refused.said()).contains("here the demo takes --db h2"));
+                .satisfies(refused -> assertThat(refused.said()).contains("only --db h2 is available"));
     }
 }

@@ -138,7 +138,7 @@ class JdbcTest {
 
         assertThatThrownBy(tx::commit)
                 .isInstanceOf(RollbackException.class)
-                .hasMessageContaining("rollback() was called on a connection of it");
+                .hasMessageContaining("rollback() was called on one of the transaction's connections");
         assertThat(databases.ordersCommitted()).isZero();
     }
 

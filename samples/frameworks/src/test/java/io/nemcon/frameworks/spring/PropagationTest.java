@@ -152,7 +152,7 @@ class PropagationTest extends SpringTest {
                 .isInstanceOf(NestedTransactionNotSupportedException.class)
                 .hasRootCauseInstanceOf(NotSupportedException.class)
                 .rootCause()
-                .hasMessageContaining("transactions are not nested"));
+                .hasMessageContaining("transactions can't be nested"));
     }
 
     @Test

@@ -149,7 +149,7 @@ class RollbackRulesTest extends SpringTest {
                     }
                 }))
                 .isInstanceOf(UnexpectedRollbackException.class)
-                .hasStackTraceContaining("rollback() was called on a connection of it");
+                .hasStackTraceContaining("rollback() was called on one of the transaction's connections");
 
         assertThat(databases.ordersCommitted()).isZero();
         assertThat(databases.piecesCommitted()).isEqualTo(PIECES);

@@ -87,7 +87,7 @@ class ConfigCommandTest {
             assertThat(out.toString())
                     .startsWith(
                             "{\"of\":\"node\",\"fit\":false,\"findings\":[{\"weight\":\"fault\",\"words\":\"data folder")
-                    .contains("belongs to no node");
+                    .contains("is not a node's data folder");
         }
     }
 

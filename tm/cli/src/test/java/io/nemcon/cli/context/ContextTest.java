@@ -237,7 +237,7 @@ class ContextTest {
                 List.of("context set prod", "give at least one setting"),
                 List.of("context set prod --nodes a", "--nodes a: \"a\" is not host:port"),
                 List.of("context set prod --trust no.pem", "no.pem: there is no such file"),
-                List.of("context set prod --certificate pom.xml", "a certificate and its private key go together"),
+                List.of("context set prod --certificate pom.xml", "a certificate and its private key must be set"),
                 List.of("context set prod --output xml", "--output xml: the value must be table or json"))) {
             assertThat(run(one.get(0).split(" "))).as(one.get(0)).isEqualTo(2);
             assertThat(err.toString()).contains(one.subList(1, one.size()));

@@ -118,7 +118,7 @@ class BackupAndAuditTest {
         bytes[bytes.length / 2] ^= 1;
         Files.write(file, bytes);
         assertThat(run(new BackupCommand(), "show", file, "--output", "json")).isEqualTo(1);
-        assertThat(out).contains("\"whole\":false", "its checksum differs");
+        assertThat(out).contains("\"whole\":false", "its checksum does not match");
         assertThat(err).contains("is damaged");
         assertThat(run(new BackupCommand(), "show", folder.resolve("none"))).isEqualTo(1);
         assertThat(err).contains("there is no file");

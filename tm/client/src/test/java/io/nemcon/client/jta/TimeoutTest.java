@@ -260,7 +260,7 @@ class TimeoutTest {
 
         OutcomeUnknownException told = catchThrowableOfType(OutcomeUnknownException.class, manager::commit);
         assertThat(told)
-                .hasMessageContaining("is asked again until it does; before you repeat its work")
+                .hasMessageContaining("in the background until it does; before you repeat its work")
                 .hasMessageContaining(own.gtrid().toString());
         assertThat(heard).containsExactly("s before", "s after " + Status.STATUS_UNKNOWN);
         assertThat(own.getStatus()).isEqualTo(Status.STATUS_UNKNOWN);

@@ -93,7 +93,7 @@ class AgentConfigTest {
         assertThat(stock.properties()).containsEntry("databaseName", "stock");
         assertThat(StandingAgent.whyNoAdapter(stock))
                 .isEqualTo("resource.stock.class: there is no class org.example.NoSuchSource on the class path:"
-                        + " add the driver's jar; the command nemcon takes it from NEMCON_CLASSPATH");
+                        + " add the driver's jar; for the nemcon command, add it to NEMCON_CLASSPATH");
     }
 
     @Test
@@ -188,7 +188,7 @@ class AgentConfigTest {
                         Map.of(),
                         List.of("agent.name=", "session.ttl=0s", "resource.orders.url=\"jdbc:h2:mem:orders\"")))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("agent.name=: a client's name has 1 to 128 characters")
+                .hasMessageContaining("agent.name=: a client's name must have 1 to 128 characters")
                 .hasMessageContaining("session.ttl=0s: ")
                 .message()
                 .doesNotContain("orders");
@@ -211,8 +211,8 @@ class AgentConfigTest {
                 .hasMessageContaining("unknown key 'group.node'")
                 .hasMessageContaining("unknown key 'resource.orders.pasword'")
                 .hasMessageContaining("session.ttl=soon: a duration is a number and one of ms, s, min, h, d")
-                .hasMessageContaining("health.port=70000: it takes a whole number from 1 to 65535")
-                .hasMessageContaining("health.preparedWarning=0: it takes a whole number from 1 to 100")
+                .hasMessageContaining("health.port=70000: it must be a whole number from 1 to 65535")
+                .hasMessageContaining("health.preparedWarning=0: it must be a whole number from 1 to 100")
                 .hasMessageContaining("resource.stock.url is not set")
                 .hasMessageContaining("security.trust=/no/such/file.pem: there is no such file")
                 .hasMessageContaining("no database is configured");

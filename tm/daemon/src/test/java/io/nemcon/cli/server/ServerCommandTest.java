@@ -62,7 +62,7 @@ class ServerCommandTest {
         String key = "security.privateKey=pom.xml";
         assertThat(command(Stream.of("--check-config", "--set", data(), "--set", pem, "--set", key)))
                 .isEqualTo(2);
-        assertThat(err.toString()).contains("pom.xml is not usable: there is no PEM in it");
+        assertThat(err.toString()).contains("pom.xml is not usable: it is not in PEM format");
         assertNothingWritten();
     }
 

@@ -40,13 +40,13 @@ class AgentHealthTest extends EndToEnd {
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(health().statusCode()).isEqualTo(503));
         assertThat(health().body())
-                .contains("\"prepared\":" + prepared, "the warning is at 10 %", "\"agent\":\"agent\"");
+                .contains("\"prepared\":" + prepared, "the warning threshold is 10 %", "\"agent\":\"agent\"");
 
         rollbackAll(database, prepared);
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(health().statusCode()).isEqualTo(200));
         assertThat(Files.readAllLines(agent.log()))
-                .filteredOn(line -> line.contains("the warning is at 10 %"))
+                .filteredOn(line -> line.contains("the warning threshold is 10 %"))
                 .hasSize(1);
     }
 

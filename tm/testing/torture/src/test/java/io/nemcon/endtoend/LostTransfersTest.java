@@ -134,16 +134,16 @@ class LostTransfersTest extends EndToEnd {
         assertThat(shell.said().lines().filter(line -> line.endsWith("missing")))
                 .hasSize(AFTER);
         assertThat(asWritten(page.get(1))).as(shell.said()).isZero();
-        assertThat(shell.said()).contains("would be: " + AFTER + " transactions with");
+        assertThat(shell.said()).contains("dry run: " + AFTER + " transactions with");
         assertThat(asWritten(page.get(2))).as(shell.said()).isZero();
 
         assertThat(shell.said())
-                .contains(AFTER + " transactions with", "is closed: transactions commit in bank-a again");
+                .contains(AFTER + " transactions with", "is closed: transactions can commit in bank-a again");
         assertThat(accounts()).isEqualTo(accounts);
         eventually().until(banks::transferred);
         assertThat(first.bank().money()).isEqualTo(10 * 100 - BEFORE - AFTER - 1);
         assertThat(redo("apply")).isZero();
-        assertThat(shell.said()).containsPattern("(?m)^0 transactions with 0 rows put back, 0 left out, ");
+        assertThat(shell.said()).containsPattern("(?m)^0 transactions with 0 rows replayed, 0 skipped because of conflicts, ");
     }
 
     private static void copyTree(Path from, Path to) throws IOException {

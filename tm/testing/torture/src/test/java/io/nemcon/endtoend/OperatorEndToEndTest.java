@@ -175,7 +175,7 @@ class OperatorEndToEndTest {
         assertThat(shell.expect(0, "incident", "show", incident))
                 .contains(
                         "HEURISTIC_COMMIT",
-                        "witness '" + witness + "'",
+                        "commit marker '" + witness + "'",
                         "\"whatToDo\":[\"The other branches are rolled back");
         assertThat(shell.expect(0, "tx", "show", gtrid.toString()))
                 .contains("\"outcome\":\"ABORTED\",\"reason\":\"VOTED_NO\"", "\"unfinished\":1", incident);

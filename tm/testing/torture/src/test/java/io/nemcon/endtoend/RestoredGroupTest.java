@@ -179,7 +179,7 @@ class RestoredGroupTest extends EndToEnd {
         assertThat(new NemconShell()
                         .expect(1, "server", "--config", configs.get(0).toString()))
                 .as("a node that was not restored yet")
-                .contains("make it with --restore-from");
+                .contains("first start this node with --restore-from");
         for (Path config : configs) {
             assertThat(new NemconShell()
                             .expect(0, "server", "--config", config.toString(), "--restore-from", copy.toString()))

@@ -115,7 +115,7 @@ class SemiSynchronousDecisionTest extends TestBank {
         branch.release();
         assertThatThrownBy(() -> agent.decidedToCommit(transaction.gtrid))
                 .isInstanceOf(ResourceUnreachableException.class)
-                .hasMessageContaining("semi-synchronous replica is away");
+                .hasMessageContaining("semi-synchronous replica is disconnected");
         assertThat(ask(replica.url(""), BALANCE)).isEqualTo("100");
 
         TestMariaDb.execute(replica.url(""), "start slave");

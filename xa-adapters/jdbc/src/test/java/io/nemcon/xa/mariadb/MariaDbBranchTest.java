@@ -334,7 +334,7 @@ class MariaDbBranchTest extends MariaDbTest {
         branch.release();
 
         assertThat(end.ended()).isEqualTo(Ended.ROLLED_BACK);
-        assertThat(end.why()).contains("somebody rolled it back");
+        assertThat(end.why()).contains("another session rolled it back");
     }
 
     @Test
@@ -349,6 +349,6 @@ class MariaDbBranchTest extends MariaDbTest {
         branch.release();
 
         assertThat(end.ended()).isEqualTo(Ended.COMMITTED);
-        assertThat(end.why()).contains("somebody committed it");
+        assertThat(end.why()).contains("another session committed it");
     }
 }

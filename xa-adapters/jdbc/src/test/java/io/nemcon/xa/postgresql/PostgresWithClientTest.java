@@ -84,7 +84,7 @@ class PostgresWithClientTest extends PostgresTest {
             assertThat(transaction.getStatus()).isEqualTo(Status.STATUS_MARKED_ROLLBACK);
             assertThatThrownBy(transaction::commit)
                     .isInstanceOf(RollbackException.class)
-                    .hasMessageContaining("rollback() was called on a connection of it")
+                    .hasMessageContaining("rollback() was called on one of the transaction's connections")
                     .hasCauseInstanceOf(SQLException.class);
 
             transaction.begin();

@@ -279,7 +279,7 @@ class PostgresRedoReplayTest {
         List<Redo.Result> results = redo(false, branch(1, takenName), branch(2, takenName, leaves));
 
         assertThat(results.get(0).differences().toString())
-                .isEqualTo("[public.account id=7: another row has the same value of key one_owner]");
+                .isEqualTo("[public.account id=7: another row has the same value for unique key one_owner]");
         assertThat(results.get(1).differences()).isEmpty();
     }
 

@@ -77,7 +77,7 @@ function release({ lock: name, holders }) {
         effect: `${holders[0].name} can no longer commit under lock ${name}. The next waiter gets the lock.`,
         path: `locks/${part(name)}/release`,
         body: {},
-        command: `nemcon lock release ${quoted(name)} --reason "..."`,
+        command: `nemcon lock release ${quoted(name)} --force --reason "..."`,
         done: "The lock is released",
     };
 }

@@ -117,7 +117,7 @@ class ConsoleTest {
         for (String page : PAGES) {
             browser.size(1280, 800, "light");
             browser.open(console() + "#/" + page);
-            browser.see("All well");
+            browser.see("Healthy");
             assertThat(browser.barriers()).as("%s, light", page).isEmpty();
             browser.size(390, 800, "dark");
             assertThat(browser.barriers()).as("%s, dark, on a phone", page).isEmpty();
@@ -133,9 +133,9 @@ class ConsoleTest {
         browser.open(console() + "#/locks");
         browser.see(MARKUP);
         browser.click("link", MARKUP);
-        browser.see("Who has it", "alone");
-        browser.click("button", "Take it away");
-        browser.see("nemcon lock release '" + MARKUP + "'");
+        browser.see("Holders", "exclusive");
+        browser.click("button", "Force release");
+        browser.see("nemcon lock release '" + MARKUP + "' --force --reason");
         browser.press("Escape");
         browser.open(console() + "#/locks/100%");
         browser.see("Lock 100%");
@@ -152,7 +152,7 @@ class ConsoleTest {
         browser.open(console());
         browser.see("Nothing is wrong");
         forgotten(1);
-        browser.see("1 thing is wrong", "Prepared work, older than what the group remembers", "database orders");
+        browser.see("1 problem", "A prepared branch whose outcome is unknown", "database orders");
         browser.click("link", "See the evidence");
         browser.see("Evidence", "What to do");
         browser.click("button", "Commit…");
@@ -164,7 +164,7 @@ class ConsoleTest {
         browser.see("The transaction is committed");
         await().atMost(Duration.ofSeconds(60)).until(() -> count("pg_prepared_xacts") == 0);
         assertThat(count("booking WHERE id = 1")).isEqualTo(1);
-        browser.see("How it was settled");
+        browser.see("How it was resolved");
         browser.open(console() + "#/audit");
         browser.see("tx resolve commit", "anna", "stock has it");
         browser.open(console());
@@ -176,9 +176,9 @@ class ConsoleTest {
         TmNodeProcess killed = group.leader();
         TmNodeProcess witness = group.follower();
         browser.open(group.console(witness) + "#/cluster");
-        browser.see("All well", "1 more node may fail");
+        browser.see("Healthy", "1 more node can fail");
         killed.process().kill();
-        browser.see("No answer", "No other node may fail now");
+        browser.see("No answer", "One more node failure would lose the quorum");
         browser.open(group.console(witness));
         browser.see("Node " + killed.endpoint() + " does not answer", "If one more fails");
         killed.startAgain();
@@ -189,12 +189,12 @@ class ConsoleTest {
     void aPageWhoseNodeIsGoneSaysSoAndComesBack() throws Exception {
         TmNodeProcess node = group.follower();
         browser.open(group.console(node) + "#/cluster");
-        browser.see("All well");
+        browser.see("Healthy");
         node.process().kill();
         browser.see("This node does not answer.", "What you see is from");
         node.startAgain();
         browser.miss("This node does not answer.");
-        browser.see("All well");
+        browser.see("Healthy");
     }
 
     @Test
@@ -250,7 +250,7 @@ class ConsoleTest {
         try {
             browser.size(1280, 800, "light");
             browser.open(console() + "#/databases/orders");
-            browser.see("Known since 50 min ago", "at most 17 of 20", "at most 2 undecided", "at most 45 s");
+            browser.see("The history starts 50 min ago", "at most 17 of 20", "at most 2 undecided", "at most 45 s");
             assertThat(browser.barriers()).isEmpty();
             browser.size(390, 800, "dark");
             assertThat(browser.barriers()).as("dark, on a phone").isEmpty();
@@ -266,7 +266,7 @@ class ConsoleTest {
         browser.openTabs(console(), 6);
         try {
             browser.open(console());
-            browser.see("All well");
+            browser.see("Healthy");
         } finally {
             browser.openTabs(console(), 0);
         }
@@ -276,11 +276,11 @@ class ConsoleTest {
     void allIsDoneWithoutAMouse() throws Exception {
         browser.size(1280, 800, "light");
         browser.open(console());
-        browser.see("All well");
+        browser.see("Healthy");
         browser.press("5"); // databases
         browser.see("orders");
         browser.press("j Enter");
-        browser.see("Last looked through", "Prepared in the whole server", "The last hour", "0 of 60");
+        browser.see("Last recovery scan", "Prepared in the whole server", "The last hour", "0 of 60");
         browser.press("u ?");
         browser.see("next and previous row");
         assertThat(browser.focused()).isEqualTo("Close");
@@ -301,7 +301,7 @@ class ConsoleTest {
         killed.process().kill();
         browser.size(1120, 560, "light");
         browser.open(console());
-        browser.see("2 things are wrong", "Prepared work", "does not answer");
+        browser.see("2 problems", "A prepared branch", "does not answer");
         browser.picture(folder.resolve("console-now.png"));
         browser.click("link", "See the evidence");
         browser.size(1120, 620, "dark");

@@ -1,5 +1,6 @@
 package io.nemcon.manual;
 
+import io.nemcon.core.text.Durations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.NemconConfig;
@@ -49,6 +50,7 @@ class ReferencePageTest {
         tables.put("agent", keys("agent"));
         tables.put("reasons", reasons());
         tables.put("limits", limits());
+        tables.put("limits of processes", limitsOfProcesses());
 
         String page = Files.readString(PAGE);
         for (Map.Entry<String, String> table : tables.entrySet()) {
@@ -156,6 +158,18 @@ class ReferencePageTest {
         return table("limit | value", rows.stream());
     }
 
+    /** Each line of limits.txt names a constant that users can run into, and describes it. */
+    private static String limitsOfProcesses() throws Exception {
+        List<String> rows = new ArrayList<>();
+        for (String line : Files.readAllLines(Path.of("src/test/resources/io/nemcon/manual/limits.txt"))) {
+            int space = line.indexOf(' ');
+            int dot = line.lastIndexOf('.', space);
+            Field constant = field(Class.forName("io.nemcon." + line.substring(0, dot)), line.substring(dot + 1, space));
+            rows.add(line.substring(space + 1) + " | " + number(constant.get(null)));
+        }
+        return table("limit | value", rows.stream());
+    }
+
     private static Field field(Class<?> outer, String name) {
         Field field = Stream.concat(Stream.of(outer), Stream.of(outer.getDeclaredClasses()))
                 .flatMap(type -> Stream.of(type.getDeclaredFields()))
@@ -183,7 +197,7 @@ class ReferencePageTest {
 
     private static String number(Object value) {
         return value instanceof Duration duration
-                ? number(duration.toMillis()) + " ms"
+                ? Durations.exact(duration.toMillis())
                 : String.format(Locale.ROOT, "%,d", ((Number) value).longValue());
     }
 

@@ -141,7 +141,7 @@ class LongPreparedTest extends EndToEnd {
 
         eventually().untilAsserted(() -> {
             assertThat(health().statusCode()).isEqualTo(503);
-            assertThat(health().body()).contains("only it or a superuser may end them: GRANT ");
+            assertThat(health().body()).contains("a superuser may commit them or roll them back: GRANT ");
         });
         assertThat(shell.expect(5, "resource", "list", "--check", "--nodes", node))
                 .containsPattern("\\d min .*bank-a")

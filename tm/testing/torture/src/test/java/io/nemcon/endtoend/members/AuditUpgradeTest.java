@@ -33,19 +33,19 @@ class AuditUpgradeTest {
             group.upgrade();
             for (String node : group.founders()) {
                 shell.expect(1, "incident", "close", "7", "--who", "ann", "--reason", "before");
-                assertThat(shell.expect(0, "audit", "list")).contains("nothing is kept before version 5");
+                assertThat(shell.expect(0, "audit", "list")).contains("records nothing until all nodes support ledger version 5");
                 assertThat(shell.expect(
                                 0,
                                 "backup",
                                 "save",
                                 folder.resolve(node + ".backup").toString()))
-                        .contains("not noted in the audit", "version 4 is in force");
+                        .contains("not recorded in the audit log", "version 4 is in force");
                 group.stop(node);
                 shop.commit();
                 group.start(node);
             }
             await().atMost(TIMEOUT).untilAsserted(() -> assertThat(shell.expect(0, "audit", "list"))
-                    .doesNotContain("nothing is kept"));
+                    .doesNotContain("records nothing"));
 
             shell.expect(1, "incident", "close", "7", "--who", "ann", "--reason", "after");
             assertThat(shell.expect(0, "audit", "list", "--long"))

@@ -119,12 +119,12 @@ class RollingUpgradeTest {
             }
             await().atMost(TIMEOUT).untilAsserted(() -> assertThat(shop.lock())
                     .contains("node " + observer() + " knows only 1: upgrade it"));
-            awaitSaid("Version of the ledger in force: 1", "member", "list");
-            awaitSaid("1, knows 2", "status");
+            awaitSaid("Ledger version in force (supported by all nodes): 1", "member", "list");
+            awaitSaid("1, supports 2", "status");
 
             replace(observer(), ReleasedNode.WITH_LOCKS);
 
-            awaitSaid("Version of the ledger in force: 2", "member", "list");
+            awaitSaid("Ledger version in force (supported by all nodes): 2", "member", "list");
             assertThat(shop.lock()).isEqualTo("granted");
             refusesToGoBack(founders().get(2));
             refusesToJoin(nodes.get(4));
@@ -144,7 +144,7 @@ class RollingUpgradeTest {
     private void refusesToJoin(WireEndpoint node) throws Exception {
         start(node, ReleasedNode.WITHOUT_LOCKS);
         awaitSaid(
-                node + " knows only version 1 of the ledger, and version 2 is in force",
+                node + " supports only ledger version 1, but the group uses version 2",
                 "member",
                 "add",
                 node.toString());

@@ -58,7 +58,7 @@ class BrokerFromOutsideTest extends EndToEnd {
                         "ok       own session ended",
                         "ok       commit by another session",
                         "ok       rollback by another session",
-                        "ready to take part, by: XAResource")
+                        "ready to take part in transactions; commit mode: XAResource")
                 .doesNotContain("PROBLEM");
         assertThat(broker.prepared()).isZero();
 

@@ -39,7 +39,7 @@ abstract class Comparison {
     static final String COMMITTED = "COMMITTED";
 
     /** The outcome while the database that may have decided cannot say whether it did. */
-    static final String UNANSWERED = "UNKNOWN until a database answers";
+    static final String UNANSWERED = "UNKNOWN until its last resource answers";
 
     /** The outcome if a database may have decided, and no prepared branch gives anybody a reason to ask it. */
     static final String UNREPORTED = "UNKNOWN: no commit was reported to the group";

@@ -269,7 +269,7 @@ class UndoBranchTest {
         BranchEnd end = branch.rollback();
 
         assertThat(end.ended()).isEqualTo(Ended.UNSETTLED);
-        assertThat(end.why()).contains("accounts", "id=5", "balance is 70").doesNotContain("after 3000 ms");
+        assertThat(end.why()).contains("accounts", "id=5", "balance is 70").doesNotContain("gave up after");
         assertThat(log.connections).as("it is tried once").hasSize(1);
     }
 

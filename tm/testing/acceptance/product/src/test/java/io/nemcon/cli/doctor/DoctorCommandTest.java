@@ -30,7 +30,7 @@ class DoctorCommandTest {
         assertThat(doctor.out())
                 .contains("ok       prepare")
                 .contains("ok       read-only branch")
-                .contains("ready to take part, by: XAResource");
+                .contains("ready to take part in transactions; commit mode: XAResource");
         assertThat(doctor.out().lines().mapToInt(String::length).max().orElse(0))
                 .isLessThan(160);
     }
@@ -59,7 +59,7 @@ class DoctorCommandTest {
         assertThat(doctor.run("--url", url, "--user", "sa", "--mode", "undo"))
                 .as(doctor.out())
                 .isZero();
-        assertThat(doctor.out()).contains("ok       undo log", "ok       prepare", "ready to take part, by: undo/redo");
+        assertThat(doctor.out()).contains("ok       undo log", "ok       prepare", "ready to take part in transactions; commit mode: undo/redo");
         assertThat(Undo.branches(new AdapterSettings(
                                 new ResourceName("database"),
                                 url,

@@ -76,7 +76,7 @@ class OutboxCommandTest {
     @Test
     void refusedMessagesAreListedRetriedAndDroppedAndOthersLeftAlone() throws Exception {
         assertThat(run("list")).isEqualTo(1);
-        assertThat(err.toString()).contains("nobody has sent a message yet");
+        assertThat(err.toString()).contains("no outbox message was sent yet");
 
         try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory())) {
             for (String text : List.of("refused", "fine")) {
@@ -87,13 +87,13 @@ class OutboxCommandTest {
 
         assertThat(run("list")).isZero();
         assertThat(out.toString()).isEqualTo("1 to mails with key anna, refused 3 times: no room\n");
-        assertThat(err.toString()).contains("2 messages wait, 1 of them were refused");
+        assertThat(err.toString()).contains("2 messages are waiting for delivery, 1 of them were refused");
         assertThat(run("list", "--output", "json")).isZero();
         assertThat(out.toString()).contains("\"waiting\":2", "\"message\":1", "\"failure\":\"no room\"");
 
         assertThat(run("drop")).as("which one?").isEqualTo(2);
         assertThat(run("drop", "--message", "2")).isEqualTo(1);
-        assertThat(err.toString()).contains("message 2 is not refused");
+        assertThat(err.toString()).contains("message 2 was not refused");
         assertThat(run("drop", "--message", "1", "--output", "json")).isZero();
         assertThat(out.toString()).isEqualTo("{\"dropped\":1}\n");
 

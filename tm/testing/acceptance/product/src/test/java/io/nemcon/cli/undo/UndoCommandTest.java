@@ -112,7 +112,7 @@ class UndoCommandTest {
         assertThat(elsewhere.run("verify", "--url", "jdbc:postgresql://127.0.0.1:" + nobody + "/orders"))
                 .isEqualTo(3);
         assertThat(elsewhere.run("verify", "--url", "jdbc:oracle:thin:orders")).isEqualTo(1);
-        assertThat(elsewhere.err()).contains("there is no undo mode for databases like jdbc:oracle:thin:orders");
+        assertThat(elsewhere.err()).contains("undo mode is not supported for the database at jdbc:oracle:thin:orders");
         assertThat(elsewhere.run("verify")).isEqualTo(2);
         assertThat(elsewhere.run()).isEqualTo(2);
     }

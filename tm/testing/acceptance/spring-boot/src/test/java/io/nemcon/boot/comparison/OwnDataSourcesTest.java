@@ -323,7 +323,7 @@ class OwnDataSourcesTest {
                     .isEqualTo(700);
         }
 
-        assertThat(output).doesNotContain("did not close");
+        assertThat(output).doesNotContain("failed to close");
         assertThat(output.toString().contains("because of its setting defaultQueryTimeout"))
                 .isEqualTo(!kind.equals("dbcp"));
     }
