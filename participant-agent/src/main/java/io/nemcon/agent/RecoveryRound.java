@@ -233,12 +233,17 @@ final class RecoveryRound {
     private void tell(String command, Listed branch, String message) {
         if (message.isEmpty()) {
             LOG.info(
-                    "resource {}: the recovery agent's {} of branch {} was acknowledged", resource.name(), command,
-                            branch.text());
+                    "resource {}: the recovery agent's {} of branch {} was acknowledged",
+                    resource.name(),
+                    command,
+                    branch.text());
         } else if (answers.isNew(command + " " + branch.text(), message)) {
             LOG.info(
-                    "resource {}: the recovery agent's {} of branch {} returned an error: {}", resource.name(),
-                            command, branch.text(), message);
+                    "resource {}: the recovery agent's {} of branch {} returned an error: {}",
+                    resource.name(),
+                    command,
+                    branch.text(),
+                    message);
         }
     }
 }

@@ -351,7 +351,8 @@ final class ResourceAgent implements AutoCloseable {
     private void stepAside(String why) throws GroupUnreachableException, InterruptedException {
         LOG.warn(
                 "resource {} is left to the agents of other processes, because this agent can't recover it: {}",
-                        resource.name(), why);
+                resource.name(),
+                why);
         aside = why;
         asideNanos = host.nanoTime();
         active = false;

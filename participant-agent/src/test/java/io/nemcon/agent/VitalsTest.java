@@ -219,8 +219,7 @@ class VitalsTest {
         vitals.unfinished(unfinished(7, 120_000));
 
         assertThat(published().faults())
-                .containsExactly(
-                        "1 branches of decided transactions are not finished, the oldest decided 2 min ago");
+                .containsExactly("1 branches of decided transactions are not finished, the oldest decided 2 min ago");
     }
 
     @Test

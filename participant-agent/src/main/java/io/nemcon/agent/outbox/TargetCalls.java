@@ -94,9 +94,8 @@ final class TargetCalls {
         this.target = target;
         this.timeout = target.timeout();
         if (timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException(
-                    "the timeout of an outbox's target must be positive, but is "
-                            + Durations.exact(timeout.toMillis()));
+            throw new IllegalArgumentException("the timeout of an outbox's target must be positive, but is "
+                    + Durations.exact(timeout.toMillis()));
         }
     }
 

@@ -51,9 +51,8 @@ final class WaitingMessages {
             Connection connection = limited.get();
             OutboxTable table = OutboxTable.of(connection);
             if (table == OutboxTable.MARIADB && isEmpty(connection.getCatalog())) {
-                throw new SQLException(
-                        "the URL names no database: add the database that contains " + table.table()
-                                + ", as in the applications' URL");
+                throw new SQLException("the URL names no database: add the database that contains " + table.table()
+                        + ", as in the applications' URL");
             }
             if (!table.exists(connection)) {
                 return null;

@@ -133,9 +133,8 @@ final class Demo {
     private DemoResult run(BankDatabases databases, DemoGroup group, List<TransferProcess> apps)
             throws IOException, SQLException, InterruptedException {
         long moneyBefore = databases.money();
-        screen.say(
-                "They move money between random accounts of the two databases for "
-                        + Durations.exact(options.seconds() * 1_000L) + ".");
+        screen.say("They move money between random accounts of the two databases for "
+                + Durations.exact(options.seconds() * 1_000L) + ".");
         boolean killLeader = killsLeader();
         boolean killApp = killsApp(databases);
         long beganNs = System.nanoTime();
@@ -194,9 +193,8 @@ final class Demo {
         apps.forEach(TransferProcess::stop);
         for (TransferProcess app : apps) {
             if (!app.process().awaitEnd(STOP_TIMEOUT)) {
-                throw new IOException(
-                        app.name() + " did not stop within " + Durations.exact(STOP_TIMEOUT.toMillis()) + ": "
-                                + app.process().obituary());
+                throw new IOException(app.name() + " did not stop within " + Durations.exact(STOP_TIMEOUT.toMillis())
+                        + ": " + app.process().obituary());
             }
         }
     }

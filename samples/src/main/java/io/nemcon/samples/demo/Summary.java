@@ -80,8 +80,8 @@ final class Summary {
                         Locale.ROOT,
                         "no %s branch left after %s (%s)",
                         result.voted(),
-                        Durations.exact(kill.resolveMs().getAsLong()), target(kill.resolveMs().getAsLong(),
-                                RESOLVE_TARGET_MS));
+                        Durations.exact(kill.resolveMs().getAsLong()),
+                        target(kill.resolveMs().getAsLong(), RESOLVE_TARGET_MS));
         return row("App", "%s killed during %,d transfers; %s", kill.app(), kill.unanswered(), resolved);
     }
 

@@ -84,9 +84,8 @@ public final class DiscoveryCommand extends SampleTask {
         stage.say("Cid is killed with SIGKILL, while calls go on:");
         cid.kill();
         int calls = callUntil(caller, directory, true, instances -> !isThere(instances, "cid"));
-        stage.say(
-                "  " + calls + " calls were answered before the group removed Cid, " + unanswered
-                        + " of them at the second attempt.");
+        stage.say("  " + calls + " calls were answered before the group removed Cid, " + unanswered
+                + " of them at the second attempt.");
         asPromised &= call(stage, caller, "ann");
 
         stage.say("");
@@ -120,9 +119,8 @@ public final class DiscoveryCommand extends SampleTask {
         int answered = 0;
         while (!known.test(directory.instances())) {
             if (System.nanoTime() - beganNs > TIMEOUT.toNanos()) {
-                throw new IOException(
-                        "the expected change did not happen within " + Durations.exact(TIMEOUT.toMillis())
-                                + "; the instances are " + directory.instances());
+                throw new IOException("the expected change did not happen within " + Durations.exact(TIMEOUT.toMillis())
+                        + "; the instances are " + directory.instances());
             }
             if (calls) {
                 caller.call();

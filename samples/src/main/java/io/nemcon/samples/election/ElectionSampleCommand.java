@@ -97,9 +97,8 @@ public final class ElectionSampleCommand extends SampleTask {
         do {
             leader = leaders.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (leader == null) {
-                throw new IOException(
-                        "no leader with a term above " + term + " was elected within "
-                                + Durations.exact(TIMEOUT.toMillis()));
+                throw new IOException("no leader with a term above " + term + " was elected within "
+                        + Durations.exact(TIMEOUT.toMillis()));
             }
         } while (leader.term() <= term);
         stage.say("  " + leader.address() + " leads, in term " + leader.term() + ".");

@@ -76,9 +76,8 @@ public final class LocksCommand extends SampleTask {
         stage.say("Ann locks the account, reads " + before + " and writes " + ann.hear(CashierProcess.WROTE, TIMEOUT)
                 + ". Before she commits, her process is stopped (SIGSTOP).");
         Signals.STOP.send(List.of(ann.process().pid()));
-        stage.say(
-                "Bob wants the account too, and waits for the lock. Ann's session expires after "
-                        + Durations.exact(CashierProcess.SESSION_TTL.toMillis()) + " without heartbeats ...");
+        stage.say("Bob wants the account too, and waits for the lock. Ann's session expires after "
+                + Durations.exact(CashierProcess.SESSION_TTL.toMillis()) + " without heartbeats ...");
         bob.tell(CashierProcess.WITHDRAW + 1);
         stage.say("  Now the lock is Bob's. He reads " + before + ", writes and commits "
                 + bob.hear(CashierProcess.COMMITTED, TIMEOUT) + ".");

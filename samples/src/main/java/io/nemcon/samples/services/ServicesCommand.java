@@ -103,9 +103,8 @@ public final class ServicesCommand extends SampleTask {
     private boolean killPayment(SampleStage stage, ShopProcesses shop)
             throws SQLException, IOException, InterruptedException {
         stage.say("");
-        stage.say(
-                ORDERS + " more orders, " + AT_A_TIME
-                        + " at a time. Meanwhile the payment service is killed with SIGKILL:");
+        stage.say(ORDERS + " more orders, " + AT_A_TIME
+                + " at a time. Meanwhile the payment service is killed with SIGKILL:");
         AtomicInteger taken = new AtomicInteger();
         AtomicInteger unknown = new AtomicInteger();
         for (int first = 0; first < ORDERS; first += AT_A_TIME) {

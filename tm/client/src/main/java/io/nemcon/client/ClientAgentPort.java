@@ -80,8 +80,9 @@ final class ClientAgentPort implements AgentPort {
         channel.inquire(gtrids).whenComplete((passedOn, failure) -> {
             if (failure != null) {
                 LOG.debug(
-                        "the applications that own {} transactions could not be asked about them: {}", gtrids.size(),
-                                failure.getMessage());
+                        "the applications that own {} transactions could not be asked about them: {}",
+                        gtrids.size(),
+                        failure.getMessage());
             }
         });
     }

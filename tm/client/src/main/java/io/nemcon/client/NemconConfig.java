@@ -127,8 +127,7 @@ public record NemconConfig(
         aboveZero("requestTimeout", requestTimeout);
         aboveZero("sessionTtl", sessionTtl);
         if (closeTimeout.isNegative()) {
-            throw new IllegalArgumentException(
-                    "closeTimeout must not be negative, but is " + text(closeTimeout));
+            throw new IllegalArgumentException("closeTimeout must not be negative, but is " + text(closeTimeout));
         }
         within("transactionsMax", transactionsMax, Integer.MAX_VALUE);
         within("branchesMax", branchesMax, BRANCHES_LIMIT);
@@ -391,8 +390,7 @@ public record NemconConfig(
 
     private static void aboveZero(String setting, Duration value) {
         if (value.isNegative() || value.isZero()) {
-            throw new IllegalArgumentException(
-                    setting + " must be above zero, but is " + text(value));
+            throw new IllegalArgumentException(setting + " must be above zero, but is " + text(value));
         }
     }
 

@@ -33,7 +33,8 @@ final class RecordMethodCaches {
         } catch (Throwable refused) { // which is what the JDK's method declares
             LOG.debug(
                     "the JDK's caches of record methods could not be cleared, so they may keep this class loader in"
-                            + " memory", refused);
+                            + " memory",
+                    refused);
         }
     }
 }

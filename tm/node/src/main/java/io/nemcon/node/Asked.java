@@ -56,8 +56,8 @@ final class Asked {
         if (!failure.toString().equals(logged) || nowNs - loggedNs >= LOG_AGAIN_NS) {
             logged = failure.toString();
             loggedNs = nowNs;
-            LOG.error("a request failed with an unexpected error; the node continues to run",
-                    ForeignText.shown(failure));
+            LOG.error(
+                    "a request failed with an unexpected error; the node continues to run", ForeignText.shown(failure));
         }
     }
 }

@@ -179,8 +179,10 @@ final class JoinedCommits {
         SessionCommand.Decide decision = commit.votes.decision();
         long nowNs = host.nanoTime();
         if (decision == null && nowNs - commit.deadlineNs >= 0) {
-            LOG.warn("tx {}: the joined sessions {} did not vote in time, so the leader decides ABORT",
-                    commit.gtrid, commit.votes.missing());
+            LOG.warn(
+                    "tx {}: the joined sessions {} did not vote in time, so the leader decides ABORT",
+                    commit.gtrid,
+                    commit.votes.missing());
             decision = commit.votes.abort(Reason.JOINED_UNANSWERED);
         }
         if (decision != null) {
@@ -195,7 +197,10 @@ final class JoinedCommits {
     private void decide(Commit commit, SessionCommand.Decide decision) {
         JoinedVote refusal = commit.votes.refusal();
         if (refusal != null) {
-            LOG.info("tx {}: joined session {} voted NO: {}", commit.gtrid, refusal.session(),
+            LOG.info(
+                    "tx {}: joined session {} voted NO: {}",
+                    commit.gtrid,
+                    refusal.session(),
                     ForeignText.shown(refusal.why()));
         }
         commit.proposed = true;
@@ -223,8 +228,8 @@ final class JoinedCommits {
             underWay.remove(commit.gtrid);
             commit.fail(
                     failure == null
-                            ? new GroupException(GroupException.Knowledge.UNKNOWN, "the replicated log returned"
-                                    + " no result")
+                            ? new GroupException(
+                                    GroupException.Knowledge.UNKNOWN, "the replicated log returned" + " no result")
                             : failure);
         }
     }

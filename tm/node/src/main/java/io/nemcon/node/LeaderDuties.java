@@ -286,7 +286,8 @@ final class LeaderDuties {
         getReady();
         long passedNs = nowNs - lastTickNs;
         if (passedNs > PAUSE_NS) {
-            LOG.warn("this node was paused for {}, so it extends all session leases by that time",
+            LOG.warn(
+                    "this node was paused for {}, so it extends all session leases by that time",
                     Durations.rounded(passedNs / 1_000_000));
             leases.resumedAfterPause(passedNs, nowNs);
             if (ledger.get().instancesDueMs() < Long.MAX_VALUE) {

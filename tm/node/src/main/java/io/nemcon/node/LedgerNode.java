@@ -375,8 +375,10 @@ public final class LedgerNode implements AutoCloseable {
             postponed.add(action);
         } else {
             postponedCount.decrementAndGet();
-            LOG.warn("limit postponedMax of {} reached: this node is overloaded and ignores a closed"
-                    + " connection, so its session ends only when its lease expires", POSTPONED_MAX);
+            LOG.warn(
+                    "limit postponedMax of {} reached: this node is overloaded and ignores a closed"
+                            + " connection, so its session ends only when its lease expires",
+                    POSTPONED_MAX);
         }
     }
 
@@ -477,8 +479,8 @@ public final class LedgerNode implements AutoCloseable {
                 ledger = LedgerSnapshot.read(snapshot);
                 reads.applied();
             } catch (MalformedBytesException damaged) {
-                throw new CorruptStateError("the snapshot at index " + index + " can't be read: "
-                        + damaged.getMessage(), damaged);
+                throw new CorruptStateError(
+                        "the snapshot at index " + index + " can't be read: " + damaged.getMessage(), damaged);
             }
             versions.reached(ledger.version());
             duties.silent().restored();

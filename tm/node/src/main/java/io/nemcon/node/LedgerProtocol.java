@@ -164,9 +164,8 @@ public final class LedgerProtocol {
         if (command instanceof Command.FromSession decide) {
             return new CommitJoined(decide, votesWithinMs);
         }
-        throw new MalformedBytesException(
-                "a commit request must contain a session's command, but contains "
-                        + command.getClass().getSimpleName());
+        throw new MalformedBytesException("a commit request must contain a session's command, but contains "
+                + command.getClass().getSimpleName());
     }
 
     /** Content of {@link #VOTES_WANTED}: a session, and the transactions that it has to vote on. */
@@ -185,8 +184,8 @@ public final class LedgerProtocol {
             in.requireEnd("a list of gtrids");
             return wanted;
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a request for votes contains an invalid value: "
-                    + badValue.getMessage());
+            throw new MalformedBytesException(
+                    "a request for votes contains an invalid value: " + badValue.getMessage());
         }
     }
 
@@ -245,8 +244,8 @@ public final class LedgerProtocol {
             in.requireEnd("a list of gtrids");
             return gtrids;
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a list of transaction ids contains an invalid one: "
-                    + badValue.getMessage());
+            throw new MalformedBytesException(
+                    "a list of transaction ids contains an invalid one: " + badValue.getMessage());
         }
     }
 
@@ -280,8 +279,8 @@ public final class LedgerProtocol {
                 resources.add(new ResourceName(in.readString()));
             }
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a list of resource names contains an invalid one: "
-                    + badValue.getMessage());
+            throw new MalformedBytesException(
+                    "a list of resource names contains an invalid one: " + badValue.getMessage());
         }
         in.requireEnd("a list of resources");
         return resources;

@@ -154,8 +154,10 @@ final class LedgerReads {
         if (ledger.get().index() >= atLeast) {
             complete(query, answer);
         } else if (waitingCount >= WAITING_MAX) {
-            fail(answer, "limit readsWaitingMax of " + WAITING_MAX + " reached: too many reads are waiting for"
-                    + " this node to catch up with the leader");
+            fail(
+                    answer,
+                    "limit readsWaitingMax of " + WAITING_MAX + " reached: too many reads are waiting for"
+                            + " this node to catch up with the leader");
         } else {
             waitingCount++;
             waiting.computeIfAbsent(atLeast, entry -> new ArrayList<>())

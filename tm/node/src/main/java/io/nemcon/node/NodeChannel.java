@@ -88,7 +88,8 @@ final class NodeChannel implements GroupChannel {
                 && body.gtrid().session().equals(decide.header().session());
         if (!isCommit) {
             return CompletableFuture.failedFuture(new GroupException(
-                    GroupException.Knowledge.REFUSED, peer + ": a request to commit with joined sessions must"
+                    GroupException.Knowledge.REFUSED,
+                    peer + ": a request to commit with joined sessions must"
                             + " be a COMMIT of the sender's own transaction, and must not list those sessions"));
         }
         return node.commitJoined(decide, votesWithinMs);

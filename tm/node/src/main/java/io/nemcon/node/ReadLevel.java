@@ -26,8 +26,8 @@ public record ReadLevel(Kind kind, long value) {
 
     public ReadLevel {
         if (value < 0) {
-            throw new IllegalArgumentException("the value of read level " + kind + " must not be negative,"
-                    + " but is " + value);
+            throw new IllegalArgumentException(
+                    "the value of read level " + kind + " must not be negative," + " but is " + value);
         }
     }
 

@@ -143,8 +143,10 @@ class LedgerReadsTest {
         pass(100);
         reads.tick(nanos);
 
-        assertNotDone(read, "the read needs log entry 4711, but this node has applied only up to entry 1 and"
-                + " did not catch up within 500 ms");
+        assertNotDone(
+                read,
+                "the read needs log entry 4711, but this node has applied only up to entry 1 and"
+                        + " did not catch up within 500 ms");
         assertThat(later).isNotDone();
         reads.stop();
         assertNotDone(later, "stopped");

@@ -93,8 +93,8 @@ public final class LogReturn {
         rename(making, log);
         ReturnedFolder.open(folder);
         Folders.delete(newer);
-        return log + " was converted to the RocksDB format of earlier releases, with the entries "
-                + end.first() + " to " + last;
+        return log + " was converted to the RocksDB format of earlier releases, with the entries " + end.first()
+                + " to " + last;
     }
 
     private void write(StoredEntries entries) throws IOException {
@@ -116,8 +116,8 @@ public final class LogReturn {
                 done = target.appendEntries(batch) == batch.size();
             }
             if (!done) {
-                throw new IOException(making + " can't be written: check that the disk has room for a second"
-                        + " copy of the log");
+                throw new IOException(
+                        making + " can't be written: check that the disk has room for a second" + " copy of the log");
             }
         } finally {
             target.shutdown();

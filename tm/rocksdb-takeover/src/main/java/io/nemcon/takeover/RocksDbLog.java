@@ -177,9 +177,8 @@ public final class RocksDbLog implements EarlierLog {
         for (Path file : files) {
             int later = WritesFile.isOne(file) ? WritesFile.read(file).writeAfter(taken + 1) : -1;
             if (later >= 0) {
-                throw new DamagedFileException(
-                        file + " holds an intact record at byte " + later + ", but an earlier record is damaged"
-                                + " or missing");
+                throw new DamagedFileException(file + " holds an intact record at byte " + later
+                        + ", but an earlier record is damaged" + " or missing");
             }
         }
     }

@@ -189,8 +189,9 @@ public final class TmServer implements AutoCloseable {
         }
         LOG.info("node {} of group {} listens on {}", config.name(), config.group(), config.listen());
         if (config.joins()) {
-            LOG.info("if this node is not a member yet, it waits until 'nemcon member add {}' adds it to"
-                    + " the group", config.address());
+            LOG.info(
+                    "if this node is not a member yet, it waits until 'nemcon member add {}' adds it to" + " the group",
+                    config.address());
         }
     }
 

@@ -258,9 +258,8 @@ public record WireLimits(
 
     private static void atLeast(String name, Duration value, Duration least) {
         if (value.compareTo(least) < 0) {
-            throw new IllegalArgumentException(
-                    name + " must be at least " + Durations.exact(least.toMillis()) + ", but is "
-                            + Durations.exact(value.toMillis()));
+            throw new IllegalArgumentException(name + " must be at least " + Durations.exact(least.toMillis())
+                    + ", but is " + Durations.exact(value.toMillis()));
         }
     }
 }

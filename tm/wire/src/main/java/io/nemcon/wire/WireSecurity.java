@@ -28,8 +28,8 @@ public record WireSecurity(
     public WireSecurity {
         if ((certificate == null) != (privateKey == null)) {
             throw new IllegalArgumentException(
-                    "a certificate and its private key must be set together, but the certificate is "
-                            + certificate + " and the private key is " + privateKey);
+                    "a certificate and its private key must be set together, but the certificate is " + certificate
+                            + " and the private key is " + privateKey);
         }
         if (clientCertificateRequired && (trust == null || certificate == null)) {
             throw new IllegalArgumentException(

@@ -56,8 +56,9 @@ class WireFaultTest {
         WireException lost = failure(call(connection, "into the void"));
 
         assertThat(lost.status()).isEqualTo(WireStatus.UNKNOWN_OUTCOME);
-        assertThat(lost).hasMessageContaining("silent for 1500 ms (limit 'silence'), so the connection is"
-                + " considered dead");
+        assertThat(lost)
+                .hasMessageContaining(
+                        "silent for 1500 ms (limit 'silence'), so the connection is" + " considered dead");
         Eventually.until("the server notices it by itself", () -> service.closed.size() == 1);
 
         proxy.toServer.mode(Mode.PASS);
@@ -111,8 +112,9 @@ class WireFaultTest {
         WireException failure = failure(call(connection, "withdraw 100".repeat(20)));
 
         assertThat(failure.status()).isEqualTo(WireStatus.UNKNOWN_OUTCOME);
-        assertThat(failure).hasMessageContaining("the node closed the"
-                + " connection: ").hasMessageContaining("was damaged in transit");
+        assertThat(failure)
+                .hasMessageContaining("the node closed the" + " connection: ")
+                .hasMessageContaining("was damaged in transit");
         assertThat(service.handled).hasValue(0);
         wires.up(connection);
         assertThat(answer(call(connection, "y"))).isEqualTo("y");

@@ -326,8 +326,8 @@ class WireHandshakeTest {
                             .setProof(Proof.getDefaultInstance())
                             .build())
                     .send(call);
-            assertThat(stranger.receive().getRefusal().getWhy()).contains("sent its authentication proof before"
-                    + " the challenge");
+            assertThat(stranger.receive().getRefusal().getWhy())
+                    .contains("sent its authentication proof before" + " the challenge");
         }
         try (RawPeer stranger = new RawPeer(server.port())) {
             stranger.preamble()
@@ -428,8 +428,8 @@ class WireHandshakeTest {
                 client.raw(bytes("HTTP/1.1 400 Bad Request\r\n\r\n"));
                 refused(connection);
             }
-            assertThat(connection.lastFailure()).contains("the node failed the handshake: it does not speak"
-                    + " Nemcon's protocol");
+            assertThat(connection.lastFailure())
+                    .contains("the node failed the handshake: it does not speak" + " Nemcon's protocol");
         }
     }
 
@@ -443,10 +443,9 @@ class WireHandshakeTest {
         }
         try (ServerSocket mute = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             WireConnection connection = wires.connection(mute.getLocalPort(), limits);
-            Eventually.until(
-                    connection::lastFailure,
-                    () -> connection.lastFailure().equals("the handshake did not finish within 100 ms"
-                            + " (handshakeTimeout)"));
+            Eventually.until(connection::lastFailure, () -> connection
+                    .lastFailure()
+                    .equals("the handshake did not finish within 100 ms" + " (handshakeTimeout)"));
             assertThat(failure(call(connection, "x")).status()).isEqualTo(WireStatus.UNAVAILABLE);
         }
     }

@@ -104,7 +104,7 @@ final class ProducerSettings {
             }
             LOG.warn(
                     "Kafka's settings can't be checked now; creating the producer is retried with each message: {}",
-                            root.toString());
+                    root.toString());
         }
     }
 

@@ -182,9 +182,8 @@ final class BrokerConnection extends PooledConnection {
 
     JMSException notEnlisted(Exception refused) {
         return caused(
-                new TransactionInProgressException(
-                        "resource " + name + ": the JMS session could not join the transaction: "
-                                + refused.getMessage()),
+                new TransactionInProgressException("resource " + name
+                        + ": the JMS session could not join the transaction: " + refused.getMessage()),
                 refused);
     }
 

@@ -83,15 +83,16 @@ public final class ActionJson {
     public record Transfer(
             String before,
             String leader,
-            @Doc("False if the group was already in the requested state.") boolean changed) {}
+
+            @Doc("False if the group was already in the requested state.")
+            boolean changed) {}
 
     @SuppressWarnings("JavaLangClash") // the name of its schema
     public record Error(
             @Doc("What went wrong, and what to do.") String error,
 
-            @Doc(
-                    "The exit code of the equivalent command: 1 refused or not found, 2 invalid request, 3 no leader,"
-                            + " 4 outcome unknown.")
+            @Doc("The exit code of the equivalent command: 1 refused or not found, 2 invalid request, 3 no leader,"
+                    + " 4 outcome unknown.")
             int exitCode) {}
 
     public record LoginRequest(

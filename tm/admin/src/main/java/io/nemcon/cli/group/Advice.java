@@ -31,8 +31,8 @@ public final class Advice {
             case HEURISTIC_MIXED ->
                 "the resource completed the branch heuristically: it is partly committed and partly rolled back, or"
                         + " its outcome is unknown";
-            case FOREIGN_BRANCH -> "the branch was prepared by another transaction manager or another group, and holds"
-                    + " its locks";
+            case FOREIGN_BRANCH ->
+                "the branch was prepared by another transaction manager or another group, and holds" + " its locks";
             case RESOURCE_NOT_SCANNED ->
                 "no recovery agent has scanned the resource for a long time, so the group has to keep old transaction"
                         + " outcomes";

@@ -67,7 +67,9 @@ public record AuditPage(boolean kept, Page<Answer.AuditRow> page) {
             @Doc("The command, such as 'tx resolve commit'.")
             String what,
 
-            @Doc("The target of the command, such as a transaction or a lock.") String subject,
+            @Doc("The target of the command, such as a transaction or a lock.")
+            String subject,
+
             String reason,
             @Doc("False if it was refused, or failed.") boolean done,
             @Doc("The result of the command.") String outcome) {

@@ -254,7 +254,7 @@ public final class GroupClient implements AutoCloseable {
                         ? new AskFailedException(
                                 ExitCodes.UNKNOWN_OUTCOME,
                                 "no answer within " + Durations.exact(timeout.toMillis())
-                                    + ", so the change may or may not have been made ("
+                                        + ", so the change may or may not have been made ("
                                         + group.describeNodes() + ")")
                         : noLeader();
             case NOT_DONE -> noLeader();

@@ -22,9 +22,8 @@ public final class Lookups {
         List<IncidentInfo> found =
                 client.query(new Query.Incident(id), Answer.Incidents.class).incidents();
         if (found.isEmpty()) {
-            throw AskFailedException.missing(
-                    "there is no incident " + id + ", or it is no longer kept: 'nemcon incident list' shows the open"
-                            + " ones");
+            throw AskFailedException.missing("there is no incident " + id
+                    + ", or it is no longer kept: 'nemcon incident list' shows the open" + " ones");
         }
         return found.get(0);
     }

@@ -24,12 +24,15 @@ public final class NodeJson {
             @Doc("Whether this node is still replaying its log. Until it is done, it answers no other request.")
             boolean reading,
 
-            @Doc("The leader's address; null if there is no leader.") @Nullable String leader,
+            @Doc("The leader's address; null if there is no leader.") @Nullable
+            String leader,
 
             @Doc("How many more voters can fail without losing the quorum; negative if it is lost.") @Nullable
             Long votersThatMayFail,
 
-            @Doc("The ledger version in force, which all nodes support.") @Nullable Integer ledgerVersion,
+            @Doc("The ledger version in force, which all nodes support.") @Nullable
+            Integer ledgerVersion,
+
             List<Node> nodes,
 
             @Doc("The latest leader elections that any of these nodes has seen, newest first.")
@@ -41,7 +44,8 @@ public final class NodeJson {
             @Doc("Null if the node is not a member, or if there is no leader.") @OneOf({"voter", "observer"}) @Nullable
             String kind,
 
-            @Doc("Whether the leader can reach the node.") @Nullable Boolean answers,
+            @Doc("Whether the leader can reach the node.") @Nullable
+            Boolean answers,
 
             @Doc("How many log entries the node is behind the leader.") @Nullable
             Long behind,
@@ -59,7 +63,10 @@ public final class NodeJson {
             String role,
 
             long term,
-            @Doc("The leader according to this node; empty if it knows none.") String leader,
+
+            @Doc("The leader according to this node; empty if it knows none.")
+            String leader,
+
             long appliedIndex,
             int sessionsAlive,
 

@@ -56,7 +56,9 @@ public final class ReportJson {
             AgentReport report,
 
             @Doc("The last hour's reports. Present only if a single resource is requested, and absent if the leader"
-                    + " runs an older release.") @Optional @Nullable
+                    + " runs an older release.")
+            @Optional
+            @Nullable
             ReportHistory history) {}
 
     public record AgentReport(
@@ -65,8 +67,11 @@ public final class ReportJson {
             @Doc("Prepared transactions in the whole server, whoever prepared them.") @Nullable
             Long prepared,
 
-            @Doc("The server's limit on prepared transactions; null if it has none.") @Nullable Long preparedLimit,
-            @Doc("When the oldest prepared branch of this group was prepared.") @Nullable Instant oldestPreparedSince,
+            @Doc("The server's limit on prepared transactions; null if it has none.") @Nullable
+            Long preparedLimit,
+
+            @Doc("When the oldest prepared branch of this group was prepared.") @Nullable
+            Instant oldestPreparedSince,
 
             @Doc("Null if the database is not in undo mode.") @Nullable
             UndoReport undo,
@@ -77,7 +82,9 @@ public final class ReportJson {
             @Doc("Branches that the agent has committed in recovery since it was started.")
             long committed,
 
-            @Doc("Branches that the agent has rolled back in recovery since it was started.") long rolledBack,
+            @Doc("Branches that the agent has rolled back in recovery since it was started.")
+            long rolledBack,
+
             @Doc("Problems that the agent has found.") List<String> faults) {
         public static AgentReport of(io.nemcon.node.recent.AgentReport report) {
             long atMs = System.currentTimeMillis() - report.agoMs();

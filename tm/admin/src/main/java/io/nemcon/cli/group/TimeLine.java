@@ -72,15 +72,16 @@ final class TimeLine {
             case JOINED -> by + " joined it";
             case ANNOUNCED ->
                 by + " announced undo-mode work in " + there + ", which others can see before the decision";
-            case DECIDED -> decision(event.outcome()) + " decided at the request of "
-                    + by + because(event.reason());
+            case DECIDED -> decision(event.outcome()) + " decided at the request of " + by + because(event.reason());
             case TOO_LATE ->
-                by + " requested a different decision, but the transaction was already "
-                        + event.outcome() + because(event.reason());
-            case ASKED -> by + " found it prepared in " + there + "; the possible last resources are asked whether"
-                    + " they committed it";
-            case ANSWERED -> there + " answered that it"
-                    + (event.outcome() == Outcome.COMMITTED ? " had" : " had not") + " committed the transaction";
+                by + " requested a different decision, but the transaction was already " + event.outcome()
+                        + because(event.reason());
+            case ASKED ->
+                by + " found it prepared in " + there + "; the possible last resources are asked whether"
+                        + " they committed it";
+            case ANSWERED ->
+                there + " answered that it" + (event.outcome() == Outcome.COMMITTED ? " had" : " had not")
+                        + " committed the transaction";
             case TOLD -> "COMMIT decided by the last resource, as reported by " + by;
             case FINISHED ->
                 (info.outcome() == Outcome.COMMITTED ? "committed in " : "rolled back in ") + there + " by " + by;

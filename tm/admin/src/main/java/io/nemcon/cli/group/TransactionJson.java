@@ -37,8 +37,12 @@ public final class TransactionJson {
 
             @Doc("The application that began it.") Session owner,
             @Doc("Number of branches in the decision.") int branches,
-            @Doc("Number of branches that are not finished.") int unfinished,
-            @Doc("Resources of the unfinished branches, up to 8.") List<String> resources,
+
+            @Doc("Number of branches that are not finished.")
+            int unfinished,
+
+            @Doc("Resources of the unfinished branches, up to 8.")
+            List<String> resources,
 
             @Doc("Position in the list. Pass it as 'after' to continue after this row.")
             long place) {
@@ -121,8 +125,11 @@ public final class TransactionJson {
     }
 
     public record History(
-            @Doc("Databases that may have been its last resource.") List<String> deciders,
-            @Doc("Possible last resources that have not answered yet.") List<String> silent,
+            @Doc("Databases that may have been its last resource.")
+            List<String> deciders,
+
+            @Doc("Possible last resources that have not answered yet.")
+            List<String> silent,
 
             @Doc("What has happened, in order. The leader remembers the newest 20,000 events of all transactions; the"
                     + " decision, incidents and an operator's decision are kept longer.")
@@ -168,7 +175,10 @@ public final class TransactionJson {
             Instant openedAt,
             Instant lastSeenAt,
             @Doc("How often agents have reported it.") int reports,
-            @Doc("Who closed it, when and why; null while it is open.") @Nullable Note closing,
+
+            @Doc("Who closed it, when and why; null while it is open.") @Nullable
+            Note closing,
+
             String meaning,
 
             @Doc("The steps, each followed by its commands.")

@@ -33,8 +33,12 @@ import picocli.CommandLine.Option;
             "The group keeps the newest 10000 entries for a year."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:done", "1:the nodes do not support the audit log yet", "2:wrong usage", "3:no leader"
-                + " answered"},
+        exitCodeList = {
+            "0:done",
+            "1:the nodes do not support the audit log yet",
+            "2:wrong usage",
+            "3:no leader" + " answered"
+        },
         footer = {"", "Example:", "  nemcon audit list --what member --since 7d"})
 final class AuditListCommand extends GroupTask {
 

@@ -75,11 +75,10 @@ record NodeCheck(NodeConfig config, LocalMachine machine, ConfigFindings finding
                 .flatMap(one -> machine.find(one.host()).stream())
                 .anyMatch(address -> !address.isLoopbackAddress());
         if (othersElsewhere && listen.filter(InetAddress::isLoopbackAddress).isPresent()) {
-            findings.fault(
-                    LISTEN + "=" + config.listen() + " resolves to the loopback address "
+            findings.fault(LISTEN + "=" + config.listen() + " resolves to the loopback address "
                     + listen.get().getHostAddress()
                     + ", which other machines can't reach: use this machine's address, or correct the name in"
-                            + " /etc/hosts");
+                    + " /etc/hosts");
         }
         machine.find(config.address().host())
                 .filter(address -> !machine.isOwn(address))

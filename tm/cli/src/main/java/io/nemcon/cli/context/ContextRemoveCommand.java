@@ -12,11 +12,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = "Removes a context. The certificate and secret files that it refers to are not deleted.",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {
-            "0:done",
-            "1:the contexts file can't be written",
-            "2:wrong usage, or there is no such context"
-        })
+        exitCodeList = {"0:done", "1:the contexts file can't be written", "2:wrong usage, or there is no such context"})
 final class ContextRemoveCommand extends ContextTask {
 
     @Parameters(paramLabel = "NAME", description = "The context.")

@@ -103,8 +103,8 @@ final class ContextSetCommand extends ContextTask {
         }
         String text = given.toString().strip();
         if (text.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException(key.option() + " must not contain line breaks or other control"
-                    + " characters");
+            throw new IllegalArgumentException(
+                    key.option() + " must not contain line breaks or other control" + " characters");
         }
         changes.put(
                 key,

@@ -53,7 +53,8 @@ abstract class ContextTask implements Callable<Integer> {
             throw new IllegalArgumentException("there is no context '" + name + "'"
                     + (contexts.all().isEmpty()
                             ? "; 'nemcon context set' creates one"
-                            : "; the existing ones are " + String.join(", ", contexts.all().keySet())));
+                            : "; the existing ones are "
+                                    + String.join(", ", contexts.all().keySet())));
         }
     }
 }

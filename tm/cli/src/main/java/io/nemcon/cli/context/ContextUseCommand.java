@@ -12,11 +12,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = "Makes a context the one that commands use from now on.",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {
-            "0:done",
-            "1:the contexts file can't be written",
-            "2:wrong usage, or there is no such context"
-        })
+        exitCodeList = {"0:done", "1:the contexts file can't be written", "2:wrong usage, or there is no such context"})
 final class ContextUseCommand extends ContextTask {
 
     @Parameters(paramLabel = "NAME", description = "The context, or 'none' to use no context.")

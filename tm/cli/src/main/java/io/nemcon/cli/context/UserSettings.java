@@ -108,7 +108,8 @@ public final class UserSettings {
             throw new IllegalArgumentException("there is no context '" + name + "' in " + file().path()
                     + (contexts.all().isEmpty()
                             ? ""
-                            : "; the existing ones are " + String.join(", ", contexts.all().keySet()))
+                            : "; the existing ones are "
+                                    + String.join(", ", contexts.all().keySet()))
                     + "; 'nemcon context set' creates one, and '--context " + Contexts.NONE + "' runs the command"
                     + " without one");
         }

@@ -49,8 +49,8 @@ record UserValue(GroupKey key, String text, String source, Path folder) {
         try {
             time = DurationText.parseOrMillis(text);
         } catch (IllegalArgumentException bad) {
-            throw refused(new IllegalArgumentException(bad.getMessage() + "; a number without a unit means"
-                    + " milliseconds", bad));
+            throw refused(new IllegalArgumentException(
+                    bad.getMessage() + "; a number without a unit means" + " milliseconds", bad));
         }
         if (time.isZero()) {
             throw refused(new IllegalArgumentException("the duration must be at least 1 ms"));

@@ -117,8 +117,8 @@ final class BrokerTrial {
             }
         }
         if (removed > 0) {
-            found.add(Finding.note(LEFTOVERS, removed + " prepared branches left by an interrupted check were rolled"
-                    + " back", ""));
+            found.add(Finding.note(
+                    LEFTOVERS, removed + " prepared branches left by an interrupted check were rolled" + " back", ""));
         }
     }
 
@@ -149,8 +149,9 @@ final class BrokerTrial {
                         ? Finding.ok(COMMIT, "the test message arrived")
                         : Finding.problem(
                                 COMMIT,
-                                refused.isEmpty() ? "the test message did not arrive" : "the commit was refused: "
-                                        + refused,
+                                refused.isEmpty()
+                                        ? "the test message did not arrive"
+                                        : "the commit was refused: " + refused,
                                 ""));
         return true;
     }
@@ -166,8 +167,8 @@ final class BrokerTrial {
         found.add(
                 gone
                         ? Finding.ok(ROLLBACK, "the test message was discarded")
-                        : Finding.problem(ROLLBACK, "the branch or its test message is still there after the"
-                                + " rollback", ""));
+                        : Finding.problem(
+                                ROLLBACK, "the branch or its test message is still there after the" + " rollback", ""));
     }
 
     private static void leaveNothing(RecoverableResource another, BranchId id) throws ResourceUnreachableException {
@@ -189,8 +190,8 @@ final class BrokerTrial {
             resource.end(xid, XAResource.TMSUCCESS);
             int vote = resource.prepare(xid);
             if (vote != XAResource.XA_OK) {
-                found.add(Finding.problem(PREPARE, "prepare of a branch that sends a message returned " + vote
-                        + ", not XA_OK", ""));
+                found.add(Finding.problem(
+                        PREPARE, "prepare of a branch that sends a message returned " + vote + ", not XA_OK", ""));
                 return null;
             }
         }

@@ -14,8 +14,8 @@ public class Time implements ITypeConverter<Duration> {
         try {
             time = DurationText.parseOrMillis(text);
         } catch (IllegalArgumentException bad) {
-            throw new TypeConversionException("'" + text + "': " + bad.getMessage() + "; a number without a unit means"
-                    + " milliseconds");
+            throw new TypeConversionException(
+                    "'" + text + "': " + bad.getMessage() + "; a number without a unit means" + " milliseconds");
         }
         if (time.isZero()) {
             throw new TypeConversionException("'" + text + "': the duration must be at least 1 ms");

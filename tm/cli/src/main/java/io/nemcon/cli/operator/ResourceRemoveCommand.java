@@ -44,9 +44,8 @@ final class ResourceRemoveCommand extends GroupTask {
 
     @Option(
             names = "--settled",
-            description =
-                    "Confirms that you have resolved by hand what is left: its branches count as finished, its"
-                            + " incidents as closed.")
+            description = "Confirms that you have resolved by hand what is left: its branches count as finished, its"
+                    + " incidents as closed.")
     private boolean settled;
 
     @Option(names = "--dry-run", description = "Change nothing; only show what would happen.")

@@ -54,8 +54,10 @@ public class TransferLeaderCommand extends GroupTask {
             return ExitCodes.FAILED;
         }
         if (dryRun) {
-            say(transfer.begun() ? "dry run: the transfer would be attempted; nothing was changed" : "it is the leader"
-                    + " already");
+            say(
+                    transfer.begun()
+                            ? "dry run: the transfer would be attempted; nothing was changed"
+                            : "it is the leader" + " already");
         }
         return ExitCodes.DONE;
     }

@@ -69,8 +69,10 @@ final class TxShowCommand extends GroupTask {
         out.line("tx", info.gtrid().toString());
         out.line("outcome", outcome(info, deciders));
         if (isPresumed(detail)) {
-            out.line("", "presumed abort: if it changed only one database, it may have been committed there in one"
-                    + " phase");
+            out.line(
+                    "",
+                    "presumed abort: if it changed only one database, it may have been committed there in one"
+                            + " phase");
         }
         if (!deciders.resources().isEmpty()) {
             out.line("decided by", describe(deciders, info));
@@ -153,8 +155,9 @@ final class TxShowCommand extends GroupTask {
         }
         return switch (info.outcome()) {
             case PENDING ->
-                info.ownerAlive() ? "known only to its application until the transaction is decided" : "the group"
-                        + " knows of no unfinished branch";
+                info.ownerAlive()
+                        ? "known only to its application until the transaction is decided"
+                        : "the group" + " knows of no unfinished branch";
             case COMMITTED, ABORTED -> "the group knows of no unfinished branch";
             case FORGOTTEN -> "none reported";
         };

@@ -16,8 +16,12 @@ import picocli.CommandLine.Option;
             "If it is being retried at that moment, it may still arrive."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:done", "1:no refused message has this number", "2:wrong usage", "3:the database does not"
-                + " answer"})
+        exitCodeList = {
+            "0:done",
+            "1:no refused message has this number",
+            "2:wrong usage",
+            "3:the database does not" + " answer"
+        })
 final class OutboxDropCommand implements Callable<Integer> {
 
     @Mixin

@@ -83,9 +83,8 @@ final class OutboxOptions {
             }
             int changed = change.executeUpdate();
             if (changed == 0 && message != null) {
-                throw new SQLException(
-                        "message " + message + " was not refused, or has been delivered in the meantime: see nemcon"
-                                + " outbox list");
+                throw new SQLException("message " + message
+                        + " was not refused, or has been delivered in the meantime: see nemcon" + " outbox list");
             }
             if (inJson) {
                 out.println(CommandAnswer.json(json -> json.writeNumberField(done, changed)));

@@ -13,8 +13,12 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = "Retries refused messages at once, as if they were new.",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:done", "1:no refused message has this number", "2:wrong usage", "3:the database does not"
-                + " answer"})
+        exitCodeList = {
+            "0:done",
+            "1:no refused message has this number",
+            "2:wrong usage",
+            "3:the database does not" + " answer"
+        })
 final class OutboxRetryCommand implements Callable<Integer> {
 
     @Mixin

@@ -94,9 +94,7 @@ final class RedoApplyCommand implements Callable<Integer> {
             SetBackIncident.Closing closing = dryRun
                     ? SetBackIncident.Closing.NONE
                     : incident.close(
-                            files.resource(),
-                            whole,
-                            back + " lost transactions were replayed from the redo log");
+                            files.resource(), whole, back + " lost transactions were replayed from the redo log");
             print(out, files, lost, closing);
         }
         return refusedCount == 0 ? CommandAnswer.DONE : CommandAnswer.FAILED;

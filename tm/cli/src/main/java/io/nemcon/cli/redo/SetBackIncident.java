@@ -83,7 +83,8 @@ final class SetBackIncident extends SecurityOptions {
         Long incident = list == null ? null : find(list, resource);
         if (list == null) {
             return new Closing(
-                    null, "could not ask the group whether an incident suspends " + resource + ": check with 'nemcon"
+                    null,
+                    "could not ask the group whether an incident suspends " + resource + ": check with 'nemcon"
                             + " incident list'");
         }
         if (incident == null) {
@@ -98,11 +99,11 @@ final class SetBackIncident extends SecurityOptions {
                             + by);
         }
         return ask("close", String.valueOf(incident), "--reason", reason) == null
-                ? new Closing(null, "everything is replayed, but incident " + incident + " could not be closed; run: "
-                        + by)
+                ? new Closing(
+                        null, "everything is replayed, but incident " + incident + " could not be closed; run: " + by)
                 : new Closing(
-                        incident, "incident " + incident + " is closed: transactions can commit in " + resource
-                                + " again");
+                        incident,
+                        "incident " + incident + " is closed: transactions can commit in " + resource + " again");
     }
 
     /**

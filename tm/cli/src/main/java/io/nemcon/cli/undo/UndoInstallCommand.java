@@ -62,8 +62,9 @@ final class UndoInstallCommand implements Callable<Integer> {
                             + " itself (default ${DEFAULT-VALUE}).")
     private Capture capture = Capture.undo;
 
-    @Option(names = "--dry-run", description = "Change nothing; print the SQL script for psql, mariadb or H2's"
-            + " RunScript.")
+    @Option(
+            names = "--dry-run",
+            description = "Change nothing; print the SQL script for psql, mariadb or H2's" + " RunScript.")
     private boolean dryRun;
 
     enum Capture {

@@ -54,8 +54,8 @@ final class UndoListCommand implements Callable<Integer> {
             return CommandAnswer.DONE;
         }
         UndoOptions.tables(out, captured);
-        branches.forEach(one -> out.printf(
-                "undecided for %s: %s%n", Durations.rounded(one.preparedAgoMs()), one.text()));
+        branches.forEach(
+                one -> out.printf("undecided for %s: %s%n", Durations.rounded(one.preparedAgoMs()), one.text()));
         options.say(captured.size() + " tables are captured, " + branches.size() + " branches are undecided");
         return CommandAnswer.DONE;
     }

@@ -34,8 +34,9 @@ final class UndoUninstallCommand implements Callable<Integer> {
     @Mixin
     private UndoOptions options = new UndoOptions();
 
-    @Option(names = "--dry-run", description = "Change nothing; print the SQL script for psql, mariadb or H2's"
-            + " RunScript.")
+    @Option(
+            names = "--dry-run",
+            description = "Change nothing; print the SQL script for psql, mariadb or H2's" + " RunScript.")
     private boolean dryRun;
 
     @Override

@@ -184,8 +184,11 @@ class OperatorCommandsTest {
                 .containsPattern(id + " +HEURISTIC_ROLLBACK  orders +\\d+ m?s +\\d+ m?s +2 +decided COMMIT, and");
         assertThat(run("incident", "show", id)).isZero();
         assertThat(out)
-                .contains("incident    " + id + ", open", "somebody rolled the branch back by"
-                        + " hand", "2 reports", branch)
+                .contains(
+                        "incident    " + id + ", open",
+                        "somebody rolled the branch back by" + " hand",
+                        "2 reports",
+                        branch)
                 .contains("nemcon incident close " + id);
         assertThat(run("incident", "close", id, "--reason", "booked by hand", "--dry-run"))
                 .isZero();

@@ -58,7 +58,9 @@ public final class EmbeddedGroup extends ForwardingGroupChannel {
             stopped.set(cause);
             LOG.error(
                     "the ledger in {} has stopped, so it can no longer record whether transactions commit or roll"
-                            + " back", where, cause);
+                            + " back",
+                    where,
+                    cause);
         });
         try {
             node.start();

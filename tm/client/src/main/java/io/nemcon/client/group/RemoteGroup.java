@@ -173,8 +173,10 @@ public final class RemoteGroup implements GroupChannel {
         if (closed || underWay.size() >= REQUESTS_MAX) {
             return CompletableFuture.failedFuture(new GroupException(
                     GroupException.Knowledge.NOT_DONE,
-                    closed ? "the client is closed" : "limit requestsMax of " + REQUESTS_MAX
-                            + " reached: too many requests are waiting for the group's answer"));
+                    closed
+                            ? "the client is closed"
+                            : "limit requestsMax of " + REQUESTS_MAX
+                                    + " reached: too many requests are waiting for the group's answer"));
         }
         Long number = numbers.incrementAndGet();
         underWay.put(number, request);

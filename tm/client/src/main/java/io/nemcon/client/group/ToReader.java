@@ -37,9 +37,8 @@ record ToReader(Host host, Readers readers, ReadLevel level) implements Route<Re
         long ageMs = read.ageMs(host.nanoTime());
         if (level.kind() == ReadLevel.Kind.BOUNDED && ageMs > level.value()) {
             readers.canNot(line);
-            throw new NoUseException(
-                    "its data was " + Durations.exact(ageMs) + " old on arrival, but the read level allows at most "
-                            + Durations.exact(level.value()));
+            throw new NoUseException("its data was " + Durations.exact(ageMs)
+                    + " old on arrival, but the read level allows at most " + Durations.exact(level.value()));
         }
         return read;
     }

@@ -37,8 +37,9 @@ record Announcement(Step.Answers protocol, TransactionDeadline deadline) {
         } else if (result instanceof Result.NotApplicable) {
             return protocol.notAnnounced(Reason.LOCK_LOST, "a lock that it relies on was lost");
         } else if (result instanceof Result.Decided decided) {
-            return protocol.notAnnounced(decided.reason(), "the group has already recorded it as " + decided.outcome()
-                    + ": " + decided.reason());
+            return protocol.notAnnounced(
+                    decided.reason(),
+                    "the group has already recorded it as " + decided.outcome() + ": " + decided.reason());
         } else if (result instanceof Result.SessionEnded ended) {
             return protocol.notAnnounced(Reason.SESSION_ENDED, "session " + ended.session() + " has ended");
         } else if (result instanceof Result.Refused refused) {

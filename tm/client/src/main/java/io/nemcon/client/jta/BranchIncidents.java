@@ -25,13 +25,17 @@ record BranchIncidents(Sessions sessions, Gtrid gtrid) {
     void note(Enlistment branch, Phase phase, BranchEnd end) {
         IncidentKind against = against(phase == Phase.COMMIT, end.ended());
         if (against != null) {
-            String decided = phase == Phase.COMMIT ? "the decision was COMMIT, but "
-                    : "the decision was to roll back, but ";
+            String decided =
+                    phase == Phase.COMMIT ? "the decision was COMMIT, but " : "the decision was to roll back, but ";
             callAPerson(against, branch, decided + description(branch, end));
         } else if (!end.why().isEmpty()) {
             LOG.warn(
-                    "tx {}: {} of {} ended with the status {} ({})", gtrid, phase, branch.describe(), end.ended(),
-                            end.why());
+                    "tx {}: {} of {} ended with the status {} ({})",
+                    gtrid,
+                    phase,
+                    branch.describe(),
+                    end.ended(),
+                    end.why());
         }
     }
 
@@ -70,7 +74,9 @@ record BranchIncidents(Sessions sessions, Gtrid gtrid) {
     String partCommitted(Enlistment branch) {
         String part = branch.partCommitted();
         if (!part.isEmpty()) {
-            callAPerson(IncidentKind.HEURISTIC_MIXED, branch,
+            callAPerson(
+                    IncidentKind.HEURISTIC_MIXED,
+                    branch,
                     "the transaction was rolled back, but the rollback may not cover all the work of " + part);
         }
         return part;

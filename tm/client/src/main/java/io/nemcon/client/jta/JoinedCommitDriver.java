@@ -214,8 +214,10 @@ final class JoinedCommitDriver implements Terminator {
             step.run();
         } catch (RuntimeException | Error broken) { // the outer edge: the group and the agents end what this one can't
             LOG.error(
-                    "{}: the work of this process in it failed unexpectedly in phase {}", transaction,
-                            protocol.phase(), broken);
+                    "{}: the work of this process in it failed unexpectedly in phase {}",
+                    transaction,
+                    protocol.phase(),
+                    broken);
             fail(); // a second attempt would fail too, at once
         } finally {
             stopRunning();
@@ -284,7 +286,9 @@ final class JoinedCommitDriver implements Terminator {
         if (known == Outcome.COMMITTED) {
             LOG.error(
                     "{} was committed without the vote of this process (session {}), so the work that this process did"
-                            + " in it is rolled back", transaction, session);
+                            + " in it is rolled back",
+                    transaction,
+                    session);
         }
         parts().lifecycle().claimRollback(known == null ? timeIsUp() : decidedSo(known));
         rollBack();
@@ -335,8 +339,11 @@ final class JoinedCommitDriver implements Terminator {
         all.send(
                 vote == null
                         ? new JoinedVote(
-                                session, transaction.gtrid(), Vote.NO, List.of(),
-                                        "its work in the transaction failed unexpectedly")
+                                session,
+                                transaction.gtrid(),
+                                Vote.NO,
+                                List.of(),
+                                "its work in the transaction failed unexpectedly")
                         : vote);
     }
 
@@ -399,8 +406,8 @@ final class JoinedCommitDriver implements Terminator {
         return switch (known) {
             case COMMITTED -> Told.COMMITTED;
             case ABORTED -> new Told(Told.Kind.ROLLED_BACK, Reason.NONE, "the decision was ABORT");
-            case FORGOTTEN, PENDING -> new Told(Told.Kind.UNKNOWN, Reason.NONE,
-                    "this process does not know its outcome");
+            case FORGOTTEN, PENDING ->
+                new Told(Told.Kind.UNKNOWN, Reason.NONE, "this process does not know its outcome");
         };
     }
 

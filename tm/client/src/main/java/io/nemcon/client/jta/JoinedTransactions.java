@@ -144,8 +144,8 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
         int partsMax = environment.config().resolvingMax();
         if (parts.size() >= partsMax) {
             throw new JoinRefusedException(
-                    Kind.REFUSED, "tx " + gtrid + " can't be joined: limit transactionsMax of " + partsMax
-                            + " reached");
+                    Kind.REFUSED,
+                    "tx " + gtrid + " can't be joined: limit transactionsMax of " + partsMax + " reached");
         }
         TransactionContext bounded = new TransactionContext(gtrid, bounded(context));
         JoinRequests.Joining joining = ask(bounded);

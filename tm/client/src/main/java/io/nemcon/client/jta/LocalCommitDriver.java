@@ -195,7 +195,9 @@ final class LocalCommitDriver {
         } catch (RuntimeException | Error broken) { // the outer edge: it is decided, and the agents end its branches
             LOG.error(
                     "tx {} is committed, but phase two failed unexpectedly in this process; recovery agents will finish"
-                            + " its branches", slot.gtrid(), broken);
+                            + " its branches",
+                    slot.gtrid(),
+                    broken);
         } finally {
             close();
         }
@@ -310,7 +312,8 @@ final class LocalCommitDriver {
         } catch (ExecutionException closed) {
             LOG.warn(
                     "tx {}: the client was closed before the group confirmed the commit or rollback decision",
-                            slot.gtrid(), closed);
+                    slot.gtrid(),
+                    closed);
         }
         return protocol.timeOver();
     }
@@ -332,7 +335,7 @@ final class LocalCommitDriver {
         if (!accepted) {
             LOG.warn(
                     "tx {}: recovery agents will finish its branches, because this client is closed or overloaded",
-                            slot.gtrid());
+                    slot.gtrid());
             close();
         }
     }

@@ -363,9 +363,8 @@ public class NemconTransaction implements Transaction {
 
     private IllegalStateException cleared() {
         RollbackCause cause = lifecycle.cause();
-        return new IllegalStateException(
-                "tx " + gtrid() + " can no longer store values: "
-                        + (cause == null ? "it has ended" : cause.describe()));
+        return new IllegalStateException("tx " + gtrid() + " can no longer store values: "
+                + (cause == null ? "it has ended" : cause.describe()));
     }
 
     /** Whether it is over and the application was told, so that no thread has it as its own any more. */

@@ -67,7 +67,8 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
     public void begin() throws NotSupportedException, SystemException {
         NemconTransaction there = threads.current();
         if (there != null) {
-            throw new NotSupportedException("the thread already has " + there + (there.isRollingBack()
+            throw new NotSupportedException("the thread already has " + there
+                    + (there.isRollingBack()
                             ? ", which can only roll back: call rollback() first"
                             : ", and transactions can't be nested: end it first, or suspend() it"));
         }

@@ -29,9 +29,8 @@ final class Synchronizations {
 
     synchronized void add(Synchronization synchronization, boolean asInterposed) {
         if (ordinary.size() + interposed.size() >= SYNCHRONIZATIONS_MAX) {
-            throw new IllegalStateException(
-                    "limit synchronizationsMax of " + SYNCHRONIZATIONS_MAX
-                            + " reached: no more synchronizations can be registered with this transaction");
+            throw new IllegalStateException("limit synchronizationsMax of " + SYNCHRONIZATIONS_MAX
+                    + " reached: no more synchronizations can be registered with this transaction");
         }
         (asInterposed ? interposed : ordinary).add(synchronization);
         any = true;

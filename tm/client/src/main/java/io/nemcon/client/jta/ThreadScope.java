@@ -55,9 +55,8 @@ final class ThreadScope implements JoinedScope {
             return;
         }
         if (Thread.currentThread() != thread) {
-            throw new IllegalStateException(
-                    transaction + " was joined by thread " + thread.getName()
-                            + ", and only that thread may close its JoinedScope");
+            throw new IllegalStateException(transaction + " was joined by thread " + thread.getName()
+                    + ", and only that thread may close its JoinedScope");
         }
         closed = true;
         try {

@@ -47,7 +47,6 @@ record TransactionDeadline(Host host, long timeoutMs, long atNanos) {
 
     /** Describes the timeout, for messages; follows a colon. */
     String describe() {
-        return "it timed out after "
-                + Durations.exact(timeoutMs);
+        return "it timed out after " + Durations.exact(timeoutMs);
     }
 }

@@ -133,7 +133,8 @@ public final class GroupRegistry implements Registry, AutoCloseable {
         } catch (TimeoutException late) {
             throw new GroupException(
                     GroupException.Knowledge.NOT_DONE,
-                    "the service registry gave no answer within " + Durations.exact(means.timeout().toMillis()),
+                    "the service registry gave no answer within "
+                            + Durations.exact(means.timeout().toMillis()),
                     late);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -154,9 +155,8 @@ public final class GroupRegistry implements Registry, AutoCloseable {
 
     private Watch watch(Topics topics, ServiceListener listener) {
         if (watches.size() >= LISTENERS_MAX) {
-            throw new IllegalStateException(
-                    "limit listenersMax of " + LISTENERS_MAX
-                            + " reached: close a watch of the service registry before you add another");
+            throw new IllegalStateException("limit listenersMax of " + LISTENERS_MAX
+                    + " reached: close a watch of the service registry before you add another");
         }
         CompletableFuture<LastingWatch> begun = new CompletableFuture<>();
         ListenerCalls calls =

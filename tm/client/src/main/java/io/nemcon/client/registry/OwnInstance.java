@@ -116,9 +116,9 @@ public final class OwnInstance implements AutoCloseable {
      */
     public void update(Registration registration) {
         if (!registration.instance().key().equals(key)) {
-            throw new IllegalArgumentException(
-                    "instance " + key + " can't be updated to " + registration.instance().key()
-                            + ", which has another service or id: register that as a separate instance");
+            throw new IllegalArgumentException("instance " + key + " can't be updated to "
+                    + registration.instance().key()
+                    + ", which has another service or id: register that as a separate instance");
         }
         want(registration.instance());
     }
@@ -157,8 +157,7 @@ public final class OwnInstance implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             leave();
             Thread.currentThread().interrupt();
-            throw new GroupException(
-                    GroupException.Knowledge.UNKNOWN, "interrupted while registering instance " + key);
+            throw new GroupException(GroupException.Knowledge.UNKNOWN, "interrupted while registering instance " + key);
         }
     }
 

@@ -110,9 +110,8 @@ public final class Deciders {
         try {
             sessions.host().await(found, SOON_NANOS);
         } catch (TimeoutException later) {
-            LOG.info(
-                    "last resource commit is not used until the group confirms that every node supports it; until then"
-                            + " the group records all commit decisions");
+            LOG.info("last resource commit is not used until the group confirms that every node supports it; until then"
+                    + " the group records all commit decisions");
         } catch (ExecutionException impossible) {
             throw new IllegalStateException("a future that should never fail has failed", impossible);
         } catch (InterruptedException interrupted) {

@@ -35,7 +35,8 @@ final class IncidentReports {
         if (unanswered.size() >= WAITING_MAX) {
             LOG.error(
                     "limit incidentsWaitingMax of {} reached, so this incident is not reported to the group: {}",
-                            WAITING_MAX, incident);
+                    WAITING_MAX,
+                    incident);
         } else if (unanswered.putIfAbsent(incident, new CompletableFuture<>()) == null) {
             send(incident);
         }

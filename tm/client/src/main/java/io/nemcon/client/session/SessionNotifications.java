@@ -133,7 +133,8 @@ final class SessionNotifications implements GroupNews {
                 .exceptionally(lost -> {
                     LOG.debug(
                             "tx {}: the request to abort it failed, and the group will ask about it again: {}",
-                                    unknown, lost.getMessage());
+                            unknown,
+                            lost.getMessage());
                     return new Result.NotApplicable();
                 });
     }

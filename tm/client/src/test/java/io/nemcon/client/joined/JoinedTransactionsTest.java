@@ -395,8 +395,8 @@ class JoinedTransactionsTest {
             }
         });
         other.start();
-        assertThat(elsewhere.get(20, TimeUnit.SECONDS)).hasMessageContaining(
-                "only that thread may close its JoinedScope");
+        assertThat(elsewhere.get(20, TimeUnit.SECONDS))
+                .hasMessageContaining("only that thread may close its JoinedScope");
         scope.close();
         scope.close();
         assertThat(manager.getTransaction()).isNull();

@@ -176,7 +176,8 @@ public final class CommitProtocol implements Step.Answers {
                 return rollBackLocally(
                         Reason.VOTED_NO,
                         "branch of " + branch.participant.resource() + " can't be prepared, but two-phase"
-                                + " commit is required because " + (propagated
+                                + " commit is required because "
+                                + (propagated
                                         ? "other processes may have joined the transaction"
                                         : "the transaction relies on a lock"));
             }
@@ -352,8 +353,8 @@ public final class CommitProtocol implements Step.Answers {
                         Reason.NONE,
                         "the group no longer remembers its outcome; an operator must commit or roll back its"
                                 + " branches"));
-            case PENDING -> throw new IllegalArgumentException("tx " + gtrid + ": PENDING is not a valid answer"
-                    + " to DECIDE");
+            case PENDING ->
+                throw new IllegalArgumentException("tx " + gtrid + ": PENDING is not a valid answer" + " to DECIDE");
         };
     }
 
@@ -393,8 +394,8 @@ public final class CommitProtocol implements Step.Answers {
     @Override
     public List<Step> branchEnded(int number, Ended ended, String description) {
         if (phase != Phase.ROLLING_BACK && phase != Phase.COMMITTING && phase != Phase.ABORTING) {
-            throw new IllegalStateException("tx " + gtrid + " is " + phase + ", so no branch can be committed"
-                    + " or rolled back now");
+            throw new IllegalStateException(
+                    "tx " + gtrid + " is " + phase + ", so no branch can be committed" + " or rolled back now");
         }
         BranchState branch = branches.answered(number);
         branch.ended(ended, phase == Phase.COMMITTING ? Decision.COMMIT : Decision.ABORT, description);

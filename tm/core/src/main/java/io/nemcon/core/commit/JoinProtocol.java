@@ -177,8 +177,10 @@ public final class JoinProtocol implements Step.Answers {
 
     /** Takes the outcome from the ledger. */
     public List<Step> decided(Outcome outcome) {
-        Invariant.check(outcome != Outcome.PENDING, "tx %s: branches can't be finished while the outcome is"
-                + " PENDING", gtrid);
+        Invariant.check(
+                outcome != Outcome.PENDING,
+                "tx %s: branches can't be finished while the outcome is" + " PENDING",
+                gtrid);
         if (phase == Phase.GIVEN_UP) {
             Invariant.check(
                     outcome != Outcome.COMMITTED, "tx %s was committed though %s voted no: %s", gtrid, session, why);
@@ -228,8 +230,8 @@ public final class JoinProtocol implements Step.Answers {
 
     private void require(boolean expected) {
         if (!expected) {
-            throw new IllegalStateException("this step is not allowed while the work of session " + session
-                    + " in tx " + gtrid + " is " + phase);
+            throw new IllegalStateException("this step is not allowed while the work of session " + session + " in tx "
+                    + gtrid + " is " + phase);
         }
     }
 }

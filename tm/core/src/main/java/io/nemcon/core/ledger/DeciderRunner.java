@@ -67,8 +67,8 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         for (ResourceName resource : command.resources()) {
             IncidentInfo setBack = ledger.incidents.setBack(resource);
             if (setBack != null) {
-                return new Result.Refused(
-                        RequestRunner.suspended(ledger, "session " + sender + " can't decide there", resource, setBack));
+                return new Result.Refused(RequestRunner.suspended(
+                        ledger, "session " + sender + " can't decide there", resource, setBack));
             }
             if (!alive.deciders.contains(resource) && alive.deciders.size() >= decidersMax) {
                 return new Result.Refused("limit decidersPerSessionMax of " + decidersMax + " reached: session "

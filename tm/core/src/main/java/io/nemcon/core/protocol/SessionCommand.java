@@ -139,8 +139,9 @@ public sealed interface SessionCommand
 
         public OpenIncident {
             if (branch.length() > BRANCH_LENGTH_MAX || evidence.length() > EVIDENCE_LENGTH_MAX) {
-                throw new IllegalArgumentException("incident text too long: branch " + branch.length()
-                        + " of " + BRANCH_LENGTH_MAX + ", evidence " + evidence.length() + " of " + EVIDENCE_LENGTH_MAX + " characters");
+                throw new IllegalArgumentException(
+                        "incident text too long: branch " + branch.length() + " of " + BRANCH_LENGTH_MAX + ", evidence "
+                                + evidence.length() + " of " + EVIDENCE_LENGTH_MAX + " characters");
             }
         }
 

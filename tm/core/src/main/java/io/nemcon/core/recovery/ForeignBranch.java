@@ -43,8 +43,8 @@ final class ForeignBranch {
     }
 
     private static String evidence(Listed one, boolean maybeOfLostGroup) {
-        String since = "the branch was prepared at least " + Durations.rounded(one.preparedAgoMs())
-                + " ago by another ";
+        String since =
+                "the branch was prepared at least " + Durations.rounded(one.preparedAgoMs()) + " ago by another ";
         return since
                 + (maybeOfLostGroup
                         ? "Nemcon group that uses the same resource name; if that group has lost its log, for"

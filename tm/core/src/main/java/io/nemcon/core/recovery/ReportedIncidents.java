@@ -50,10 +50,6 @@ final class ReportedIncidents {
         }
         toldMs.put(key, nowMs);
         ofRound.add(key);
-        return new RecoveryStep.Report(SessionCommand.OpenIncident.of(
-                kind,
-                resource,
-                branch,
-                evidence));
+        return new RecoveryStep.Report(SessionCommand.OpenIncident.of(kind, resource, branch, evidence));
     }
 }

@@ -44,8 +44,9 @@ record AgentApi(String agent, Supplier<List<VitalSigns>> vitals) implements Http
                 return HttpAnswer.json(OK, JsonText.of(AgentJson.Resource.of(signs)));
             }
         }
-        return error(NOT_FOUND, "agent " + agent + " has no resource " + name + ": " + RESOURCES + " lists its"
-                + " resources");
+        return error(
+                NOT_FOUND,
+                "agent " + agent + " has no resource " + name + ": " + RESOURCES + " lists its" + " resources");
     }
 
     private static HttpAnswer error(int status, String why) throws IOException {

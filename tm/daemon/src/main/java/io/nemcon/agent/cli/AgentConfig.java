@@ -226,8 +226,8 @@ public record AgentConfig(
                 }
             }
             if (!MODES.contains(properties.getOrDefault(OURS + ResourceKey.MODE, MODES.get(0)))) {
-                values.fault(new ResourceKey(name, ResourceKey.MODE), "the value must be "
-                        + String.join(" or ", MODES));
+                values.fault(
+                        new ResourceKey(name, ResourceKey.MODE), "the value must be " + String.join(" or ", MODES));
             }
             return properties;
         }

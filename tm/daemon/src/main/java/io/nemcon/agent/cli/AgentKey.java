@@ -10,8 +10,7 @@ import java.util.Optional;
 /** Configuration keys of a standalone agent. Those of its resources are {@link ResourceKey}s. */
 enum AgentKey implements Setting {
     AGENT_NAME("agent.name", "agent", "name of this agent in listings and incidents"),
-    GROUP_NODES(
-            "group.nodes", "127.0.0.1:7650", "nodes of the group, host:port, comma-separated; a subset is enough"),
+    GROUP_NODES("group.nodes", "127.0.0.1:7650", "nodes of the group, host:port, comma-separated; a subset is enough"),
     SESSION_TTL("session.ttl", "10s", "time without a heartbeat after which the group ends this agent's session"),
     SECURITY_SECRET("security.secret", "", "the group's shared secret"),
     SECURITY_SECRET_FILE("security.secretFile", "", "file with the shared secret on its first line"),

@@ -34,8 +34,9 @@ final class AgentRoutes {
     }
 
     private static Check group(Supplier<List<VitalSigns>> vitals) {
-        return () -> vitals.get().stream().allMatch(VitalSigns::groupAnswers) ? "" : "the coordinator group does not"
-                + " answer";
+        return () -> vitals.get().stream().allMatch(VitalSigns::groupAnswers)
+                ? ""
+                : "the coordinator group does not" + " answer";
     }
 
     /** Names them and no more: a fault may have words that are not for everybody. */

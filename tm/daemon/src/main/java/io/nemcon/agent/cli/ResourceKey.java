@@ -77,8 +77,8 @@ record ResourceKey(String resource, String field) implements Setting {
             case "redo.folder" -> "folder for a redo log, not on the database's disks (default: no redo log)";
             case "redo.keep" -> "how long a redo file is kept after its last write (default: 7d)";
             case "redo.keepInDatabase" -> "how long the changes also stay in the database (default: 24h)";
-            case "redo.sizeMax" -> "maximum size of all redo files; above it the oldest are deleted early (default:"
-                    + " 100GB)";
+            case "redo.sizeMax" ->
+                "maximum size of all redo files; above it the oldest are deleted early (default:" + " 100GB)";
             case OUTBOX -> "where messages of the outbox are delivered: kafka (default: by applications)";
             default ->
                 field.startsWith(OUTBOX_PROPERTY)

@@ -115,8 +115,8 @@ final class ApiActions {
                     LeaderAction.run(client, operator, to.isEmpty() ? null : WireEndpoint.parse(to), ask.isDryRun());
             if (transfer.missed() != null) {
                 throw new AskFailedException(
-                        ExitCodes.FAILED, transfer.missed() + " did not take over in time: check whether it lags"
-                                + " behind");
+                        ExitCodes.FAILED,
+                        transfer.missed() + " did not take over in time: check whether it lags" + " behind");
             }
             return ApiOperations.json(transfer.json());
         });

@@ -38,8 +38,9 @@ final class ApiAsk {
         for (String field : fields.keySet()) {
             if (!operation.fields().contains(field)) {
                 throw new IllegalArgumentException("'" + field + "' is not a known parameter: "
-                        + (operation.fields().isEmpty() ? "this request takes none" : "this request takes "
-                        + operation.fields()));
+                        + (operation.fields().isEmpty()
+                                ? "this request takes none"
+                                : "this request takes " + operation.fields()));
             }
         }
     }
@@ -64,8 +65,8 @@ final class ApiAsk {
                 throw new IllegalArgumentException("the request body has extra content after its JSON object");
             }
         } catch (JsonProcessingException damaged) {
-            throw new IllegalArgumentException("the request body is not valid JSON: "
-                    + damaged.getOriginalMessage(), damaged);
+            throw new IllegalArgumentException(
+                    "the request body is not valid JSON: " + damaged.getOriginalMessage(), damaged);
         }
         return fields;
     }
@@ -130,9 +131,8 @@ final class ApiAsk {
         String who = person.isEmpty() ? text("who") : person;
         String why = text("why");
         if (!isDryRun() && (who.isBlank() || why.isBlank())) {
-            throw new IllegalArgumentException(
-                    "'" + (who.isBlank() ? "who" : "why") + "' is missing: the audit log records who requested a"
-                            + " change, and why");
+            throw new IllegalArgumentException("'" + (who.isBlank() ? "who" : "why")
+                    + "' is missing: the audit log records who requested a" + " change, and why");
         }
         return new Operator(who.isBlank() ? REHEARSAL : who, why.isBlank() ? REHEARSAL : why);
     }

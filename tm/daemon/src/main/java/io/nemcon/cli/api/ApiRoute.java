@@ -142,8 +142,10 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
         List<ApiOperation> there =
                 operations.stream().filter(one -> one.matches(path)).toList();
         if (there.isEmpty()) {
-            return error(NOT_FOUND, ExitCodes.USAGE, "the API has no path " + ask.path() + ": see " + PREFIX
-                    + "/openapi.json");
+            return error(
+                    NOT_FOUND,
+                    ExitCodes.USAGE,
+                    "the API has no path " + ask.path() + ": see " + PREFIX + "/openapi.json");
         }
         for (ApiOperation one : there) {
             if (one.method().equals(ask.method())) {

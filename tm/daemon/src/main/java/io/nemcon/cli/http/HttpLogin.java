@@ -144,8 +144,8 @@ final class HttpLogin {
         String name = given.strip();
         if (name.length() > Command.FromOperator.WHO_LENGTH_MAX || name.chars().anyMatch(Character::isISOControl)) {
             throw new HttpRefusal(
-                    BAD_REQUEST, "the user name must be one line of at most " + Command.FromOperator.WHO_LENGTH_MAX
-                            + " characters");
+                    BAD_REQUEST,
+                    "the user name must be one line of at most " + Command.FromOperator.WHO_LENGTH_MAX + " characters");
         }
         return name;
     }

@@ -99,8 +99,10 @@ public final class HttpPorts implements AutoCloseable {
             return port;
         } catch (BindException taken) {
             if (config.isDefault()) {
-                LOG.info("the HTTP port is disabled, because another process uses its default address {}; set"
-                        + " http.listen to use another one", listen);
+                LOG.info(
+                        "the HTTP port is disabled, because another process uses its default address {}; set"
+                                + " http.listen to use another one",
+                        listen);
                 return null;
             }
             throw new IOException("http.listen=" + listen + ": can't listen there: " + taken.getMessage(), taken);

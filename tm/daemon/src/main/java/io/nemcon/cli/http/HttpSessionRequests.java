@@ -33,8 +33,9 @@ final class HttpSessionRequests {
             case "DELETE" -> told(null, Map.of("Set-Cookie", login.close(exchange)));
             default ->
                 throw new HttpRefusal(
-                        METHOD_NOT_ALLOWED, "this path allows only GET, POST and DELETE", Map.of("Allow", "GET, POST,"
-                                + " DELETE"));
+                        METHOD_NOT_ALLOWED,
+                        "this path allows only GET, POST and DELETE",
+                        Map.of("Allow", "GET, POST," + " DELETE"));
         };
     }
 
@@ -45,8 +46,8 @@ final class HttpSessionRequests {
         Map<String, String> fields = fields(body);
         String person = HttpLogin.name(fields.getOrDefault("person", ""));
         if (person.isEmpty()) {
-            throw new HttpRefusal(BAD_REQUEST, "a name ('person') is required: it is recorded with the changes that"
-                    + " you make");
+            throw new HttpRefusal(
+                    BAD_REQUEST, "a name ('person') is required: it is recorded with the changes that" + " you make");
         }
         login.checkPassword(exchange, fields.getOrDefault("password", ""));
         return told(person, Map.of("Set-Cookie", login.open(exchange, person)));

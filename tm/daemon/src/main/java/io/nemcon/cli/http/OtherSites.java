@@ -42,8 +42,9 @@ final class OtherSites {
                             + " to http.names");
         }
         if (isFromElsewhere(exchange.getRequestMethod(), headers, host)) {
-            throw new HttpRefusal(FORBIDDEN, "cross-site request refused: only pages served by this port may send"
-                    + " requests to it");
+            throw new HttpRefusal(
+                    FORBIDDEN,
+                    "cross-site request refused: only pages served by this port may send" + " requests to it");
         }
     }
 

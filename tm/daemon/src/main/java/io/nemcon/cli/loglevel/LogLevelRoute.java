@@ -82,8 +82,8 @@ public final class LogLevelRoute implements HttpRoute, AutoCloseable {
             }
             return fields;
         } catch (JsonProcessingException damaged) {
-            throw new IllegalArgumentException("the request body is not valid JSON: "
-                    + damaged.getOriginalMessage(), damaged);
+            throw new IllegalArgumentException(
+                    "the request body is not valid JSON: " + damaged.getOriginalMessage(), damaged);
         }
     }
 

@@ -72,16 +72,14 @@ final class LogLevels implements AutoCloseable {
             throw new IllegalArgumentException("a logger name is required, such as " + LevelRequest.OURS);
         }
         if (request.forMs() < 1 || request.forMs() > LevelRequest.LONGEST.toMillis()) {
-            throw new IllegalArgumentException(
-                    "the duration of a log level change must be between 1 ms and "
-                            + Durations.exact(LevelRequest.LONGEST.toMillis()));
+            throw new IllegalArgumentException("the duration of a log level change must be between 1 ms and "
+                    + Durations.exact(LevelRequest.LONGEST.toMillis()));
         }
         String name = request.logger();
         Changed earlier = changed.get(name);
         if (earlier == null && changed.size() == LevelRequest.CHANGED_MAX) {
-            throw new IllegalArgumentException(
-                    "the levels of " + LevelRequest.CHANGED_MAX + " loggers are changed already, which is the limit:"
-                            + " reset some");
+            throw new IllegalArgumentException("the levels of " + LevelRequest.CHANGED_MAX
+                    + " loggers are changed already, which is the limit:" + " reset some");
         }
         if (earlier != null) {
             earlier.back().cancel(false);
@@ -115,8 +113,8 @@ final class LogLevels implements AutoCloseable {
             set(
                     logger,
                     present.before(),
-                    "log level of " + name + " is back to its previous value" + (who.isEmpty() ? "" : ", as " + who
-                            + " asked"));
+                    "log level of " + name + " is back to its previous value"
+                            + (who.isEmpty() ? "" : ", as " + who + " asked"));
         }
     }
 

@@ -57,8 +57,12 @@ public final class AgentMeters {
     }
 
     private void addRecovery(ResourceName of) {
-        gauge(of, "recovery.active", "", "1 while this agent is the database's active recovery"
-                + " agent", now -> now.active() ? 1 : 0);
+        gauge(
+                of,
+                "recovery.active",
+                "",
+                "1 while this agent is the database's active recovery" + " agent",
+                now -> now.active() ? 1 : 0);
         gauge(
                 of,
                 "recovery.healthy",
@@ -111,8 +115,12 @@ public final class AgentMeters {
                 "seconds",
                 "Age of the oldest undecided branch in undo mode",
                 use -> seconds(use.oldestUndecidedMs()));
-        ofUndo(of, "undo.unclean", "", "Finished branches in undo mode that have not been cleaned up"
-                + " yet", UndoUse::unclean);
+        ofUndo(
+                of,
+                "undo.unclean",
+                "",
+                "Finished branches in undo mode that have not been cleaned up" + " yet",
+                UndoUse::unclean);
         gauge(
                 of,
                 "redo.lag",

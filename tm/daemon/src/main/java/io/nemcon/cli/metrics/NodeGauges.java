@@ -43,7 +43,10 @@ final class NodeGauges {
         meters.gauge("raft.term", "", "Current Raft term of this node", () -> node.state()
                 .term());
         meters.gauge(
-                "raft.leader", "", "1 while this node is the leader", () -> node.state().role() == Role.LEADER ? 1 : 0);
+                "raft.leader",
+                "",
+                "1 while this node is the leader",
+                () -> node.state().role() == Role.LEADER ? 1 : 0);
         meters.gauge(
                 "raft.has.leader",
                 "",
@@ -58,11 +61,14 @@ final class NodeGauges {
     }
 
     private void addLedger(Meters meters) {
-        meters.gauge("transactions.unfinished.age", "seconds", "Time since the oldest unfinished transaction was"
-                + " decided", () -> {
-            LedgerFigures now = figures;
-            return now == null ? Double.NaN : now.oldestUnfinishedMs() / SECOND_MS;
-        });
+        meters.gauge(
+                "transactions.unfinished.age",
+                "seconds",
+                "Time since the oldest unfinished transaction was" + " decided",
+                () -> {
+                    LedgerFigures now = figures;
+                    return now == null ? Double.NaN : now.oldestUnfinishedMs() / SECOND_MS;
+                });
         ledger(meters, "sessions", "Applications and agents with a session", LedgerFigures::sessions);
         ledger(
                 meters,

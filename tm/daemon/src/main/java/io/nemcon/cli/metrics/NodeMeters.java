@@ -40,16 +40,12 @@ public final class NodeMeters implements NodeMetrics {
     /** @param group the group's name */
     public NodeMeters(String group) {
         this.meters = new Meters(Tags.of("group", group));
-        this.requests =
-                meters.times("requests", "Time to answer requests of applications, agents and operators");
-        this.commits = meters.times(
-                        "raft.commit",
-                        "Time from proposing a log entry as the leader until it was applied")
+        this.requests = meters.times("requests", "Time to answer requests of applications, agents and operators");
+        this.commits = meters.times("raft.commit", "Time from proposing a log entry as the leader until it was applied")
                 .series();
         this.forced = meters.times("raft.fsync", "Duration of log writes on this node, including fsync")
                 .series();
-        this.snapshots = meters.times(
-                        "raft.snapshot", "Time for which the node paused to take a snapshot")
+        this.snapshots = meters.times("raft.snapshot", "Time for which the node paused to take a snapshot")
                 .series();
         this.commands = meters.counter("raft.commands", "Commands in the entries that this node proposed");
         this.elections = meters.counter("raft.leader.changes", "Elections of a leader that this node has seen");

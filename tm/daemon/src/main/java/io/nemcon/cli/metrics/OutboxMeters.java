@@ -31,16 +31,15 @@ final class OutboxMeters {
 
     private void add(String of) {
         gauge(of, "outbox.active", "", "1 while this agent delivers the outbox messages", now -> now.active() ? 1 : 0);
-        gauge(of, "outbox.healthy", "", "0 if outbox delivery has a fault; the log"
-                + " describes it", now -> now.isHealthy() ? 1 : 0);
-        gauge(of, "outbox.waiting", "", "Messages that are not delivered yet", OutboxHealth::waiting);
-        gauge(of, "outbox.failing", "", "Messages that were refused, and are tried again", OutboxHealth::failing);
         gauge(
                 of,
-                "outbox.lag",
-                "seconds",
-                "Age of the oldest undelivered message",
-                now -> now.oldestMs() / SECOND_MS);
+                "outbox.healthy",
+                "",
+                "0 if outbox delivery has a fault; the log" + " describes it",
+                now -> now.isHealthy() ? 1 : 0);
+        gauge(of, "outbox.waiting", "", "Messages that are not delivered yet", OutboxHealth::waiting);
+        gauge(of, "outbox.failing", "", "Messages that were refused, and are tried again", OutboxHealth::failing);
+        gauge(of, "outbox.lag", "seconds", "Age of the oldest undelivered message", now -> now.oldestMs() / SECOND_MS);
         meters.counted(
                 "outbox.delivered",
                 "Messages that this agent has delivered",

@@ -69,8 +69,9 @@ final class NodeHealth {
             return "";
         }
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nowNs - askedNs);
-        return seconds <= BUSY_SECONDS_MAX ? "" : "the ledger thread has not answered for "
-                + Durations.rounded(seconds * 1_000);
+        return seconds <= BUSY_SECONDS_MAX
+                ? ""
+                : "the ledger thread has not answered for " + Durations.rounded(seconds * 1_000);
     }
 
     private String leaderless() {

@@ -170,8 +170,10 @@ class ApiRouteTest {
         List<?> timeline = ApiJson.at(caller.get("/transactions/" + tx), "timeline");
         assertThat(timeline)
                 .extracting(event -> (String) ApiJson.at(event, "words"))
-                .containsExactly("begun by shop", "COMMIT decided at the request of shop", "committed in orders by"
-                        + " agent at db1");
+                .containsExactly(
+                        "begun by shop",
+                        "COMMIT decided at the request of shop",
+                        "committed in orders by" + " agent at db1");
     }
 
     @Test

@@ -85,8 +85,8 @@ class NodeHealthTest {
             node.start();
 
             assertThat(ask(port, "/livez").statusCode()).isEqualTo(200);
-            assertThat(ask(port, "/readyz").body()).contains("[+] log\n[-] leader: this node knows no leader\n[-]"
-                    + " caught up: ");
+            assertThat(ask(port, "/readyz").body())
+                    .contains("[+] log\n[-] leader: this node knows no leader\n[-]" + " caught up: ");
         }
     }
 

@@ -79,8 +79,8 @@ public record ReportHistory(long keptMs, List<Point> points) {
             points.add(new Point(in.readVar(), in.readLong(), in.readLong(), in.readLong(), in.readLong()));
         }
         if (keptMs < 0) {
-            throw new MalformedBytesException("a report history has the negative retention time "
-                    + Durations.exact(keptMs));
+            throw new MalformedBytesException(
+                    "a report history has the negative retention time " + Durations.exact(keptMs));
         }
         return new ReportHistory(keptMs, points);
     }

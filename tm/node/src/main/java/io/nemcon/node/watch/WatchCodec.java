@@ -55,8 +55,8 @@ public final class WatchCodec {
     public static Request decodeRequest(byte[] bytes) {
         return read(
                 bytes,
-                "a watch request", in -> new Request(in.readVar(), new Topics(in.readString(),
-                        in.readBoolean()), readPoint(in)));
+                "a watch request",
+                in -> new Request(in.readVar(), new Topics(in.readString(), in.readBoolean()), readPoint(in)));
     }
 
     public static byte[] encodeNumber(long watch) {

@@ -57,8 +57,8 @@ public record BackupFile(long savedMs, String node, String release, byte[] state
         }
         long length = Files.size(file);
         if (length > FILE_BYTES_MAX) {
-            throw new IOException(file + " has " + length + " bytes, more than the limit backupBytesMax of "
-                    + FILE_BYTES_MAX);
+            throw new IOException(
+                    file + " has " + length + " bytes, more than the limit backupBytesMax of " + FILE_BYTES_MAX);
         }
         byte[] bytes = Files.readAllBytes(file);
         requireFormat(file, bytes);

@@ -22,9 +22,8 @@ public record BackupPiece(long length, byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
         BackupPiece piece = new BackupPiece(in.readVar(), in.readRaw(in.remaining()));
         if (piece.bytes().length == 0 || piece.length() < piece.bytes().length) {
-            throw new MalformedBytesException(
-                    "a backup chunk has the invalid size of " + piece.bytes().length + " bytes; the whole"
-                            + " backup has " + piece.length());
+            throw new MalformedBytesException("a backup chunk has the invalid size of " + piece.bytes().length
+                    + " bytes; the whole" + " backup has " + piece.length());
         }
         return piece;
     }

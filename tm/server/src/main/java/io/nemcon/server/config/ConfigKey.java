@@ -18,8 +18,10 @@ public enum ConfigKey implements Setting {
     GROUP_NAME("group.name", "nemcon", "name of the group; a data folder belongs to one group"),
     GROUP_NODES("group.nodes", "", "voting nodes as host:port, comma-separated: 1, 3 or 5 (default: only this node)"),
     GROUP_OBSERVERS("group.observers", "", "observers, which replicate but do not vote: host:port, comma-separated"),
-    GROUP_JOIN("group.join", "false", "true if this node joins a running group; group.nodes then lists that"
-            + " group's nodes"),
+    GROUP_JOIN(
+            "group.join",
+            "false",
+            "true if this node joins a running group; group.nodes then lists that" + " group's nodes"),
     DATA_FOLDER("data.folder", "", "folder for the log and snapshots of this node, used by no other node"),
     SECURITY_SECRET("security.secret", "", "shared secret that nodes and clients authenticate with"),
     SECURITY_SECRET_FILE("security.secretFile", "", "file with the shared secret on its first line"),

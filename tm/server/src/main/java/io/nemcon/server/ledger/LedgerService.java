@@ -133,8 +133,10 @@ public final class LedgerService implements WireService {
         try {
             answer(call, channel);
         } catch (MalformedBytesException | IllegalArgumentException bad) {
-            call.fail(WireStatus.REFUSED, "the request is invalid, or this node's version does not"
-                    + " support it: " + bad.getMessage(), "");
+            call.fail(
+                    WireStatus.REFUSED,
+                    "the request is invalid, or this node's version does not" + " support it: " + bad.getMessage(),
+                    "");
         } catch (GroupException notHere) {
             fail(call, notHere);
         }
@@ -193,8 +195,11 @@ public final class LedgerService implements WireService {
                 reply(call, node.status(version).thenCompose(machine), NodeStatus::toBytes);
             case LedgerProtocol.EVENTS ->
                 reply(call, node.events(LedgerProtocol.decodeGtrid(call.payload())), TransactionEvent::encode);
-            default -> call.fail(WireStatus.UNKNOWN_METHOD, "this node's version does not support the request"
-                    + " (ledger method " + call.method() + ")", "");
+            default ->
+                call.fail(
+                        WireStatus.UNKNOWN_METHOD,
+                        "this node's version does not support the request" + " (ledger method " + call.method() + ")",
+                        "");
         }
     }
 
@@ -234,8 +239,10 @@ public final class LedgerService implements WireService {
         } else if (failure instanceof GroupException known) {
             call.fail(status(known.knowledge()), String.valueOf(known.getMessage()), "");
         } else {
-            call.fail(WireStatus.UNKNOWN_OUTCOME, "the request failed on the node with an unexpected error: "
-                    + failure, "");
+            call.fail(
+                    WireStatus.UNKNOWN_OUTCOME,
+                    "the request failed on the node with an unexpected error: " + failure,
+                    "");
         }
     }
 

@@ -107,8 +107,12 @@ public final class GroupMembers implements AutoCloseable {
             @Nullable Throwable failure,
             CompletableFuture<byte[]> answer) {
         if (changed == null) {
-            fail(asked, failure == null ? new IllegalStateException("the membership request returned no"
-                    + " result") : failure, answer);
+            fail(
+                    asked,
+                    failure == null
+                            ? new IllegalStateException("the membership request returned no" + " result")
+                            : failure,
+                    answer);
             return;
         }
         byte[] list = new MemberList(changed, self, log.members().list()).toBytes();
@@ -138,7 +142,10 @@ public final class GroupMembers implements AutoCloseable {
     private CompletableFuture<Result> note(MemberRequest asked, boolean done, String outcome) {
         return ledger.apply(asked.noted(done, outcome)).whenComplete((noted, failure) -> {
             if (failure != null) {
-                LOG.info("{} {} could not be recorded in the audit log: {}", asked.verb(), asked.node(),
+                LOG.info(
+                        "{} {} could not be recorded in the audit log: {}",
+                        asked.verb(),
+                        asked.node(),
                         failure.getMessage());
             }
         });
@@ -185,8 +192,8 @@ public final class GroupMembers implements AutoCloseable {
             case ADD -> add(rules, node, asked.dryRun());
             case REMOVE -> remove(rules, node, asked.dryRun());
             case PROMOTE -> promote(rules, node, asked.dryRun());
-            case LIST, TRANSFER -> throw new IllegalStateException("LIST and TRANSFER should have been handled"
-                    + " earlier");
+            case LIST, TRANSFER ->
+                throw new IllegalStateException("LIST and TRANSFER should have been handled" + " earlier");
         };
     }
 

@@ -85,9 +85,8 @@ final class BackupFolder {
     private static void replay(CopiedLog log, Ledger ledger) throws IOException {
         long after = ledger.index();
         if (log.last() > after && log.first() > after + 1) {
-            throw new IOException(
-                    "its log begins at entry " + log.first() + ", but its newest snapshot ends at entry "
-                            + after + ", so the entries in between are missing");
+            throw new IOException("its log begins at entry " + log.first() + ", but its newest snapshot ends at entry "
+                    + after + ", so the entries in between are missing");
         }
         for (long index = after + 1; index <= log.last(); index++) {
             LogEntry entry = log.entry(index);

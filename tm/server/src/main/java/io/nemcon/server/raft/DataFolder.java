@@ -141,8 +141,8 @@ final class DataFolder implements AutoCloseable {
         try {
             LogInspection inspected = files().requireWhole(this::closeToEarlierReleases);
             if (identity.begun() && !Files.exists(reached())) {
-                throw new DamagedFileException(reached() + ", which records the last index of this node's log,"
-                        + " is missing");
+                throw new DamagedFileException(
+                        reached() + ", which records the last index of this node's log," + " is missing");
             }
             closeToEarlierReleases();
             return inspected;
@@ -240,8 +240,10 @@ final class DataFolder implements AutoCloseable {
         try {
             lockFile.close();
         } catch (IOException e) {
-            LOG.warn("the lock of data folder {} could not be released, and may be held until this"
-                    + " process ends", folder, e);
+            LOG.warn(
+                    "the lock of data folder {} could not be released, and may be held until this" + " process ends",
+                    folder,
+                    e);
         }
     }
 }

@@ -92,8 +92,11 @@ final class GroupStateMachine extends StateMachineAdapter {
             Committed batch = new Committed(this::take);
             while (entries.hasNext() && batch.bytes() < BATCH_BYTES) {
                 long index = entries.getIndex();
-                Invariant.check(index > handedOn, "log entries are out of order: entry %s was delivered after"
-                        + " entry %s", index, handedOn);
+                Invariant.check(
+                        index > handedOn,
+                        "log entries are out of order: entry %s was delivered after" + " entry %s",
+                        index,
+                        handedOn);
                 handedOn = index;
                 reached.committed(index, entries.getTerm());
                 byte[] entry = bytesOf(entries.getData());

@@ -105,8 +105,8 @@ final class KnownIncarnations implements LifeBook {
             DurableFile.write(file, text);
             return true;
         } catch (IOException e) {
-            LOG.error("{} could not be written, so nodes that this node has not seen before can't connect yet",
-                    file, e);
+            LOG.error(
+                    "{} could not be written, so nodes that this node has not seen before can't connect yet", file, e);
             return false;
         }
     }

@@ -34,9 +34,8 @@ public record RaftTimings(Duration electionTimeout, Duration maxElectionDelay, D
 
     private static void atLeast(String name, Duration value) {
         if (value.compareTo(LEAST) < 0) {
-            throw new IllegalArgumentException(
-                    name + " must be at least " + Durations.exact(LEAST.toMillis()) + ", but is "
-                            + Durations.exact(value.toMillis()));
+            throw new IllegalArgumentException(name + " must be at least " + Durations.exact(LEAST.toMillis())
+                    + ", but is " + Durations.exact(value.toMillis()));
         }
     }
 }

@@ -79,9 +79,8 @@ final class Reads {
         long now = System.nanoTime();
         for (Read read : waiting) {
             if (now - read.since > timeoutNanos) {
-                apply.submit(
-                        () -> fail(read, "no leader confirmed the read within "
-                                + Durations.exact(timeoutNanos / 1_000_000)));
+                apply.submit(() ->
+                        fail(read, "no leader confirmed the read within " + Durations.exact(timeoutNanos / 1_000_000)));
             }
         }
     }

@@ -112,8 +112,8 @@ class BackupFileTest {
     void whatIsNoBackupOrOfALaterReleaseIsRefusedInWords() throws Exception {
         assertThatThrownBy(() -> BackupFile.read(folder)).hasMessageContaining("is a folder");
         Path other = Files.writeString(folder.resolve("other"), "dear diary");
-        assertThatThrownBy(() -> BackupFile.read(other)).hasMessageContaining("is not a backup file written by"
-                + " 'nemcon backup save'");
+        assertThatThrownBy(() -> BackupFile.read(other))
+                .hasMessageContaining("is not a backup file written by" + " 'nemcon backup save'");
         Path later = Files.write(folder.resolve("later"), "Nemcon backup 2\n".getBytes(StandardCharsets.US_ASCII));
         assertThatThrownBy(() -> BackupFile.read(later)).hasMessageContaining("has a newer backup format");
         int ours = LedgerVersions.OURS.newest();

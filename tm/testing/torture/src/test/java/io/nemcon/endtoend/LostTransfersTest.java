@@ -143,7 +143,8 @@ class LostTransfersTest extends EndToEnd {
         eventually().until(banks::transferred);
         assertThat(first.bank().money()).isEqualTo(10 * 100 - BEFORE - AFTER - 1);
         assertThat(redo("apply")).isZero();
-        assertThat(shell.said()).containsPattern("(?m)^0 transactions with 0 rows replayed, 0 skipped because of conflicts, ");
+        assertThat(shell.said())
+                .containsPattern("(?m)^0 transactions with 0 rows replayed, 0 skipped because of conflicts, ");
     }
 
     private static void copyTree(Path from, Path to) throws IOException {

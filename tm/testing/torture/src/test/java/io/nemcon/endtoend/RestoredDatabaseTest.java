@@ -67,7 +67,8 @@ class RestoredDatabaseTest extends EndToEnd {
 
         backup.restore();
         eventually().untilAsserted(() -> assertThat(shell.expect(0, "incident", "list"))
-                .contains("RESOURCE_SET_BACK", "\"resource\":\"bank-a\"", "the database's next transaction has number "));
+                .contains(
+                        "RESOURCE_SET_BACK", "\"resource\":\"bank-a\"", "the database's next transaction has number "));
         assertThat(shell.incidents()).hasSize(1);
         String incident = shell.incidents().get(0);
 

@@ -115,8 +115,8 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Message> {
     }
 
     private void onTimeout() {
-        fail("the handshake did not finish within " + Durations.exact(limits.handshakeTimeout().toMillis())
-                + " (handshakeTimeout)");
+        fail("the handshake did not finish within "
+                + Durations.exact(limits.handshakeTimeout().toMillis()) + " (handshakeTimeout)");
     }
 
     @Override

@@ -38,8 +38,12 @@ final class Listeners {
             try {
                 listener.onPush(service, method, payload);
             } catch (RuntimeException e) {
-                LOG.error("a listener failed on a notification from {} (service {}, type {})", endpoint,
-                        service, method, e);
+                LOG.error(
+                        "a listener failed on a notification from {} (service {}, type {})",
+                        endpoint,
+                        service,
+                        method,
+                        e);
             }
         }
     }

@@ -21,7 +21,8 @@ public final class DurationText {
     public static Duration parse(String text) {
         Matcher matcher = SHAPE.matcher(text.toLowerCase(Locale.ROOT));
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("a duration is a number and one of ms, s, min, h, d, such as 500ms or 7d");
+            throw new IllegalArgumentException(
+                    "a duration is a number and one of ms, s, min, h, d, such as 500ms or 7d");
         }
         long number = Long.parseLong(matcher.group(1));
         return switch (matcher.group(2)) {

@@ -24,8 +24,9 @@ public final class HangUp {
                             "SIGHUP is ignored: renewed certificates are used without it, and other settings need a"
                                     + " restart"));
         } catch (IllegalArgumentException noSuchSignal) {
-            LOG.debug("no SIGHUP handler was installed: this system has no such signal, or the JVM runs"
-                    + " with -Xrs", noSuchSignal);
+            LOG.debug(
+                    "no SIGHUP handler was installed: this system has no such signal, or the JVM runs" + " with -Xrs",
+                    noSuchSignal);
         }
     }
 }

@@ -103,8 +103,8 @@ final class FrameDecoder extends ByteToMessageDecoder {
         }
         int bodyBytes = in.getInt(start);
         if (bodyBytes < 0 || bodyBytes > frameBytesMax) {
-            throw LinkFault.broken("a frame of " + bodyBytes + " bytes exceeds the limit frameBytesMax = "
-                    + frameBytesMax);
+            throw LinkFault.broken(
+                    "a frame of " + bodyBytes + " bytes exceeds the limit frameBytesMax = " + frameBytesMax);
         }
         if (in.readableBytes() < FrameHeader.BYTES + bodyBytes) {
             receive(context, bodyBytes);

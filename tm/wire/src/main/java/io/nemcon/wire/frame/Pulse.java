@@ -65,9 +65,8 @@ final class Pulse extends ChannelDuplexHandler {
         silentBeats = heard ? 0 : silentBeats + 1;
         heard = false;
         if (silentBeats >= silentBeatsMax) {
-            at.fireExceptionCaught(
-                    LinkFault.dead("the peer was silent for " + Durations.exact(silence.toMillis())
-                            + " (limit 'silence'), so the connection is considered dead"));
+            at.fireExceptionCaught(LinkFault.dead("the peer was silent for " + Durations.exact(silence.toMillis())
+                    + " (limit 'silence'), so the connection is considered dead"));
             return;
         }
         if (!said) {

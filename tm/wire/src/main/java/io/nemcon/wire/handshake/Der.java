@@ -53,8 +53,8 @@ final class Der {
         if (length >= LONG_LENGTH) {
             int digits = length - LONG_LENGTH;
             if (digits == 0 || digits > 3) {
-                throw new IllegalArgumentException("a DER length field has the unsupported size of " + digits
-                        + " bytes");
+                throw new IllegalArgumentException(
+                        "a DER length field has the unsupported size of " + digits + " bytes");
             }
             length = 0;
             for (int i = 0; i < digits; i++) {

@@ -44,8 +44,8 @@ final class Stores {
                 }
             }
         } catch (GeneralSecurityException otherPassword) {
-            throw file.unusable("the key in it has a different password than the key store: "
-                    + otherPassword.getMessage());
+            throw file.unusable(
+                    "the key in it has a different password than the key store: " + otherPassword.getMessage());
         }
         throw file.unusable("there is no private key in it");
     }

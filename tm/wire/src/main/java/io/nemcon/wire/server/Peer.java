@@ -55,8 +55,9 @@ final class Peer implements WirePeer {
         Envelope envelope = Envelope.of(new Push(service, method, payload));
         String tooLarge = link.refusalOf(envelope);
         if (!tooLarge.isEmpty()) {
-            throw new WireException(WireStatus.REFUSED, "a notification of service " + service
-                    + " can't be sent to " + name + ": " + tooLarge);
+            throw new WireException(
+                    WireStatus.REFUSED,
+                    "a notification of service " + service + " can't be sent to " + name + ": " + tooLarge);
         }
         if (!isOpen() || !link.refusalOfMore().isEmpty()) {
             return false;

@@ -120,8 +120,10 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Message> {
 
     private void onTimeout(Duration timeout) {
         if (!over) {
-            refuse("did not finish its handshake within " + Durations.exact(timeout.toMillis())
-                    + " (handshakeTimeout)", true);
+            refuse(
+                    "did not finish its handshake within " + Durations.exact(timeout.toMillis())
+                            + " (handshakeTimeout)",
+                    true);
         }
     }
 

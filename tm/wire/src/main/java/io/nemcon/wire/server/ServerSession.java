@@ -76,8 +76,10 @@ final class ServerSession extends SimpleChannelInboundHandler<Message> {
     private void onCall(Call call) {
         WireService service = services.find(call.service());
         if (service == null) {
-            refuse(call, WireStatus.UNKNOWN_METHOD, "this node does not support the request: it has no"
-                    + " service " + call.service());
+            refuse(
+                    call,
+                    WireStatus.UNKNOWN_METHOD,
+                    "this node does not support the request: it has no" + " service " + call.service());
             return;
         }
         String full = refusalOfMore();

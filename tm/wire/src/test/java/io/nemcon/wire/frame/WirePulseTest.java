@@ -81,8 +81,8 @@ class WirePulseTest {
         pass(500);
 
         assertThat(faults).hasSize(1);
-        assertThat(faults.get(0)).hasMessage("the peer was silent for 3 s (limit 'silence'), so the connection"
-                + " is considered dead");
+        assertThat(faults.get(0))
+                .hasMessage("the peer was silent for 3 s (limit 'silence'), so the connection" + " is considered dead");
     }
 
     @Test

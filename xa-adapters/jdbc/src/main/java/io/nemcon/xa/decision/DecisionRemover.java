@@ -97,16 +97,21 @@ final class DecisionRemover {
         boolean idle = false;
         try {
             while (removeBatch() == BATCH_MAX && !thread.isShutdown()) {
-                LOG.trace("resource {}: deleted a batch of obsolete rows from {}, and more remain",
-                        resource, table.name());
+                LOG.trace(
+                        "resource {}: deleted a batch of obsolete rows from {}, and more remain",
+                        resource,
+                        table.name());
             }
             if (countIdleRound()) {
                 whenIdle.run();
                 idle = true;
             }
         } catch (SQLException | RuntimeException e) {
-            LOG.debug("resource {}: could not delete obsolete rows from {}; will try again later",
-                    resource, table.name(), e);
+            LOG.debug(
+                    "resource {}: could not delete obsolete rows from {}; will try again later",
+                    resource,
+                    table.name(),
+                    e);
             nextMs = PAUSE_AFTER_FAILURE_MS;
         }
         synchronized (needless) {
@@ -168,14 +173,17 @@ final class DecisionRemover {
                 return;
             }
             while (removeBatch() > 0) {
-                LOG.debug("resource {}: deleted a batch of obsolete rows from {} while closing",
-                        resource, table.name());
+                LOG.debug(
+                        "resource {}: deleted a batch of obsolete rows from {} while closing", resource, table.name());
             }
             whenIdle.run();
         } catch (SQLException | RuntimeException e) {
             LOG.debug(
                     "resource {}: could not delete obsolete rows from {} while closing; the"
-                            + " recovery agent will delete them", resource, table.name(), e);
+                            + " recovery agent will delete them",
+                    resource,
+                    table.name(),
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -318,8 +318,8 @@ public final class Decisions implements AutoCloseable {
         }
         DecisionRows rows = upgraded(open);
         if (!mustDecide && !rows.isDetailed()) {
-            return refuseServer(table.name() + " lacks a column; to add it, the table's owner has to run "
-                    + table.upgrade());
+            return refuseServer(
+                    table.name() + " lacks a column; to add it, the table's owner has to run " + table.upgrade());
         }
         Gtrid key = DecisionRows.key(gtrid, DecisionTable.OF_SESSION);
         Row row = rows.find(key);
@@ -405,8 +405,8 @@ public final class Decisions implements AutoCloseable {
             if (mustDecide) {
                 LOG.warn("transactions that span this and other databases will be rolled back: {}", why);
             } else {
-                LOG.info("the group decides transactions by two-phase commit instead, as with DecidedBy.GROUP: {}",
-                        why);
+                LOG.info(
+                        "the group decides transactions by two-phase commit instead, as with DecidedBy.GROUP: {}", why);
             }
         }
         return refuse(why, nanos, false);
@@ -415,8 +415,9 @@ public final class Decisions implements AutoCloseable {
     private Readiness refuseServer(String because) {
         log(DecisionCheck.byGroup(because));
         return refuse(
-                "resource " + resource + " is not used for last resource commit, because "
-                        + because, REFUSED_NANOS, true);
+                "resource " + resource + " is not used for last resource commit, because " + because,
+                REFUSED_NANOS,
+                true);
     }
 
     private Readiness refuse(String why, long nanos, boolean byServer) {

@@ -49,8 +49,8 @@ final class JdbcDecisionStore implements DecisionStore {
         }
         if (!table.mayWrite(connection)) {
             throw new SQLException(
-                    "can't tell whether a transaction was committed, because this user lacks rights on "
-                            + table.name() + "; run " + table.grant("<the agent's user>"),
+                    "can't tell whether a transaction was committed, because this user lacks rights on " + table.name()
+                            + "; run " + table.grant("<the agent's user>"),
                     DecisionTable.FORBIDDEN);
         }
         return true;

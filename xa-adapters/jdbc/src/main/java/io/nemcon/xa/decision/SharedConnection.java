@@ -66,7 +66,8 @@ public final class SharedConnection {
                     }
                     throw new SQLTimeoutException(
                             "timed out waiting for the shared connection to the decision table,"
-                                    + " which another thread is using", "08001");
+                                    + " which another thread is using",
+                            "08001");
                 } catch (InterruptedException later) {
                     interrupted = true;
                 }

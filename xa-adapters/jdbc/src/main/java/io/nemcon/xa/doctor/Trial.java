@@ -96,7 +96,8 @@ final class Trial {
     private void check(String name, RecoverableResource another, Check check) {
         if (timeLeft.millis() <= 0) {
             found.add(Finding.skipped(
-                    name, "the time limit of " + Durations.exact(timeLeft.limit().toMillis()) + " was reached"));
+                    name,
+                    "the time limit of " + Durations.exact(timeLeft.limit().toMillis()) + " was reached"));
             return;
         }
         try {
@@ -117,8 +118,10 @@ final class Trial {
             }
         }
         if (removed > 0) {
-            found.add(Finding.note(LEFTOVERS, "rolled back " + removed
-                    + " prepared test branches that an interrupted check had left behind", ""));
+            found.add(Finding.note(
+                    LEFTOVERS,
+                    "rolled back " + removed + " prepared test branches that an interrupted check had left behind",
+                    ""));
         }
     }
 
@@ -150,8 +153,10 @@ final class Trial {
             }
             if (answer.vote() != Vote.YES) {
                 found.add(Finding.problem(
-                        PREPARE, "a test branch with writes could not be prepared (vote: " + voteOf(answer) + "): "
-                                + answer.why(), ""));
+                        PREPARE,
+                        "a test branch with writes could not be prepared (vote: " + voteOf(answer) + "): "
+                                + answer.why(),
+                        ""));
                 return;
             }
             found.add(Finding.ok(PREPARE, "a test branch with writes was prepared"));
@@ -171,7 +176,8 @@ final class Trial {
         OnePhaseEnd end = branch.commitOnePhase();
         found.add(
                 end.ended() == Ended.COMMITTED
-                        ? Finding.ok(COMMIT,
+                        ? Finding.ok(
+                                COMMIT,
                                 "a test branch with writes was committed in one phase, because"
                                         + " this database can't prepare")
                         : Finding.problem(
@@ -187,7 +193,8 @@ final class Trial {
             pooled.unwrap(Connection.class).close(); // the driver's own, behind the pool's back
             probe.endSession(session);
             found.add(Finding.ok(
-                    OWN_SESSION_KILLED, "the check ended its own database session " + session
+                    OWN_SESSION_KILLED,
+                    "the check ended its own database session " + session
                             + ", to test recovery of the prepared branch from another session"));
         } catch (SQLException stays) {
             found.add(Finding.problem(
@@ -199,8 +206,9 @@ final class Trial {
         if (prepared == null) {
             found.add(Finding.problem(
                     RESOLVE,
-                            "the database no longer lists the prepared branch after its session has ended: it would"
-                                    + " be lost in a crash of the application", ""));
+                    "the database no longer lists the prepared branch after its session has ended: it would"
+                            + " be lost in a crash of the application",
+                    ""));
             return true;
         }
         String message = another.commit(prepared);
@@ -223,8 +231,8 @@ final class Trial {
         found.add(
                 status == Testimony.COMMITTED
                         ? Finding.ok(WITNESS, "the commit marker confirms that the test branch was committed")
-                        : Finding.problem(WITNESS, "the test branch was committed, but its commit marker says "
-                                + status, ""));
+                        : Finding.problem(
+                                WITNESS, "the test branch was committed, but its commit marker says " + status, ""));
     }
 
     /** Commits through the owner, which finds nothing prepared any more and has to rely on the witness. */
@@ -280,8 +288,9 @@ final class Trial {
                         ""));
             } else if (answer.vote() != Vote.YES && prepared) {
                 found.add(Finding.problem(
-                        FAILED_BRANCH, "the test branch voted " + voteOf(answer)
-                                + ", but the database lists it as prepared", ""));
+                        FAILED_BRANCH,
+                        "the test branch voted " + voteOf(answer) + ", but the database lists it as prepared",
+                        ""));
             } else {
                 found.add(Finding.ok(
                         FAILED_BRANCH,

@@ -260,8 +260,9 @@ public class BranchStateMachine implements Branch {
 
     private Optional<String> refusalToDecide() {
         LastResourcePort port = transaction.lastResource();
-        return port == null ? Optional.of(describe() + " can't be the last resource of its transaction"
-                ) : port.refusalToDecide();
+        return port == null
+                ? Optional.of(describe() + " can't be the last resource of its transaction")
+                : port.refusalToDecide();
     }
 
     @Override

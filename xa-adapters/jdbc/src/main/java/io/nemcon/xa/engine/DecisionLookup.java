@@ -63,8 +63,8 @@ public final class DecisionLookup {
         }
         DecisionStore.Row row = store.find(gtrid).orElse(null);
         if (row == null || !row.committed()) {
-            Optional<String> doubt = mayRuleOut ? doubt(gtrid) : Optional.of(
-                    "the database may have been restored to an earlier state");
+            Optional<String> doubt =
+                    mayRuleOut ? doubt(gtrid) : Optional.of("the database may have been restored to an earlier state");
             if (doubt.isPresent()) {
                 return unknown(gtrid, doubt.get());
             }
@@ -114,8 +114,10 @@ public final class DecisionLookup {
                 return row.get();
             }
             if (!deadline.pause()) {
-                throw refused != null ? refused : new SQLException("inserted the row that marks " + gtrid
-                        + " as aborted, but can't read it back");
+                throw refused != null
+                        ? refused
+                        : new SQLException(
+                                "inserted the row that marks " + gtrid + " as aborted, but can't read it back");
             }
             store.endInserter(gtrid);
         }

@@ -48,9 +48,8 @@ public final class InDoubtResolver {
                 trouble = message.apply(e);
             }
         } while (deadline.pause());
-        return BranchStatus.unknown(
-                doubt.unresolved() + ": " + trouble + "; gave up after " + Durations.exact(timeout.toMillis())
-                        + inspector.hint());
+        return BranchStatus.unknown(doubt.unresolved() + ": " + trouble + "; gave up after "
+                + Durations.exact(timeout.toMillis()) + inspector.hint());
     }
 
     private static BranchStatus inspect(Inspection inspection, Doubt doubt) throws SQLException {

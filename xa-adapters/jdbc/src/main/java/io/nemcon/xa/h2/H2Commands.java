@@ -200,8 +200,8 @@ final class H2Commands implements BranchCommands, TwoPhasePort {
                 return switch (doubt) {
                     case VOTE -> endSession();
                     case COMMIT_PREPARED, ROLLBACK_PREPARED -> finishByName(doubt.decision());
-                    case ONE_PHASE_COMMIT, DECISION -> BranchStatus.unknown(
-                            "the commit failed, and H2 keeps no commit marker that shows the outcome");
+                    case ONE_PHASE_COMMIT, DECISION ->
+                        BranchStatus.unknown("the commit failed, and H2 keeps no commit marker that shows the outcome");
                 };
             } catch (SQLException e) {
                 return BranchStatus.unknown(id + " could not be ended: " + e.getMessage());
@@ -228,8 +228,9 @@ final class H2Commands implements BranchCommands, TwoPhasePort {
 
     private BranchStatus unknown() throws SQLException {
         return BranchStatus.unknown(id + " could not be ended: "
-                + (prepared.lists(id) ? "it is still prepared" :
-                "it is no longer prepared, and H2 keeps no commit marker that shows the outcome"));
+                + (prepared.lists(id)
+                        ? "it is still prepared"
+                        : "it is no longer prepared, and H2 keeps no commit marker that shows the outcome"));
     }
 
     private void closeConnection() {

@@ -127,9 +127,8 @@ final class H2Redo implements RedoDialect {
                     String name = rows.getString(1);
                     String type = rows.getString(2);
                     if (type.equals("ARRAY") || type.equals("ROW")) {
-                        throw new UnfitTableException(
-                                "its column " + name + " is an " + type
-                                        + ", and such values can't be restored from the text in the redo log");
+                        throw new UnfitTableException("its column " + name + " is an " + type
+                                + ", and such values can't be restored from the text in the redo log");
                     }
                     columns.put(
                             name,

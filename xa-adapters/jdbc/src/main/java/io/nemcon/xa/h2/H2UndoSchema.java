@@ -16,9 +16,8 @@ final class H2UndoSchema implements UndoSchema {
         List<Difference> refusals = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         if (choice.capture() == Capture.REDO) {
-            refusals.add(
-                    new Difference("", "on H2, row changes can't be captured for the redo log alone",
-                            "install undo mode instead"));
+            refusals.add(new Difference(
+                    "", "on H2, row changes can't be captured for the redo log alone", "install undo mode instead"));
         }
         if (!H2Catalog.hasClass(connection)) {
             refusals.add(new Difference(
@@ -103,8 +102,9 @@ final class H2UndoSchema implements UndoSchema {
             return new Script(
                     List.of(),
                     List.of(new Difference(
-                            "", undecided + " branches are not decided yet",
-                                    "wait until a recovery agent has finished them")),
+                            "",
+                            undecided + " branches are not decided yet",
+                            "wait until a recovery agent has finished them")),
                     List.of());
         }
         return new Script(H2UndoScript.remove(catalog.guarded()), List.of(), List.of());

@@ -46,8 +46,9 @@ final class H2UndoScript {
     static List<Step> base() {
         List<Step> steps = new ArrayList<>(List.of(
                 new Step("everything of undo mode is in this schema", "CREATE SCHEMA IF NOT EXISTS NEMCON"),
-                new Step("views that hide the changes of undecided transactions", "CREATE SCHEMA IF NOT EXISTS "
-                        + H2SettledView.SCHEMA),
+                new Step(
+                        "views that hide the changes of undecided transactions",
+                        "CREATE SCHEMA IF NOT EXISTS " + H2SettledView.SCHEMA),
                 new Step("generates the numbers of branches", "CREATE SEQUENCE NEMCON.NUMBER CACHE 1000"),
                 new Step(
                         "one row for each branch; a branch is prepared once its row is committed",
@@ -192,8 +193,9 @@ final class H2UndoScript {
     /** Returns the steps that remove what is left of a dropped table. */
     static List<Step> forget(int number) {
         return List.of(
-                new Step("cleans up after a table that was dropped", "DELETE FROM NEMCON.GUARDED_TABLE WHERE NUMBER = "
-                        + number),
+                new Step(
+                        "cleans up after a table that was dropped",
+                        "DELETE FROM NEMCON.GUARDED_TABLE WHERE NUMBER = " + number),
                 new Step("", "DROP TABLE IF EXISTS NEMCON." + IMAGES + number + " CASCADE"));
     }
 

@@ -115,8 +115,7 @@ final class EnlistedConnection extends DelegatingConnection {
         requireUsable();
         SQLException refusal = refused(
                 "rollback()",
-                "call UserTransaction.rollback(); the transaction is now marked rollback-only"
-                        + NOT_ONES_OWN);
+                "call UserTransaction.rollback(); the transaction is now marked rollback-only" + NOT_ONES_OWN);
         gate.setRollbackOnly("rollback() was called on one of the transaction's connections", refusal);
         throw refusal;
     }

@@ -65,7 +65,7 @@ abstract class HandleProxy<T extends Wrapper> implements InvocationHandler {
         if (cause instanceof Error error) {
             throw error;
         }
-        return new SQLException("the driver threw a checked exception other than SQLException in "
-                + method.getName(), cause);
+        return new SQLException(
+                "the driver threw a checked exception other than SQLException in " + method.getName(), cause);
     }
 }

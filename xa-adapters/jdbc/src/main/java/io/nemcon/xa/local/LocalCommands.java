@@ -181,8 +181,8 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         try (PreparedStatement insert = connection.prepareStatement(sql)) {
             decision.bind(insert);
             if (!(numbered == null ? insert.executeUpdate() == 1 : insertNumbered(insert, numbered))) {
-                throw new SQLException("the database did not insert the commit decision row of transaction "
-                        + id.gtrid());
+                throw new SQLException(
+                        "the database did not insert the commit decision row of transaction " + id.gtrid());
             }
         }
     }
@@ -207,8 +207,8 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         DriverCalls.run(() -> {
             connection.rollback();
             if (commitUnclear) {
-                throw new SQLException("the branch may have committed: the outcome of its earlier commit can't be"
-                        + " determined");
+                throw new SQLException(
+                        "the branch may have committed: the outcome of its earlier commit can't be" + " determined");
             }
             if (decisionFailed && hasDecided()) {
                 throw new SQLException("the branch is committed, although its commit reported an error");

@@ -136,8 +136,10 @@ public final class LocalDatabase implements AdaptedDatabase {
         }
         DecisionTable table = LocalDialect.of(connection).decisionTable(connection);
         return List.of(
-                Finding.ok("transactions", "this database takes part as the last resource: its local commit decides"
-                        + " the transaction after the other databases have prepared"),
+                Finding.ok(
+                        "transactions",
+                        "this database takes part as the last resource: its local commit decides"
+                                + " the transaction after the other databases have prepared"),
                 DecisionCheck.of(table, connection, settings.userInWords()),
                 DecisionCheck.decidedBy(table, connection, true));
     }

@@ -86,8 +86,9 @@ final class ReservingDataSource implements DataSource, Door {
             if (fetchFailure != null) {
                 throw fetchFailure;
             } else if (leftNanos <= 0) {
-                throw new SQLTimeoutException("the underlying DataSource provided no connection within "
-                        + Durations.exact(withinMs), "08001");
+                throw new SQLTimeoutException(
+                        "the underlying DataSource provided no connection within " + Durations.exact(withinMs),
+                        "08001");
             }
             if (handedOut) {
                 reserved = null; // its holder has given it up

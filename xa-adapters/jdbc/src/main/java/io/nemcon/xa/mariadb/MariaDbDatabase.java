@@ -52,8 +52,8 @@ final class MariaDbDatabase implements AdaptedDatabase {
     static MariaDbDatabase check(AdapterSettings settings) throws SQLException {
         MariaDbFacts asked = MariaDbFacts.of(settings);
         asked.require(settings);
-        WitnessTable table = Objects.requireNonNull(asked.table(), "the checks passed although there is no schema for"
-                + " the commit marker table");
+        WitnessTable table = Objects.requireNonNull(
+                asked.table(), "the checks passed although there is no schema for" + " the commit marker table");
         return new MariaDbDatabase(settings, table, asked.readsMayWrite(), asked.hindrance());
     }
 

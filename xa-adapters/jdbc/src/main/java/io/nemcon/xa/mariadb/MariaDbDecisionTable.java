@@ -61,7 +61,8 @@ public class MariaDbDecisionTable extends DecisionTable {
         if (waiting && text(connection, waitsForNobody) != null) {
             throw new SQLException(
                     "the server's semi-synchronous replica is disconnected and has not acknowledged the latest"
-                            + " commits, so a failover could still lose them", "08007");
+                            + " commits, so a failover could still lose them",
+                    "08007");
         }
         return super.awaitDurability(connection);
     }

@@ -113,8 +113,8 @@ final class MariaDbFacts {
     private static String fixFor(SQLException e) {
         return switch (e.getErrorCode()) {
             case MariaDbErrors.READ_ONLY -> "point the URL at the primary, or run SET GLOBAL read_only = OFF on it";
-            case MariaDbErrors.LOGIN_REFUSED -> "check user and password, and from which hosts this user"
-                    + " may connect";
+            case MariaDbErrors.LOGIN_REFUSED ->
+                "check user and password, and from which hosts this user" + " may connect";
             case MariaDbErrors.DATABASE_REFUSED ->
                 "GRANT the user privileges on the database, or correct the name in the URL";
             case MariaDbErrors.NO_SUCH_DATABASE -> "create the database, or correct the name in the URL";
@@ -136,8 +136,10 @@ final class MariaDbFacts {
                 && String.valueOf(server.text("SHOW CREATE USER CURRENT_USER()"))
                         .contains("'caching_sha2_password' AS ")) {
             findings.add(Finding.note(
-                    "login", "this user authenticates with caching_sha2_password over an unencrypted connection, which"
-                            + " works only until the server restarts or clears its authentication cache", ENCRYPTED));
+                    "login",
+                    "this user authenticates with caching_sha2_password over an unencrypted connection, which"
+                            + " works only until the server restarts or clears its authentication cache",
+                    ENCRYPTED));
         }
     }
 

@@ -146,7 +146,7 @@ final class MariaDbInspector implements Inspector {
                 || !server.wasThereAgo(table, TimeUnit.NANOSECONDS.toMicros(sentAgoNanos));
         return mayBeRemoved
                 ? BranchStatus.unknown(unanswered + ", and its commit marker may already have been purged")
-                : BranchStatus.rolledBack("the connection was lost, and the branch wrote no commit marker to "
-                        + table.name());
+                : BranchStatus.rolledBack(
+                        "the connection was lost, and the branch wrote no commit marker to " + table.name());
     }
 }

@@ -36,7 +36,9 @@ final class WitnessTableMaker {
             server.execute(table.create(server.nowMicros()));
             LOG.info(
                     "resource {}: created the table {} for commit markers, which show recovery whether a branch"
-                            + " committed", settings.name(), table.name());
+                            + " committed",
+                    settings.name(),
+                    table.name());
         } catch (SQLException e) {
             throw missing("could not be created: " + MariaDbErrors.message(e), e);
         }
@@ -49,8 +51,7 @@ final class WitnessTableMaker {
 
     private SQLException missing(String why, @Nullable SQLException cause) {
         return new SQLException(
-                "the commit marker table " + table.name() + " does not exist and " + why + "; run "
-                        + table.create(),
+                "the commit marker table " + table.name() + " does not exist and " + why + "; run " + table.create(),
                 NO_SUCH_TABLE_STATE,
                 MariaDbErrors.NO_SUCH_TABLE,
                 cause);

@@ -88,8 +88,8 @@ final class NewestCommit {
         return replayed == null || parse(replayed) >= position
                 ? ""
                 : "the server was promoted with its write-ahead log only up to " + replayed
-                        + ", but a branch was committed after %X/%X"
-                        .formatted(position >>> 32, (int) position) + " on timeline " + timeline
+                        + ", but a branch was committed after %X/%X".formatted(position >>> 32, (int) position)
+                        + " on timeline " + timeline
                         + ": that branch is missing, as is everything committed between the two positions";
     }
 

@@ -134,7 +134,9 @@ final class PlainPostgresNumbers implements TransactionNumbers {
             stranger = true;
             LOG.warn(
                     "resource {}: Nemcon can't detect a restore of this database from a"
-                            + " backup until this is fixed: {}", resource, why);
+                            + " backup until this is fixed: {}",
+                    resource,
+                    why);
         }
         return true;
     }

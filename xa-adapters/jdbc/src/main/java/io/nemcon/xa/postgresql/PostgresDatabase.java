@@ -37,9 +37,8 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresDatabase.class);
 
-    private static final String OR_DECIDE =
-            "; or leave the server as it is and enable last resource commit with"
-                    + " NemconConfig.decidedBy(DecidedBy.AUTO)";
+    private static final String OR_DECIDE = "; or leave the server as it is and enable last resource commit with"
+            + " NemconConfig.decidedBy(DecidedBy.AUTO)";
 
     private static final String READ_COMMITTED = "READ COMMITTED";
 
@@ -109,8 +108,10 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
                 timelines.foundPooler();
             }
         } catch (SQLException e) {
-            LOG.debug("resource {}: could not check yet whether the server is behind a connection pooler",
-                    settings.name(), e);
+            LOG.debug(
+                    "resource {}: could not check yet whether the server is behind a connection pooler",
+                    settings.name(),
+                    e);
         }
         return isBehindPooler();
     }

@@ -157,7 +157,8 @@ final class PostgresFacts {
         connection.setAutoCommit(true);
         findings.add(
                 visible
-                        ? Finding.ok(POOLER,
+                        ? Finding.ok(
+                                POOLER,
                                 "the server is reached through a connection pooler, so Nemcon uses"
                                         + " no session-level settings")
                         : Finding.problem(

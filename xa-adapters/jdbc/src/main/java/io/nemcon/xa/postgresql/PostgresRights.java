@@ -59,8 +59,9 @@ final class PostgresRights {
                             + ": these privileges are enough for an application, but not for a standalone agent",
                     grants(writers));
         }
-        return Finding.ok(CHECK, user
-                + " may commit or roll back the prepared branches of every role that writes to this database");
+        return Finding.ok(
+                CHECK,
+                user + " may commit or roll back the prepared branches of every role that writes to this database");
     }
 
     /** The roles of this query that the user cannot take. */

@@ -58,12 +58,7 @@ final class PostgresServerState {
             }
             // a function is missing or forbidden, as on servers that only speak PostgreSQL's protocol
             return new ServerState(
-                    "",
-                    "",
-                    false,
-                    "",
-                    "the server's replication status can't be read",
-                    ServerState.RESTORE_UNNOTICED);
+                    "", "", false, "", "the server's replication status can't be read", ServerState.RESTORE_UNNOTICED);
         }
     }
 
@@ -94,14 +89,12 @@ final class PostgresServerState {
                             + " and an operator has to resolve those transactions.");
         }
         if (!row.getBoolean("forced")) {
-            sentences.add(
-                    "With fsync off, a power failure may lose commit decisions that other"
-                            + " databases have already applied.");
+            sentences.add("With fsync off, a power failure may lose commit decisions that other"
+                    + " databases have already applied.");
         }
         if (redo) {
-            sentences.add(
-                    "The redo log restores data changes, but not commit decisions: resolve the transactions in"
-                            + " doubt before you apply it.");
+            sentences.add("The redo log restores data changes, but not commit decisions: resolve the transactions in"
+                    + " doubt before you apply it.");
         }
         return String.join(" ", sentences);
     }

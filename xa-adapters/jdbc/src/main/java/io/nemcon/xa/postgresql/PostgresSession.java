@@ -140,8 +140,9 @@ final class PostgresSession implements Decisions.Work {
         SQLWarning warnings = statement.getWarnings();
         boolean acknowledged = !statement.getMoreResults() && statement.getUpdateCount() >= 0;
         if (answer == null || !acknowledged || state() != TransactionState.IDLE) {
-            throw new SQLException("the server sent an unexpected response to " + end + "; the transaction state is "
-                    + state(), "08P01");
+            throw new SQLException(
+                    "the server sent an unexpected response to " + end + "; the transaction state is " + state(),
+                    "08P01");
         }
         SynchronousCommit.requireAcknowledged(warnings);
         return answer;
@@ -444,8 +445,8 @@ final class PostgresSession implements Decisions.Work {
 
     private void requireIdle(String after) throws SQLException {
         if (state() != TransactionState.IDLE) {
-            throw new SQLException("after " + after + " the transaction state is " + state() + " instead of IDLE",
-                    "08P01");
+            throw new SQLException(
+                    "after " + after + " the transaction state is " + state() + " instead of IDLE", "08P01");
         }
     }
 

@@ -146,15 +146,18 @@ final class RedoReplay {
         differences.add(new Difference(
                 table,
                 "",
-                "the database rejected the replayed change: " + String.valueOf(e.getMessage()).replaceAll("\\s+", " "),
+                "the database rejected the replayed change: "
+                        + String.valueOf(e.getMessage()).replaceAll("\\s+", " "),
                 List.of()));
     }
 
     private void finish(ChangedBranch branch, Presence presence) throws SQLException {
         if (presence == Presence.ROLLED_BACK) {
             differences.add(new Difference(
-                    "", "", "the database records this branch as rolled back, but the redo log records it as"
-                            + " committed", List.of()));
+                    "",
+                    "",
+                    "the database records this branch as rolled back, but the redo log records it as" + " committed",
+                    List.of()));
         }
         if (differences.isEmpty()) {
             try {

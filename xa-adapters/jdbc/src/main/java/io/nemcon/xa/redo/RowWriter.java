@@ -306,13 +306,14 @@ final class RowWriter implements AutoCloseable {
             return new Difference(
                     row.table().toString(),
                     key,
-                    same ? "the row already exists, exactly as the transaction inserted it" : "a different row with"
-                            + " this key already exists",
+                    same
+                            ? "the row already exists, exactly as the transaction inserted it"
+                            : "a different row with" + " this key already exists",
                     List.of());
         }
-        String message =
-                now.equals(row.after()) ? "the row already has the values that the transaction wrote" : "the row has"
-                        + " been changed since";
+        String message = now.equals(row.after())
+                ? "the row already has the values that the transaction wrote"
+                : "the row has" + " been changed since";
         return new Difference(row.table().toString(), key, message, differing(row, row.before(), now));
     }
 

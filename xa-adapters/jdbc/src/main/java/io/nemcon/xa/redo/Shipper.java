@@ -89,7 +89,8 @@ final class Shipper implements Shipping {
             disconnect();
             throw new ResourceUnreachableException(
                     "could not read the committed changes of resource " + settings.name() + " for its redo log: "
-                            + e.getMessage(), e);
+                            + e.getMessage(),
+                    e);
         } catch (IOException e) {
             throw new ResourceUnreachableException(
                     "changes of resource " + settings.name() + " can't be copied to " + redo.folder()

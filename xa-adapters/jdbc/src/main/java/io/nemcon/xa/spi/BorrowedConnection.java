@@ -40,8 +40,10 @@ public final class BorrowedConnection {
         try {
             connection.close();
         } catch (SQLException broken) {
-            LOG.warn("{}: a connection failed while it was being returned to the pool, and is discarded",
-                    pool.getPoolName(), broken);
+            LOG.warn(
+                    "{}: a connection failed while it was being returned to the pool, and is discarded",
+                    pool.getPoolName(),
+                    broken);
         }
     }
 

@@ -75,8 +75,8 @@ public final class Connecting {
             return await(opened, TimeUnit.MILLISECONDS.toNanos(withinMs));
         } catch (TimeoutException over) {
             opened.whenComplete((late, failed) -> close(late));
-            throw new SQLTimeoutException("the driver established no connection within "
-                    + Durations.exact(withinMs), "08001");
+            throw new SQLTimeoutException(
+                    "the driver established no connection within " + Durations.exact(withinMs), "08001");
         } catch (ExecutionException e) {
             throw thrown(e.getCause());
         }

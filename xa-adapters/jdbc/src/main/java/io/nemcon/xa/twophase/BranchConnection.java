@@ -102,8 +102,10 @@ final class BranchConnection implements ConnectionLease {
             gate.putSessionBack();
             borrowed.giveBack();
         } catch (SQLException e) {
-            LOG.info("{}: its connection is broken ({}) and is removed from the pool",
-                    database.describe(), database.message(e));
+            LOG.info(
+                    "{}: its connection is broken ({}) and is removed from the pool",
+                    database.describe(),
+                    database.message(e));
             borrowed.discard();
         }
     }

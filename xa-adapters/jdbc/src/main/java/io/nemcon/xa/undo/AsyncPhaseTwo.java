@@ -281,8 +281,12 @@ final class AsyncPhaseTwo {
         try {
             one.ended.accept(end);
         } catch (RuntimeException | Error broken) { // the outer edge: the thread may be at work for another transaction
-            LOG.error("resource {}: processing the commit result of branch {} failed; the recovery agent will finish"
-                    + " the branch", resource, one.branch, broken);
+            LOG.error(
+                    "resource {}: processing the commit result of branch {} failed; the recovery agent will finish"
+                            + " the branch",
+                    resource,
+                    one.branch,
+                    broken);
         }
     }
 

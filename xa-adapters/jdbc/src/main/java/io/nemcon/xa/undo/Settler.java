@@ -176,8 +176,9 @@ public final class Settler implements AutoCloseable {
 
     private static void answer(Waiting one, @Nullable List<Settled> ends, @Nullable SQLException failure) {
         if (ends == null) {
-            one.failure = failure == null ? new SQLException("the thread that was committing this branch as part of a"
-                    + " batch failed") : failure;
+            one.failure = failure == null
+                    ? new SQLException("the thread that was committing this branch as part of a" + " batch failed")
+                    : failure;
         } else {
             one.ends = ends;
         }

@@ -70,7 +70,10 @@ final class SideConnection implements AutoCloseable {
         try {
             open.close();
         } catch (SQLException e) {
-            LOG.debug("resource {}: a connection outside the pool was already broken when it was closed", settings.name(), e);
+            LOG.debug(
+                    "resource {}: a connection outside the pool was already broken when it was closed",
+                    settings.name(),
+                    e);
         }
     }
 }

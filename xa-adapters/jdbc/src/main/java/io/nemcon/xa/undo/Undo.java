@@ -147,8 +147,8 @@ public final class Undo {
      */
     public List<String> install(String... tables) throws SQLException {
         if (tables.length == 0) {
-            throw new IllegalArgumentException("install() needs at least one table name; use installAll() for all"
-                    + " tables");
+            throw new IllegalArgumentException(
+                    "install() needs at least one table name; use installAll() for all" + " tables");
         }
         return with((schema, connection) -> run(connection, schema.install(connection, choice(List.of(tables)))));
     }

@@ -186,8 +186,8 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
     }
 
     private Decision decision() {
-        return requireNonNull(session.decision(id), "the branch was asked to commit as the last resource, but cannot"
-                + " be one");
+        return requireNonNull(
+                session.decision(id), "the branch was asked to commit as the last resource, but cannot" + " be one");
     }
 
     @Override
@@ -272,8 +272,9 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
     @Override
     public void reset() throws SQLException {
         if (ownSpoiled) {
-            throw new SQLException("the connection cannot be reused, because an undo that was sent over it got no"
-                    + " response", "08007");
+            throw new SQLException(
+                    "the connection cannot be reused, because an undo that was sent over it got no" + " response",
+                    "08007");
         }
         session.reset();
     }

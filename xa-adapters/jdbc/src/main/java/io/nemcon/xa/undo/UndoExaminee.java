@@ -66,8 +66,9 @@ public final class UndoExaminee implements Examinee {
     private List<Finding> installation() {
         try {
             String damage = ask(log::damage);
-            return damage.isEmpty() ? List.of(Finding.ok(UNDO_LOG, "unchanged since it was"
-                    + " installed")) : closer(damage);
+            return damage.isEmpty()
+                    ? List.of(Finding.ok(UNDO_LOG, "unchanged since it was" + " installed"))
+                    : closer(damage);
         } catch (SQLException e) {
             return List.of(Finding.problem(UNDO_LOG, "could not be checked: " + log.words(e), ""));
         }

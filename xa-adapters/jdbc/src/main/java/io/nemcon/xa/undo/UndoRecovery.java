@@ -1,7 +1,5 @@
 package io.nemcon.xa.undo;
 
-import io.nemcon.xa.spi.DriverCalls;
-import io.nemcon.xa.engine.DatabaseRecovery;
 import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
@@ -14,9 +12,11 @@ import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
 import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.engine.DatabaseRecovery;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.redo.RedoShipping;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.DriverCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -149,8 +149,7 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> {
     }
 
     /** Runs a command. Returns a refusal instead of throwing it, so that the agent goes on with other branches. */
-    private String finish(BranchId branch, AgentsDecisions.Task<String> command)
-            throws ResourceUnreachableException {
+    private String finish(BranchId branch, AgentsDecisions.Task<String> command) throws ResourceUnreachableException {
         stopped.remove(branch);
         return onConnection(open -> {
             try {

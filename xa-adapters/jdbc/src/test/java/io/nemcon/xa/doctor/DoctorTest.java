@@ -106,8 +106,8 @@ class DoctorTest {
             TestPostgres.execute(full, "begin; select pg_current_xact_id(); prepare transaction 'somebody'");
             Diagnosis diagnosis = Doctor.examine(settings(full));
             assertThat(diagnosis.fit()).isFalse();
-            assertThat(diagnosis.with(Verdict.NOTE).toString()).contains("1 of 1 prepared transaction slots are in"
-                    + " use");
+            assertThat(diagnosis.with(Verdict.NOTE).toString())
+                    .contains("1 of 1 prepared transaction slots are in" + " use");
             assertThat(diagnosis.problems()).contains(Trial.PREPARE).contains("max_prepared_transactions");
         }
     }

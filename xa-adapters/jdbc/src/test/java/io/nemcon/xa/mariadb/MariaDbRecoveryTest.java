@@ -135,8 +135,8 @@ class MariaDbRecoveryTest extends MariaDbTest {
         RecoverableResource resource = registrar.resource("orders");
         Listed listed = resource.prepared().get(0);
 
-        assertThat(resource.commit(listed, true)).contains("more time to finish the branch"
-                + " itself", connectionOf(branch));
+        assertThat(resource.commit(listed, true))
+                .contains("more time to finish the branch" + " itself", connectionOf(branch));
         assertThat(resource.rollback(listed, true)).contains("more time to finish the branch itself");
 
         kill(connectionOf(branch));

@@ -59,8 +59,10 @@ class MariaDbUndoSchemaTest extends MariaDbUndoBank {
         execute(
                 "drop table child",
                 "create table child (id int primary key, p int, foreign key (p) references parent (id))");
-        assertThat(refusals("parent")).singleElement().asString().startsWith("table child: is not among the selected"
-                + " tables, but is linked to");
+        assertThat(refusals("parent"))
+                .singleElement()
+                .asString()
+                .startsWith("table child: is not among the selected" + " tables, but is linked to");
         assertThat(refusals("nowhere")).singleElement().asString().contains("not in this database");
     }
 
@@ -107,8 +109,9 @@ class MariaDbUndoSchemaTest extends MariaDbUndoBank {
         assertThat(damage()).isEmpty();
 
         execute("alter table item add column b varchar(10) unique");
-        assertThat(damage()).isEqualTo("table item: its column b is new, and changes to it are not captured; nemcon"
-                + " undo install");
+        assertThat(damage())
+                .isEqualTo("table item: its column b is new, and changes to it are not captured; nemcon"
+                        + " undo install");
         install();
         assertThat(damage()).isEmpty();
 
@@ -150,8 +153,8 @@ class MariaDbUndoSchemaTest extends MariaDbUndoBank {
 
         execute("create table later (id int primary key)");
         try (Connection connection = connect()) {
-            assertThat(schema.verify(connection).get(0).sentence()).contains("table later: was created after the undo"
-                    + " log was installed");
+            assertThat(schema.verify(connection).get(0).sentence())
+                    .contains("table later: was created after the undo" + " log was installed");
         }
         install("later");
         assertThat(damage()).isEmpty();

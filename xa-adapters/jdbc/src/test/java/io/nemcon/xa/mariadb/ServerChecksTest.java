@@ -114,15 +114,15 @@ class ServerChecksTest {
     @Test
     void aNodeOfAGaleraClusterIsRefused() throws SQLException {
         server.says("wsrep_on", "wsrep_on");
-        assertThat(problem())
-                .contains("wsrep_on is ON", "outside the cluster", "@@GLOBAL.wsrep_on", "undo/redo mode");
+        assertThat(problem()).contains("wsrep_on is ON", "outside the cluster", "@@GLOBAL.wsrep_on", "undo/redo mode");
     }
 
     @Test
     void aProxyThatPassesTheQuestionOnIsFoundOutByTheIdOfTheConnection() throws SQLException {
         server.says("CONNECTION_ID()", "4711"); // as behind MaxScale
-        assertThat(problem()).contains("connection id 4711, but the driver was given 17", "point the URL directly at"
-                + " the server");
+        assertThat(problem())
+                .contains(
+                        "connection id 4711, but the driver was given 17", "point the URL directly at" + " the server");
     }
 
     @Test

@@ -258,8 +258,8 @@ class PostgresRedoReplayTest {
                         one -> assertThat(one)
                                 .contains("the database rejected the replayed change")
                                 .contains("account_owner_key"),
-                        one -> assertThat(one).contains("the row already exists, exactly as the transaction inserted"
-                                + " it"),
+                        one -> assertThat(one)
+                                .contains("the row already exists, exactly as the transaction inserted" + " it"),
                         one -> assertThat(one).contains("public.account id=9: the row no longer exists"),
                         one -> assertThat(one).contains("public.dropped: the table no longer exists"));
     }

@@ -22,8 +22,8 @@ final class BrokerSession implements XaSession {
             session = opened.createXASession();
             connection = opened;
         } catch (JMSException away) {
-            SQLException told = new SQLException(
-                    "no session could be opened with the message broker: " + away.getMessage(), away);
+            SQLException told =
+                    new SQLException("no session could be opened with the message broker: " + away.getMessage(), away);
             try {
                 if (opened != null) {
                     opened.close();

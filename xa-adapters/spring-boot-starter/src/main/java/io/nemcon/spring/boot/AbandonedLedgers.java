@@ -83,7 +83,8 @@ final class AbandonedLedgers implements SmartLifecycle {
         } catch (Exception failed) { // a bad folder must not end the search
             LOG.warn(
                     "transactions that a stopped instance of this application left behind could not be recovered;"
-                            + " trying again", failed);
+                            + " trying again",
+                    failed);
         }
     }
 

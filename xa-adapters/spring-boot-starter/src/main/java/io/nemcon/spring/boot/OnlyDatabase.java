@@ -56,8 +56,9 @@ class OnlyDatabase {
                 .toList();
         if (!ignored.isEmpty()) {
             LOG.warn(
-                    "{} have no effect: Nemcon creates this pool itself, from the URL and {}.hikari.*", ignored,
-                            PREFIX);
+                    "{} have no effect: Nemcon creates this pool itself, from the URL and {}.hikari.*",
+                    ignored,
+                    PREFIX);
         }
         return databases.open(names.database(), PREFIX);
     }

@@ -234,7 +234,8 @@ public enum OutboxTable {
             default ->
                 throw new SQLException(
                         "there is no outbox for " + product
-                                + ": the outbox supports only PostgreSQL, MariaDB, MySQL and H2", "0A000");
+                                + ": the outbox supports only PostgreSQL, MariaDB, MySQL and H2",
+                        "0A000");
         };
     }
 

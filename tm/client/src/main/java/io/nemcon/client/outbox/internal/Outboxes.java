@@ -101,7 +101,9 @@ public final class Outboxes {
         } catch (TimeoutException slow) {
             throw new SQLException(
                     "the table " + table.table() + " was not created within "
-                            + Durations.exact(TimeUnit.NANOSECONDS.toMillis(MAKE_NANOS)), "57014", slow);
+                            + Durations.exact(TimeUnit.NANOSECONDS.toMillis(MAKE_NANOS)),
+                    "57014",
+                    slow);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new SQLException("interrupted while creating " + table.table(), "57014", interrupted);

@@ -148,9 +148,8 @@ final class TableOutbox implements Outbox {
     private void check(
             String topic, @Nullable String key, byte @Nullable [] body, Map<String, String> headers, String encoded) {
         if (topic.isBlank() || topic.length() > TOPIC_MAX) {
-            throw new IllegalArgumentException(
-                    "a topic must not be blank, and must have 1 to " + TOPIC_MAX + " characters (TOPIC_MAX), but has "
-                            + topic.length());
+            throw new IllegalArgumentException("a topic must not be blank, and must have 1 to " + TOPIC_MAX
+                    + " characters (TOPIC_MAX), but has " + topic.length());
         }
         limit("the key of a message to " + topic, key == null ? 0 : key.length(), KEY_MAX, "characters (KEY_MAX)");
         limit("the headers of a message to " + topic, encoded.length(), HEADERS_MAX, "characters (HEADERS_MAX)");

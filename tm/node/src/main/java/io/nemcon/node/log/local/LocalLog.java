@@ -96,8 +96,9 @@ public final class LocalLog implements ReplicatedLog {
         switch (inbox.offer(new ApplyTask.Proposal(entry, callback), config.queueMax())) {
             case TAKEN -> {}
             case FULL ->
-                callback.failed(ProposeFailure.BUSY, "the log's queue is full: queueMax = " + config.queueMax()
-                        + " entries are waiting");
+                callback.failed(
+                        ProposeFailure.BUSY,
+                        "the log's queue is full: queueMax = " + config.queueMax() + " entries are waiting");
             case SEALED -> callback.failed(ProposeFailure.NOT_LEADER, stopped());
         }
     }

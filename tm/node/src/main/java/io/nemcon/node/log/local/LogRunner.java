@@ -101,9 +101,9 @@ final class LogRunner implements Runnable {
     }
 
     private void stop(long term, ApplyLoop loop, @Nullable Throwable failure) {
-        String why =
-                failure == null ? "it was closed" : "it failed (" + failure + "); restart the process to"
-                        + " recover the log from disk";
+        String why = failure == null
+                ? "it was closed"
+                : "it failed (" + failure + "); restart the process to" + " recover the log from disk";
         become(new LogState(Role.STOPPED, term, ""), why);
         loop.abandonAll("the log in " + files.folder() + " has stopped: " + why);
         try {

@@ -102,8 +102,10 @@ final class SegmentReplay {
     void requireNothingLost(SegmentScan last, long durable) throws LogException {
         int later = last.laterRecord();
         if (later >= 0) {
-            throw Damage.at(last.name(), last.end(), "has no valid record, although an intact one follows at"
-                    + " offset " + later);
+            throw Damage.at(
+                    last.name(),
+                    last.end(),
+                    "has no valid record, although an intact one follows at" + " offset " + later);
         }
         long end = Math.max(format.end(), durable);
         if (nextIndex <= end) {

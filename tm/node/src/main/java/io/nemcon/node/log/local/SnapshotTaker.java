@@ -78,8 +78,10 @@ final class SnapshotTaker {
             writtenIndex = snapshot.index();
             store.purge(snapshot.index());
         } catch (IOException e) {
-            LOG.warn("the snapshot after entry {} could not be written, so the log is not compacted",
-                    snapshot.index(), e);
+            LOG.warn(
+                    "the snapshot after entry {} could not be written, so the log is not compacted",
+                    snapshot.index(),
+                    e);
         } finally {
             writing = false;
             whenWritten.run();

@@ -205,8 +205,8 @@ class EntryLogTest {
                     .hasMessageNotContaining("by itself");
             long last = log.last();
             disk.usable(Long.MAX_VALUE);
-            assertThatThrownBy(() -> log.append(last + 1, entries(1, 1))).hasMessageContaining("accepts no more"
-                    + " entries");
+            assertThatThrownBy(() -> log.append(last + 1, entries(1, 1)))
+                    .hasMessageContaining("accepts no more" + " entries");
         }
         try (EntryLog log = open()) {
             assertThat(log.last()).isGreaterThan(10);

@@ -67,8 +67,8 @@ public record NodeFiles(Path log, Path vote, Path snapshots, Path reached) {
         long last = Math.max(end.last(), snapshot);
         long before = Reached.read(reached);
         if (last < before) {
-            throw new DamagedFileException(log + " ends with entry " + last + ", but had previously reached"
-                    + " entry " + before);
+            throw new DamagedFileException(
+                    log + " ends with entry " + last + ", but had previously reached" + " entry " + before);
         }
     }
 

@@ -57,8 +57,10 @@ final class WatchedLog implements LogStorage {
             replacement.end();
             return true;
         } catch (IOException e) {
-            LOG.error("could not delete the marker file log.replaced, which records that a snapshot"
-                    + " replaced the log", e);
+            LOG.error(
+                    "could not delete the marker file log.replaced, which records that a snapshot"
+                            + " replaced the log",
+                    e);
             return false;
         }
     }

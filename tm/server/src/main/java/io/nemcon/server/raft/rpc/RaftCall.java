@@ -15,8 +15,8 @@ record RaftCall(WireCall call) implements RpcContext {
 
     @Override
     public Connection getConnection() {
-        throw new UnsupportedOperationException("this method is not supported; only JRaft's own AppendEntries"
-                + " processor would call it");
+        throw new UnsupportedOperationException(
+                "this method is not supported; only JRaft's own AppendEntries" + " processor would call it");
     }
 
     @Override

@@ -33,8 +33,8 @@ final class RaftFrames {
     /** Returns the incarnation that the sender expects of the receiver. */
     static long incarnationOf(byte[] request) throws InvalidProtocolBufferException {
         if (request.length < INCARNATION_BYTES) {
-            throw new InvalidProtocolBufferException("the request is truncated: it has only " + request.length
-                    + " bytes");
+            throw new InvalidProtocolBufferException(
+                    "the request is truncated: it has only " + request.length + " bytes");
         }
         return ByteBuffer.wrap(request).getLong();
     }
@@ -62,8 +62,10 @@ final class RaftFrames {
         try {
             message.writeTo(out);
         } catch (IOException e) {
-            throw new IllegalStateException("a Raft message could not be serialized into its declared size of "
-                    + (frame.length - head) + " bytes", e);
+            throw new IllegalStateException(
+                    "a Raft message could not be serialized into its declared size of " + (frame.length - head)
+                            + " bytes",
+                    e);
         }
         return frame;
     }

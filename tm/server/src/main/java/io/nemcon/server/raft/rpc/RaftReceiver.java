@@ -62,8 +62,10 @@ final class RaftReceiver {
         }
         RaftMethod method = RaftMethod.ofNumber(call.method());
         if (method == null) {
-            call.fail(WireStatus.UNKNOWN_METHOD, "this node's version does not support the request (Raft"
-                    + " method " + call.method() + ")", "");
+            call.fail(
+                    WireStatus.UNKNOWN_METHOD,
+                    "this node's version does not support the request (Raft" + " method " + call.method() + ")",
+                    "");
             return;
         }
         byte[] payload = call.payload();
@@ -85,8 +87,11 @@ final class RaftReceiver {
     private boolean isForAnother(WireCall call, long incarnation) {
         boolean another = incarnation != self.incarnation();
         if (another) {
-            call.fail(WireStatus.REFUSED, "the request was meant for an earlier incarnation of this node, which"
-                    + " had a different data folder", "");
+            call.fail(
+                    WireStatus.REFUSED,
+                    "the request was meant for an earlier incarnation of this node, which"
+                            + " had a different data folder",
+                    "");
         }
         return another;
     }

@@ -44,7 +44,7 @@ public final class WireRpcFactory implements RaftRpcFactory {
 
     @Override
     public RpcServer createRpcServer(Endpoint endpoint, @Nullable ConfigHelper<RpcServer> helper) {
-        throw new UnsupportedOperationException("JRaft can't create its own RPC server, because the node's"
-                + " server already listens at " + endpoint);
+        throw new UnsupportedOperationException(
+                "JRaft can't create its own RPC server, because the node's" + " server already listens at " + endpoint);
     }
 }

@@ -39,8 +39,8 @@ class CopiedLogTest {
     @Test
     void aCopyWithoutTheLogIsRefused() throws Exception {
         Files.move(folder.resolve("log"), folder.resolve("logs"));
-        assertThatThrownBy(() -> CopiedLog.open(folder, 0, scratch)).hasMessageContaining("subfolder 'log',"
-                + " which holds the newest decisions, is missing");
+        assertThatThrownBy(() -> CopiedLog.open(folder, 0, scratch))
+                .hasMessageContaining("subfolder 'log'," + " which holds the newest decisions, is missing");
 
         Files.createDirectory(folder.resolve("log"));
         assertThat(CopiedLog.open(folder, 0, scratch).last()).isZero();

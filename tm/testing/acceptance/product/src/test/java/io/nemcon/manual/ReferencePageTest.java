@@ -1,9 +1,9 @@
 package io.nemcon.manual;
 
-import io.nemcon.core.text.Durations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.NemconConfig;
+import io.nemcon.core.text.Durations;
 import io.nemcon.samples.NemconCommand;
 import io.nemcon.server.raft.RaftLimits;
 import io.nemcon.wire.WireLimits;
@@ -164,7 +164,8 @@ class ReferencePageTest {
         for (String line : Files.readAllLines(Path.of("src/test/resources/io/nemcon/manual/limits.txt"))) {
             int space = line.indexOf(' ');
             int dot = line.lastIndexOf('.', space);
-            Field constant = field(Class.forName("io.nemcon." + line.substring(0, dot)), line.substring(dot + 1, space));
+            Field constant =
+                    field(Class.forName("io.nemcon." + line.substring(0, dot)), line.substring(dot + 1, space));
             rows.add(line.substring(space + 1) + " | " + number(constant.get(null)));
         }
         return table("limit | value", rows.stream());

@@ -33,7 +33,8 @@ class AuditUpgradeTest {
             group.upgrade();
             for (String node : group.founders()) {
                 shell.expect(1, "incident", "close", "7", "--who", "ann", "--reason", "before");
-                assertThat(shell.expect(0, "audit", "list")).contains("records nothing until all nodes support ledger version 5");
+                assertThat(shell.expect(0, "audit", "list"))
+                        .contains("records nothing until all nodes support ledger version 5");
                 assertThat(shell.expect(
                                 0,
                                 "backup",

@@ -90,7 +90,9 @@ class DeliveredToKafkaTest {
                         "nemcon_outbox_waiting" + of + "1",
                         "nemcon_outbox_failing" + of + "1"));
         assertThat(ask("/health"))
-                .contains("\"healthy\":false", "outbox: 1 messages in nemcon_messages.nemcon_outbox could not be delivered");
+                .contains(
+                        "\"healthy\":false",
+                        "outbox: 1 messages in nemcon_messages.nemcon_outbox could not be delivered");
         assertThat(arrived("by-agent")).containsExactly("customer-7 an order");
     }
 

@@ -91,10 +91,9 @@ final class Guarding {
         for (int i = 0; i < row.length; i++) {
             TypeInfo type = table.table.getColumn(key.columns()[i]).getType();
             if (DataType.isBinaryStringType(type.getValueType())) {
-                throw UndoErrors.vote(
-                        "can't wait for a row of " + table.name()
-                                + " by its key, because the primary key is binary; instead UPDATE the row to its"
-                                + " current values, which also waits and locks it");
+                throw UndoErrors.vote("can't wait for a row of " + table.name()
+                        + " by its key, because the primary key is binary; instead UPDATE the row to its"
+                        + " current values, which also waits and locks it");
             }
             value[i] = ValueVarchar.get(row[i]).convertTo(type, session);
         }

@@ -45,8 +45,8 @@ public final class UndoFunctions {
         try {
             branch = database.branchOf(session);
             if (branch == null) {
-                throw UndoErrors.vote("the work of branch " + key
-                        + " was not captured in the undo log, so it can't be committed");
+                throw UndoErrors.vote(
+                        "the work of branch " + key + " was not captured in the undo log, so it can't be committed");
             }
             database.requireRoom();
             database.requireAllGuarded(session);
@@ -148,8 +148,8 @@ public final class UndoFunctions {
         } catch (DbException e) {
             session.rollback();
             if (e.getErrorCode() == ErrorCode.CONCURRENT_UPDATE_1 || e.getErrorCode() == ErrorCode.DUPLICATE_KEY_1) {
-                throw UndoErrors.tryAgain("the undo conflicts with a concurrent write by another session: "
-                        + e.getMessage());
+                throw UndoErrors.tryAgain(
+                        "the undo conflicts with a concurrent write by another session: " + e.getMessage());
             }
             throw e;
         } catch (SQLException | RuntimeException e) {

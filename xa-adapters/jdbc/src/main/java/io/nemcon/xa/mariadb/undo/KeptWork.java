@@ -25,10 +25,10 @@ final class KeptWork {
         }
         steps.add(Base.VIEW);
         steps.add(Undoing.images(tables));
-        steps.add(
-                new Step("starts capturing a branch's changes", """
+        steps.add(new Step("starts capturing a branch's changes", """
                 CREATE OR REPLACE PROCEDURE nemcon_keep_begin () MODIFIES SQL DATA SQL SECURITY DEFINER
-                  SET @nemcon_keeps = %s, @nemcon_kept = NULL""".formatted(dialect.redoNumbers().unique())));
+                  SET @nemcon_keeps = %s, @nemcon_kept = NULL""".formatted(
+                        dialect.redoNumbers().unique())));
         steps.add(new Step(
                 "records which branch the captured changes belong to",
                 SqlTemplate.of("branches.sql", "keepForRedo")

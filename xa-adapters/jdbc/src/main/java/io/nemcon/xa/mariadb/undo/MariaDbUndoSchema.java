@@ -267,8 +267,9 @@ public final class MariaDbUndoSchema implements UndoSchema {
         if (!kept) {
             catalog.query(LeftOut.UNKNOWN, row -> row.getString(1))
                     .forEach(name -> differences.add(new Difference(
-                            name, "was created after the undo log was installed, so writes to it could not be"
-                                    + " undone", Differences.FIX)));
+                            name,
+                            "was created after the undo log was installed, so writes to it could not be" + " undone",
+                            Differences.FIX)));
         }
         for (WatchedTable table : tables) {
             if (changed.contains(table.name())) {

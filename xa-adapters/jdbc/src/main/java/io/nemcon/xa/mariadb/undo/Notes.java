@@ -45,10 +45,9 @@ final class Notes {
         notes.add("TRUNCATE and ALTER TABLE fire no triggers, so they bypass the undo log: do not grant the"
                 + " application's user ALTER or DROP on "
                 + (tables.size() == 1 ? "this table" : "these tables"));
-        notes.add(
-                "the undo log's tables are in the same database: grant the application's user privileges on the"
-                        + " application's tables only, not on the whole database, so that it cannot modify the undo"
-                        + " log");
+        notes.add("the undo log's tables are in the same database: grant the application's user privileges on the"
+                + " application's tables only, not on the whole database, so that it cannot modify the undo"
+                + " log");
         return notes;
     }
 }

@@ -37,7 +37,8 @@ final class Outdated {
         }
         return there.isEmpty() || there.equals(needed)
                 ? List.of()
-                : List.of(new Step("drops the saved row images, because the table's columns have changed", "DROP TABLE"
-                        + " IF EXISTS " + Names.image(table)));
+                : List.of(new Step(
+                        "drops the saved row images, because the table's columns have changed",
+                        "DROP TABLE" + " IF EXISTS " + Names.image(table)));
     }
 }

@@ -20,13 +20,13 @@ public final class PostgresUndoSchema implements UndoSchema {
     private static final String INSTALL = "nemcon undo install";
 
     /** Keeps the installation's own event triggers from acting on the script. */
-    private static final Step BY_ITSELF =
-            new Step("Keeps Nemcon's event triggers from reacting to this script",
-                    "select set_config('nemcon.upkeep', 'on', true)");
+    private static final Step BY_ITSELF = new Step(
+            "Keeps Nemcon's event triggers from reacting to this script",
+            "select set_config('nemcon.upkeep', 'on', true)");
 
     private static final Step NOTE_CATALOG = new Step(
             "Verifies the installation now, so that the first application to start does not have to",
-                    "select count(*) from nemcon.damage()");
+            "select count(*) from nemcon.damage()");
 
     /** An undo log of an earlier release lacks the function, and counts new tables as damage. */
     private static final String HAS_NEW_TABLES = "select p.proname from pg_proc p join pg_namespace n on n.oid ="
@@ -107,8 +107,8 @@ public final class PostgresUndoSchema implements UndoSchema {
         if (comment.equals(sql.text("select obj_description(to_regnamespace('nemcon')::oid, 'pg_namespace')"))) {
             return List.of();
         }
-        steps.add(new Step("Records the installed version for later releases", "comment on schema nemcon is "
-                + literal(comment)));
+        steps.add(new Step(
+                "Records the installed version for later releases", "comment on schema nemcon is " + literal(comment)));
         return steps;
     }
 
@@ -147,8 +147,10 @@ public final class PostgresUndoSchema implements UndoSchema {
     @Override
     public Script makeWay(Connection connection) throws SQLException {
         List<Step> steps = isInstalled(connection)
-                ? List.of(BY_ITSELF, new Step(
-                        "Drops Nemcon's views, which would block changes to the columns that they use",
+                ? List.of(
+                        BY_ITSELF,
+                        new Step(
+                                "Drops Nemcon's views, which would block changes to the columns that they use",
                                 "select nemcon.make_way()"))
                 : List.of();
         return new Script(steps, List.of(), List.of());

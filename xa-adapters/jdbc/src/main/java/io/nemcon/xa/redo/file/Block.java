@@ -35,9 +35,8 @@ final class Block {
 
     static byte[] pack(byte[] content) {
         if (content.length > LENGTH_BYTES_MAX) {
-            throw new IllegalArgumentException(
-                    "a redo log block of " + content.length + " bytes exceeds the limit of " + LENGTH_BYTES_MAX
-                            + " bytes");
+            throw new IllegalArgumentException("a redo log block of " + content.length + " bytes exceeds the limit of "
+                    + LENGTH_BYTES_MAX + " bytes");
         }
         Deflater deflater = new Deflater(Deflater.BEST_SPEED);
         try {

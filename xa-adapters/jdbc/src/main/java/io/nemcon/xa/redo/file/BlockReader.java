@@ -46,8 +46,8 @@ final class BlockReader implements AutoCloseable {
         } else if (mayBeCut && isEmpty(first)) {
             length = 0; // its writer died before anything was in it
         } else if (new String(first, StandardCharsets.US_ASCII).startsWith(ANY_VERSION)) {
-            throw new IOException("redo file " + file
-                    + " has a format version other than 1: read it with the release that wrote it");
+            throw new IOException(
+                    "redo file " + file + " has a format version other than 1: read it with the release that wrote it");
         } else {
             throw new DamagedRedoFileException(file, 0, "it does not begin with a redo file header");
         }

@@ -20,8 +20,8 @@ public record ChangedRow(ChangedTable table, List<@Nullable String> before, List
         }
         int columns = table.columns().size();
         if ((!before.isEmpty() && before.size() != columns) || (!after.isEmpty() && after.size() != columns)) {
-            throw new IllegalArgumentException("a row of " + table + " does not have the expected " + columns
-                    + " values");
+            throw new IllegalArgumentException(
+                    "a row of " + table + " does not have the expected " + columns + " values");
         }
     }
 

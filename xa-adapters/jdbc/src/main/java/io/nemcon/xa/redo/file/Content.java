@@ -198,8 +198,8 @@ final class Content {
     private ChangedRow readRow(ByteReader in) {
         int number = in.readCount(Integer.MAX_VALUE);
         if (number >= tables.size()) {
-            throw new MalformedBytesException("a row refers to table number " + number + ", which the file has not"
-                    + " defined");
+            throw new MalformedBytesException(
+                    "a row refers to table number " + number + ", which the file has not" + " defined");
         }
         ChangedTable table = tables.get(number);
         int images = in.readByte();

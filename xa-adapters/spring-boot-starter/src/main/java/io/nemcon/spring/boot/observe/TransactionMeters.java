@@ -158,8 +158,14 @@ final class TransactionMeters implements MeterBinder, MetricSink {
                         case "rollback" -> "branches.rollback";
                         default -> "branches.commit";
                     };
-            return how -> took(name, "Duration of this step of a transaction branch", begunNanos, "resource",
-                    resource.value(), "outcome", how);
+            return how -> took(
+                    name,
+                    "Duration of this step of a transaction branch",
+                    begunNanos,
+                    "resource",
+                    resource.value(),
+                    "outcome",
+                    how);
         }
 
         @Override

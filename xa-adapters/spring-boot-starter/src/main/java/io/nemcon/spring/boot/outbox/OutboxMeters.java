@@ -20,7 +20,10 @@ final class OutboxMeters implements SmartInitializingSingleton {
 
     private static final List<Meter> GAUGES = List.of(
             new Meter("active", null, "1 while this application delivers the messages", now -> now.active() ? 1 : 0),
-            new Meter("healthy", null, "0 if delivery has a problem, which the log describes",
+            new Meter(
+                    "healthy",
+                    null,
+                    "0 if delivery has a problem, which the log describes",
                     now -> now.isHealthy() ? 1 : 0),
             new Meter("waiting", null, "Messages that are not delivered yet", OutboxHealth::waiting),
             new Meter("failing", null, "Messages whose delivery failed, and is being retried", OutboxHealth::failing),

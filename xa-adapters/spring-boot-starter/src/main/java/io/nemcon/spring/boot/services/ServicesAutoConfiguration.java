@@ -108,11 +108,10 @@ public class ServicesAutoConfiguration {
     static class ReactiveServers {
 
         ReactiveServers() {
-            LOG.warn(
-                    "nemcon.services.join has no effect on the HTTP requests of this application, because WebFlux"
-                            + " handles them: their work commits independently, even if they carry a transaction."
-                            + " Handle them with Spring MVC, or join with nemcon.propagation() on the thread that does"
-                            + " the work");
+            LOG.warn("nemcon.services.join has no effect on the HTTP requests of this application, because WebFlux"
+                    + " handles them: their work commits independently, even if they carry a transaction."
+                    + " Handle them with Spring MVC, or join with nemcon.propagation() on the thread that does"
+                    + " the work");
         }
     }
 

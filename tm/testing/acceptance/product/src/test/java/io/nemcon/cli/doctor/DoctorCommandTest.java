@@ -59,7 +59,11 @@ class DoctorCommandTest {
         assertThat(doctor.run("--url", url, "--user", "sa", "--mode", "undo"))
                 .as(doctor.out())
                 .isZero();
-        assertThat(doctor.out()).contains("ok       undo log", "ok       prepare", "ready to take part in transactions; commit mode: undo/redo");
+        assertThat(doctor.out())
+                .contains(
+                        "ok       undo log",
+                        "ok       prepare",
+                        "ready to take part in transactions; commit mode: undo/redo");
         assertThat(Undo.branches(new AdapterSettings(
                                 new ResourceName("database"),
                                 url,
