@@ -82,7 +82,7 @@ final class AskedGroup {
         } catch (TimeoutException over) {
             return; // the pause is over
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("a future that should never fail has failed", impossible);
+            throw new IllegalStateException("internal error: an asynchronous task failed unexpectedly", impossible);
         }
     }
 

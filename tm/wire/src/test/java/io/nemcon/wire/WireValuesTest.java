@@ -73,8 +73,10 @@ class WireValuesTest {
     void limitsThatCannotWorkAreRefusedByName() {
         WireLimits limits = WireLimits.defaults();
 
-        assertThatThrownBy(() -> limits.withFrameBytesMax(10)).hasMessageContaining("frameBytesMax is 10");
-        assertThatThrownBy(() -> limits.withInFlightMax(0)).hasMessageContaining("inFlightMax is 0");
+        assertThatThrownBy(() -> limits.withFrameBytesMax(10))
+                .hasMessageContaining("frameBytesMax must be at least 1024, but is 10");
+        assertThatThrownBy(() -> limits.withInFlightMax(0))
+                .hasMessageContaining("inFlightMax must be at least 1, but is 0");
         assertThatThrownBy(() -> limits.withHeartbeat(Duration.ofSeconds(1), Duration.ofSeconds(2)))
                 .hasMessage("silence must be at least 3 s, but is 2 s");
         assertThatThrownBy(() -> limits.withReconnect(Duration.ofSeconds(2), Duration.ofSeconds(1)))

@@ -11,7 +11,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "retry",
         mixinStandardHelpOptions = true,
-        description = "Retries refused messages at once, as if they were new.",
+        description =
+                "Sends outbox messages that their receiver has refused again now, without waiting for the next attempt.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",

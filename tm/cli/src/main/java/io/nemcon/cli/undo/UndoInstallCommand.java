@@ -97,7 +97,8 @@ final class UndoInstallCommand implements Callable<Integer> {
             undo = undo.forRedoAlone();
         }
         if (tables == null && undo.tables().isEmpty()) {
-            throw new IllegalArgumentException("no table is captured yet: name tables with --tables, or use --all");
+            throw new IllegalArgumentException(
+                    "the undo log covers no table yet: name tables with --tables, or use --all");
         }
         if (dryRun) {
             return show(script(undo), settings, out);

@@ -56,7 +56,8 @@ final class UndoListCommand implements Callable<Integer> {
         UndoOptions.tables(out, captured);
         branches.forEach(
                 one -> out.printf("undecided for %s: %s%n", Durations.rounded(one.preparedAgoMs()), one.text()));
-        options.say(captured.size() + " tables are captured, " + branches.size() + " branches are undecided");
+        options.say(captured.size() + " tables are captured by the undo log, " + branches.size()
+                + " branches are undecided");
         return CommandAnswer.DONE;
     }
 

@@ -60,7 +60,7 @@ class OperatorCommandsTest {
     @Test
     void servicesAreListedShownAndWatched() throws Exception {
         assertThat(run("service", "show", "cart")).isEqualTo(1);
-        assertThat(err).contains("service cart has no instance");
+        assertThat(err).contains("service cart has no registered instance");
         node.register("cart", "10.0.0.1:80", Health.UP);
         node.register("cart", "10.0.0.2:80", Health.DOWN);
         node.register("search", "10.0.0.3:80", Health.DOWN);
@@ -323,7 +323,7 @@ class OperatorCommandsTest {
         assertThat(err).contains("undo", "commit", "rollback");
         assertThat(run("tx", "resolve", tx, "rollback", "--reason", "x".repeat(501)))
                 .isEqualTo(2);
-        assertThat(err).contains("501 characters, limit 500");
+        assertThat(err).contains("501 characters, but the limit is 500");
         assertThat(run("incident", "close", "1", "--reason", "\n")).isEqualTo(2);
         assertThat(err).contains("the reason is empty");
         assertThat(run("incident", "show", "8")).isEqualTo(1);
@@ -436,7 +436,7 @@ class OperatorCommandsTest {
             nodes = guarded.endpoint();
             assertThat(run("tx", "list", "--secret-file", right.toString())).isZero();
             assertThat(run("tx", "list", "--secret-file", wrong.toString())).isEqualTo(1);
-            assertThat(err).contains(guarded.endpoint() + ": refused", "secret");
+            assertThat(err).contains(guarded.endpoint() + ": the node refused", "secret");
             assertThat(run("tx", "list", "--timeout", "2s")).isEqualTo(1);
         }
     }

@@ -109,7 +109,7 @@ final class Enlistment {
         try {
             branch.decisionCarriedOut();
         } catch (RuntimeException broken) {
-            LOG.error("{}: decisionCarriedOut threw an exception", branch.describe(), broken);
+            LOG.error("{}: could not schedule the deletion of its commit decision row", branch.describe(), broken);
         }
     }
 
@@ -147,7 +147,7 @@ final class Enlistment {
         try {
             branch.commitLater(end -> committed(end, answered, ended));
         } catch (RuntimeException | Error broken) {
-            LOG.error("{}: commitLater threw an exception", branch.describe(), broken);
+            LOG.error("{}: could not start its asynchronous commit", branch.describe(), broken);
             ended.accept(BranchEnd.unsettled("commitLater threw " + broken));
         }
     }
@@ -163,7 +163,10 @@ final class Enlistment {
             String part = branch.partCommitted();
             return part.isEmpty() ? "" : branch.describe() + ": " + part;
         } catch (RuntimeException broken) {
-            LOG.error("{}: partCommitted threw an exception", branch.describe(), broken);
+            LOG.error(
+                    "{}: could not check whether a statement had committed part of its work",
+                    branch.describe(),
+                    broken);
             return "";
         } finally {
             calls.unlock();
@@ -236,7 +239,7 @@ final class Enlistment {
                 branch.release();
             }
         } catch (RuntimeException broken) {
-            LOG.error("{}: release threw an exception", branch.describe(), broken);
+            LOG.error("{}: could not release its connection", branch.describe(), broken);
         } finally {
             cancels.unlock();
             calls.unlock();
@@ -251,7 +254,7 @@ final class Enlistment {
                 branch.cancel();
             }
         } catch (RuntimeException broken) {
-            LOG.error("{}: cancel threw an exception", branch.describe(), broken);
+            LOG.error("{}: could not cancel its running statement", branch.describe(), broken);
         } finally {
             cancels.unlock();
         }

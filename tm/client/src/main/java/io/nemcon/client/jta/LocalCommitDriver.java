@@ -145,7 +145,7 @@ final class LocalCommitDriver {
         run(first);
         Told verdict = told;
         if (verdict == null) {
-            throw new IllegalStateException("tx " + slot.gtrid() + " ended without a result");
+            throw new IllegalStateException("tx " + slot.gtrid() + " ended without a result, which is a bug in Nemcon");
         }
         if (late != null) {
             status.accept(Status.STATUS_COMMITTED);

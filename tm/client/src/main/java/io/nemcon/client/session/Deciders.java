@@ -113,7 +113,7 @@ public final class Deciders {
             LOG.info("last resource commit is not used until the group confirms that every node supports it; until then"
                     + " the group records all commit decisions");
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("a future that should never fail has failed", impossible);
+            throw new IllegalStateException("internal error: an asynchronous task failed unexpectedly", impossible);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -298,7 +298,7 @@ public final class Deciders {
         } catch (TimeoutException late) {
             return "the group has not yet registered this database as a last resource";
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("a future that should never fail has failed", impossible);
+            throw new IllegalStateException("internal error: an asynchronous task failed unexpectedly", impossible);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return "interrupted while registering this database with the group as a last resource";

@@ -63,7 +63,7 @@ class RemoteWatchesTest {
             group.watch(Topics.services(""), WatchPoint.NOWHERE, listener);
 
             assertThat(heard.poll(60, TimeUnit.SECONDS)).isEqualTo("entry 10");
-            assertThat(heard.poll(60, TimeUnit.SECONDS)).startsWith("lost").contains("part 1 is missing");
+            assertThat(heard.poll(60, TimeUnit.SECONDS)).startsWith("lost").contains("notification 1 is missing");
         }
     }
 

@@ -38,7 +38,7 @@ public final class ByteReader {
     public boolean readBoolean() {
         int value = readByte();
         if (value > 1) {
-            throw new MalformedBytesException("a boolean is 0 or 1, here it is " + value);
+            throw new MalformedBytesException("a boolean must be encoded as 0 or 1, but is " + value);
         }
         return value == 1;
     }
@@ -77,7 +77,8 @@ public final class ByteReader {
     public int readCount(int max) {
         long count = readVar();
         if (count < 0 || count > max) {
-            throw new MalformedBytesException("a count of " + count + " is beyond its limit of " + max);
+            throw new MalformedBytesException(
+                    "the encoded data announces " + count + " elements, but the limit is " + max);
         }
         return (int) count;
     }
@@ -99,7 +100,7 @@ public final class ByteReader {
         require(length);
         String value = new String(bytes, position, length, StandardCharsets.UTF_8);
         if (value.indexOf(REPLACEMENT) >= 0 && !isWrittenLikeThis(value, length)) {
-            throw new MalformedBytesException("a text of " + length + " bytes is no UTF-8");
+            throw new MalformedBytesException("a text of " + length + " bytes is not valid UTF-8");
         }
         position += length;
         return value;
@@ -140,7 +141,8 @@ public final class ByteReader {
 
     private void require(int count) {
         if (count < 0 || count > remaining()) {
-            throw new MalformedBytesException("needs " + count + " more bytes, has " + remaining());
+            throw new MalformedBytesException("the encoded data is truncated: " + count
+                    + " more bytes are needed, but only " + remaining() + " are left");
         }
     }
 }

@@ -11,15 +11,15 @@ public final class FreeName {
     static void require(String owner, String name) {
         if (name.isEmpty() || name.length() > LENGTH_MAX) {
             throw new IllegalArgumentException(
-                    owner + "'s name of " + name.length() + " characters: use 1 to " + LENGTH_MAX);
+                    owner + "'s name must have 1 to " + LENGTH_MAX + " characters, but has " + name.length());
         }
         if (!name.equals(name.strip()) || hasControlCharacter(name)) {
-            throw new IllegalArgumentException(
-                    owner + "'s name '" + ForeignText.shown(name) + "' has a control character, or a blank at an end");
+            throw new IllegalArgumentException(owner + "'s name '" + ForeignText.shown(name)
+                    + "' has a control character, or begins or ends with white space");
         }
         if (!ForeignText.isWhole(name)) {
             throw new IllegalArgumentException(owner + "'s name '" + ForeignText.shown(name)
-                    + "' has half a character (a surrogate without its pair)");
+                    + "' is not valid Unicode: it has an unpaired surrogate");
         }
     }
 

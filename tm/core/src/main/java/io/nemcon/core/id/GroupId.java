@@ -9,7 +9,7 @@ public record GroupId(long bits) {
 
     public GroupId {
         if (bits == 0) {
-            throw new IllegalArgumentException("a group id is 64 random bits other than zero");
+            throw new IllegalArgumentException("a group id must not be zero");
         }
     }
 

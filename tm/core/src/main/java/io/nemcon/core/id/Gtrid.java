@@ -24,7 +24,8 @@ public record Gtrid(GroupId group, int incarnation, SessionId session, long sequ
 
     public Gtrid {
         if (sequence <= 0) {
-            throw new IllegalArgumentException("a sequence counts from 1: " + sequence);
+            throw new IllegalArgumentException(
+                    "the sequence number of a transaction id must be at least 1, but is " + sequence);
         }
     }
 
@@ -52,7 +53,7 @@ public record Gtrid(GroupId group, int incarnation, SessionId session, long sequ
         try {
             return new Gtrid(new GroupId(in.readLong()), in.readInt(), new SessionId(in.readLong()), in.readLong());
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a gtrid with a bad value: " + badValue.getMessage());
+            throw new MalformedBytesException("a transaction id has an invalid value: " + badValue.getMessage());
         }
     }
 

@@ -9,7 +9,7 @@ public record SessionId(long index) implements Comparable<SessionId> {
 
     public SessionId {
         if (index <= 0) {
-            throw new IllegalArgumentException("a session id is a log index, so above zero: " + index);
+            throw new IllegalArgumentException("a session id must be greater than zero, but is " + index);
         }
     }
 

@@ -39,6 +39,7 @@ final class AuditSnapshot {
         if (CommandCodec.decode(in.readBytes()) instanceof Command.FromOperator command) {
             return command;
         }
-        throw new MalformedBytesException("the audit has a command that no operator gave");
+        throw new MalformedBytesException(
+                "the snapshot is damaged: a record of its audit log is not of an operator command's type");
     }
 }

@@ -194,8 +194,8 @@ public final class LedgerSnapshot {
         ByteReader in = new ByteReader(bytes, 0, Math.max(0, bytes.length - CHECKSUM_LENGTH_BYTES));
         int version = in.readByte();
         if (version < WITHOUT_JOINS || version > FORMAT_VERSION) {
-            throw new MalformedBytesException("snapshot of format " + version + ", this version reads " + WITHOUT_JOINS
-                    + " to " + FORMAT_VERSION + "; upgrade this node before the group uses it");
+            throw new MalformedBytesException("the snapshot has format " + version + ", but this release reads formats "
+                    + WITHOUT_JOINS + " to " + FORMAT_VERSION + "; upgrade this node before the group uses it");
         }
         int length = in.remaining() + 1;
         if (checksum(bytes, length) != new ByteReader(bytes, length, CHECKSUM_LENGTH_BYTES).readInt()) {
@@ -247,12 +247,13 @@ public final class LedgerSnapshot {
                 DecidersSnapshot.readReportsAndPositions(in, ledger);
             }
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a snapshot with a bad value: " + badValue.getMessage());
+            throw new MalformedBytesException("a snapshot has an invalid value: " + badValue.getMessage());
         }
         long hash = in.readLong();
         in.requireEnd("a snapshot");
         if (hash != ledger.hash()) {
-            throw new MalformedBytesException("a snapshot at index " + ledger.index + " has another hash than it says");
+            throw new MalformedBytesException("a snapshot at index " + ledger.index
+                    + " is damaged: the state read from it does not match its hash");
         }
         return ledger;
     }

@@ -116,7 +116,8 @@ final class LockTable {
     /** Returns all claims of this claim's thread. */
     ThreadClaims ofThread(LedgerClaim one) {
         if (one.ofThread == null) {
-            throw new IllegalStateException("claim " + one.number + " of " + one.session + " was never here");
+            throw new IllegalStateException(
+                    "internal error: lock request " + one.number + " of " + one.session + " is not in the lock table");
         }
         return one.ofThread;
     }

@@ -85,7 +85,7 @@ final class QueryRunner {
             Resources.Resource resource = ledger.resources.find(question.resource());
             return resource == null ? Resources.NOWHERE : resource.reached;
         }
-        throw new IllegalArgumentException("no answer to " + query);
+        throw new IllegalArgumentException("internal error: the ledger has no handler for the query " + query);
     }
 
     /** Returns as many of the resources as an answer holds. */
@@ -114,7 +114,7 @@ final class QueryRunner {
         } else if (query instanceof Query.Rehearse rehearse) {
             return operators.rehearse(rehearse);
         }
-        throw new IllegalArgumentException("no answer to " + query);
+        throw new IllegalArgumentException("internal error: the ledger has no handler for the query " + query);
     }
 
     static Answer.SessionInfo info(Session session) {

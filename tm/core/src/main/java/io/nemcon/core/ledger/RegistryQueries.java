@@ -41,7 +41,7 @@ final class RegistryQueries {
                     ? new RegistryAnswer.SameInstances()
                     : instances(new RegistryQuery.Instances(again.service(), "", RegistryQuery.Instances.ROWS_MAX));
         }
-        throw new IllegalArgumentException("no answer to " + query);
+        throw new IllegalArgumentException("internal error: the ledger has no handler for the query " + query);
     }
 
     private Answer services(RegistryQuery.Services page) {

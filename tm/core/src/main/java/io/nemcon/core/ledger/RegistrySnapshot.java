@@ -31,7 +31,7 @@ final class RegistrySnapshot {
                 service = ledger.registry.service(member.instance().key().service());
             }
             if (service == null) {
-                throw new IllegalArgumentException("a service without instances");
+                throw new IllegalArgumentException("the snapshot is damaged: it has a service without instances");
             }
             service.changedIndex = ledger.index;
             service.windowMs = in.readLong();

@@ -59,7 +59,8 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
         }
         Session owner = ledger.ownerOf(gtrid);
         if (owner == null) {
-            throw new IllegalStateException("tx " + gtrid + " is pending without a session");
+            throw new IllegalStateException(
+                    "internal error: tx " + gtrid + " is undecided, but its session is unknown");
         }
         boolean commit = command.decision() == Decision.COMMIT;
         String refusal = commit ? refusalOfCommit(command) : "";

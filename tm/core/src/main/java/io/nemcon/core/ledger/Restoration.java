@@ -25,7 +25,7 @@ public final class Restoration {
      */
     public static Ledger of(Ledger backup) {
         if (backup.group == null) {
-            throw new IllegalArgumentException("the backup is of a time before the group was formed");
+            throw new IllegalArgumentException("the backup is empty: it was taken before the group was formed");
         }
         backup.index = backup.ranges.beginIncarnation(backup.index);
         backup.incarnation++;

@@ -101,11 +101,13 @@ final class SequenceSet {
         try {
             bits.deserialize(in.slice(in.readCount(in.remaining())).order(ByteOrder.LITTLE_ENDIAN));
         } catch (IOException damaged) {
-            throw new MalformedBytesException("a set of sequences can't be read: " + damaged.getMessage());
+            throw new MalformedBytesException(
+                    "a stored set of transaction numbers is damaged: " + damaged.getMessage());
         }
         bits.forEach(set::takeIn);
         if (set.count != count) {
-            throw new MalformedBytesException("a set of " + count + " sequences has " + set.count);
+            throw new MalformedBytesException("a stored set of transaction numbers is damaged: it should have " + count
+                    + " elements, but has " + set.count);
         }
         set.bits = bits;
         return set;

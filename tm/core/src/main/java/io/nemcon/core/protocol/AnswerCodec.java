@@ -95,7 +95,7 @@ public final class AnswerCodec {
         try {
             answer = readTagged(in);
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("an answer with a bad value: " + badValue.getMessage());
+            throw new MalformedBytesException("an answer has an invalid value: " + badValue.getMessage());
         }
         in.requireEnd("an answer");
         return answer;
@@ -121,7 +121,9 @@ public final class AnswerCodec {
             case LOCKS, CLAIMS -> LockCodec.read(tag, in);
             case RegistryCodec.SERVICES, RegistryCodec.INSTANCES, RegistryCodec.SAME_INSTANCES ->
                 RegistryCodec.readAnswer(tag, in);
-            default -> throw new MalformedBytesException("answer tag " + tag + " is unknown to this version");
+            default ->
+                throw new MalformedBytesException(
+                        "this release does not know answers of type " + tag + "; a newer release may have written it");
         };
     }
 

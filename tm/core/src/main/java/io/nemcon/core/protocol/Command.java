@@ -47,7 +47,7 @@ public sealed interface Command {
         public OpenSession {
             if (name.length() > NAME_LENGTH_MAX) {
                 throw new IllegalArgumentException(
-                        "session name of " + name.length() + " characters, limit " + NAME_LENGTH_MAX);
+                        "the session name has " + name.length() + " characters, but the limit is " + NAME_LENGTH_MAX);
             }
         }
 
@@ -66,7 +66,7 @@ public sealed interface Command {
     record EndSession(SessionId session, EndReason reason, long proposerTerm) implements Command {
         public EndSession {
             if (reason == EndReason.GROUP_RESTORED) {
-                throw new IllegalArgumentException("no command ends a session for the reason " + reason);
+                throw new IllegalArgumentException("a command can't end a session with the reason " + reason);
             }
         }
 
@@ -130,7 +130,7 @@ public sealed interface Command {
             }
             if (text.length() > lengthMax) {
                 throw new IllegalArgumentException(
-                        "the " + what + " has " + text.length() + " characters, limit " + lengthMax);
+                        "the " + what + " has " + text.length() + " characters, but the limit is " + lengthMax);
             }
             if (FreeName.hasControlCharacter(text)) {
                 throw new IllegalArgumentException("the " + what + " is not one line of text");

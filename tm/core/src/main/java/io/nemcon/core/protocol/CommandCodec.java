@@ -86,7 +86,7 @@ public final class CommandCodec {
         try {
             return readTagged(in);
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a command with a bad value: " + badValue.getMessage());
+            throw new MalformedBytesException("a command has an invalid value: " + badValue.getMessage());
         }
     }
 
@@ -141,8 +141,8 @@ public final class CommandCodec {
                     OperatorCodec.NOTE ->
                 new Command.FromOperator(in.readString(), in.readString(), OperatorCodec.read(tag, in));
             default ->
-                throw new MalformedBytesException("command tag " + tag
-                        + " is unknown to this version; upgrade this node before the group uses it");
+                throw new MalformedBytesException("this release does not know commands of type " + tag
+                        + "; upgrade this node before the group uses it");
         };
     }
 
@@ -173,7 +173,7 @@ public final class CommandCodec {
                         in.readString());
             case RECOGNIZE ->
                 new SessionCommand.Recognize(new ResourceName(in.readString()), in.readString(), in.readString());
-            default -> throw new MalformedBytesException("session command tag " + tag + " is unknown");
+            default -> throw new MalformedBytesException("this release does not know session commands of type " + tag);
         };
     }
 
@@ -198,7 +198,7 @@ public final class CommandCodec {
                 readSessions(in),
                 LockCodec.readNumbers(in, TOKENS_MAX));
         if (decide.tokens().isEmpty()) {
-            throw new MalformedBytesException("a DECIDE of that form names a lock's token");
+            throw new MalformedBytesException("a DECIDE command that depends on locks has no fencing token");
         }
         return decide;
     }
@@ -211,7 +211,7 @@ public final class CommandCodec {
                 readDecidedBranches(in),
                 readSessions(in));
         if (decide.joins().isEmpty()) {
-            throw new MalformedBytesException("a DECIDE of that form names a session that has joined");
+            throw new MalformedBytesException("a DECIDE command with joined services names no joined session");
         }
         return decide;
     }

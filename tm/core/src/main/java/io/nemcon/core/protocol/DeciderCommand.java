@@ -129,7 +129,8 @@ public sealed interface DeciderCommand extends SessionCommand {
             gtrids = List.copyOf(gtrids);
             deciders = deciders.stream().allMatch(DeciderTag.UNKNOWN::equals) ? List.of() : List.copyOf(deciders);
             if (!deciders.isEmpty() && deciders.size() != gtrids.size()) {
-                throw new IllegalArgumentException(deciders.size() + " tags for " + gtrids.size() + " transactions");
+                throw new IllegalArgumentException("each transaction needs one decider tag, but there are "
+                        + deciders.size() + " tags for " + gtrids.size() + " transactions");
             }
         }
 

@@ -37,7 +37,7 @@ public final class EntryCodec {
         ByteReader in = new ByteReader(bytes);
         int version = in.readByte();
         if (version != FORMAT_VERSION) {
-            throw new MalformedBytesException("log entry of format " + version + ", this version reads "
+            throw new MalformedBytesException("the log entry has format " + version + ", but this release reads format "
                     + FORMAT_VERSION + "; upgrade this node before the group uses it");
         }
         long leaderTimeMs = in.readLong();

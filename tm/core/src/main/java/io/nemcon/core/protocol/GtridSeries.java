@@ -27,7 +27,7 @@ final class GtridSeries {
             return Gtrid.readFrom(in);
         }
         if (before == null || form > NEXT) {
-            throw new MalformedBytesException("form " + form + " of a gtrid in a series");
+            throw new MalformedBytesException("a list of transaction ids uses the unknown encoding " + form);
         }
         return form == SAME ? before : new Gtrid(before.group(), before.incarnation(), before.session(), in.readVar());
     }

@@ -75,7 +75,7 @@ public record Instance(
         if (life == Life.TTL) {
             require("ttl in ms", ttlMs, TTL_MS_MIN, TTL_MS_MAX);
         } else {
-            require("ttl in ms of one that lives by other rules", ttlMs, 0, 0);
+            require("ttl in ms, which only Life.TTL uses,", ttlMs, 0, 0);
         }
     }
 
@@ -99,7 +99,7 @@ public record Instance(
     static void requireText(String what, String text, int lengthMax) {
         if (text.length() > lengthMax) {
             throw new IllegalArgumentException(
-                    "an instance's " + what + " has " + text.length() + " characters, limit " + lengthMax);
+                    "an instance's " + what + " has " + text.length() + " characters, but the limit is " + lengthMax);
         }
         if (FreeName.hasControlCharacter(text)) {
             throw new IllegalArgumentException("an instance's " + what + " has a control character");
@@ -110,14 +110,14 @@ public record Instance(
     private static void requireWhole(String what, String text) {
         if (!ForeignText.isWhole(text)) {
             throw new IllegalArgumentException(
-                    "an instance's " + what + " has half a character (a surrogate without its pair)");
+                    "an instance's " + what + " is not valid Unicode: it has an unpaired surrogate");
         }
     }
 
     private static void require(String what, int value, int least, int most) {
         if (value < least || value > most) {
             throw new IllegalArgumentException(
-                    "an instance's " + what + " is " + value + ", and may be " + least + " to " + most);
+                    "an instance's " + what + " is " + value + ", but must be from " + least + " to " + most);
         }
     }
 

@@ -47,7 +47,7 @@ public record JoinedVote(SessionId session, Gtrid gtrid, Vote vote, List<Decided
             in.requireEnd("a vote");
             return vote;
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a vote with a bad value: " + badValue.getMessage());
+            throw new MalformedBytesException("a vote has an invalid value: " + badValue.getMessage());
         }
     }
 }

@@ -2,6 +2,7 @@ package io.nemcon.core.protocol;
 
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
+import io.nemcon.core.text.Durations;
 import java.util.List;
 
 /**
@@ -41,15 +42,16 @@ public sealed interface LockCommand extends SessionCommand {
         public Acquire {
             wants = List.copyOf(wants);
             if (wants.isEmpty() || wants.size() > LOCKS_MAX) {
-                throw new IllegalArgumentException("a claim of " + wants.size()
-                        + " locks: one at least, and limit locksPerClaimMax is " + LOCKS_MAX);
+                throw new IllegalArgumentException("a lock request names " + wants.size()
+                        + " locks, but must name at least one, and limit locksPerClaimMax is " + LOCKS_MAX);
             }
             if (wants.stream().map(LockWant::lock).distinct().count() < wants.size()) {
-                throw new IllegalArgumentException("a claim names a lock twice: " + wants);
+                throw new IllegalArgumentException("a lock request names a lock twice: " + wants);
             }
             if (note.length() > NOTE_LENGTH_MAX || delayMs < 0 || delayMs > DELAY_MS_MAX) {
-                throw new IllegalArgumentException("a claim with a note of " + note.length() + " characters of "
-                        + NOTE_LENGTH_MAX + " and a delay of " + delayMs + " ms of " + DELAY_MS_MAX);
+                throw new IllegalArgumentException("a lock request may have a note of " + NOTE_LENGTH_MAX
+                        + " characters and a delay of " + Durations.exact(DELAY_MS_MAX) + " at most, but has "
+                        + note.length() + " characters and " + Durations.exact(delayMs));
             }
         }
 

@@ -15,10 +15,12 @@ public record LockWant(LockName lock, int permits, int capacity) {
 
     public LockWant {
         if (permits < 1 || permits > capacity) {
-            throw new IllegalArgumentException("lock " + lock + ": " + permits + " permits of " + capacity);
+            throw new IllegalArgumentException(
+                    "lock " + lock + ": a request must ask for 1 to " + capacity + " permits, but asks for " + permits);
         }
         if (capacity == WHOLE && permits != 1 && permits != WHOLE) {
-            throw new IllegalArgumentException("lock " + lock + " is held alone or shared, not by " + permits);
+            throw new IllegalArgumentException("lock " + lock
+                    + " is either exclusive or shared, and can't be requested with " + permits + " permits");
         }
     }
 

@@ -26,7 +26,7 @@ final class OperatorCodec {
                 new OperatorCommand.RemoveResource(new ResourceName(in.readString()), in.readBoolean());
             case RELEASE_LOCK -> new OperatorCommand.ReleaseLock(new LockName(in.readString()), in.readVar());
             case NOTE -> new OperatorCommand.Note(in.readString(), in.readString(), in.readBoolean(), in.readString());
-            default -> throw new MalformedBytesException("operator command tag " + tag + " is unknown");
+            default -> throw new MalformedBytesException("this release does not know operator commands of type " + tag);
         };
     }
 

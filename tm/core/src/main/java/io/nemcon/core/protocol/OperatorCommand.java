@@ -76,12 +76,12 @@ public sealed interface OperatorCommand {
 
         public Note {
             if (what.isBlank()) {
-                throw new IllegalArgumentException("a note for the audit says nothing");
+                throw new IllegalArgumentException("an audit record must name its action");
             }
             if (what.length() > WHAT_LENGTH_MAX
                     || subject.length() > SUBJECT_LENGTH_MAX
                     || outcome.length() > OUTCOME_LENGTH_MAX) {
-                throw new IllegalArgumentException("a note for the audit is too long: action " + what.length() + " of "
+                throw new IllegalArgumentException("an audit record is too long: action " + what.length() + " of "
                         + WHAT_LENGTH_MAX + ", subject " + subject.length() + " of " + SUBJECT_LENGTH_MAX
                         + ", outcome " + outcome.length() + " of " + OUTCOME_LENGTH_MAX + " characters");
             }

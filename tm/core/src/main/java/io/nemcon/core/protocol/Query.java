@@ -39,8 +39,8 @@ public sealed interface Query
     /** Refuses text with an unpaired surrogate: it has no bytes, so another text would arrive. */
     static void requireWhole(String text) {
         if (!ForeignText.isWhole(text)) {
-            throw new IllegalArgumentException("'" + ForeignText.shown(text)
-                    + "' has half a character (a surrogate without its pair): no name has one");
+            throw new IllegalArgumentException(
+                    "'" + ForeignText.shown(text) + "' is not a valid name: it has an unpaired Unicode surrogate");
         }
     }
 

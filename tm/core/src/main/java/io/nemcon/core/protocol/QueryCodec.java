@@ -141,7 +141,7 @@ public final class QueryCodec {
                 default -> decodeOperators(tag, in);
             };
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a query with a bad value: " + badValue.getMessage());
+            throw new MalformedBytesException("a query has an invalid value: " + badValue.getMessage());
         }
         in.requireEnd("a query");
         return query;
@@ -186,7 +186,7 @@ public final class QueryCodec {
         if (CommandCodec.read(in) instanceof Command.FromOperator command) {
             return command;
         }
-        throw new MalformedBytesException("only an operator's commands are rehearsed");
+        throw new MalformedBytesException("only an operator's command can have a dry run");
     }
 
     public static void writeGtrids(ByteWriter out, List<Gtrid> gtrids) {

@@ -48,7 +48,7 @@ public final class RegistryCodec {
             case SET_HEALTH ->
                 new RegistryCommand.SetHealth(readKey(in), Enums.read(in, Health.values()), in.readVar());
             case RENEW -> new RegistryCommand.Renew(readKey(in), in.readVar());
-            default -> throw new MalformedBytesException("registry command tag " + tag + " is unknown");
+            default -> throw new MalformedBytesException("this release does not know registry commands of type " + tag);
         };
     }
 
@@ -90,7 +90,7 @@ public final class RegistryCodec {
             metadata.put(in.readString(), in.readString());
         }
         if (metadata.size() != count) {
-            throw new MalformedBytesException("metadata with a key twice");
+            throw new MalformedBytesException("a service instance's metadata has the same key twice");
         }
         return Collections.unmodifiableMap(metadata);
     }
@@ -213,7 +213,9 @@ public final class RegistryCodec {
             case REMOVED -> new Change.InstanceRemoved(readKey(in), Enums.read(in, Removal.values()));
             case LEADER ->
                 new Change.LeaderChanged(new LockName(in.readString()), in.readString(), in.readString(), in.readVar());
-            default -> throw new MalformedBytesException("change tag " + tag + " is unknown to this version");
+            default ->
+                throw new MalformedBytesException("this release does not know registry changes of type " + tag
+                        + "; a newer release may have written it");
         };
     }
 

@@ -92,7 +92,7 @@ public final class ResultCodec {
         try {
             result = readTagged(in);
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a result with a bad value: " + badValue.getMessage());
+            throw new MalformedBytesException("a result has an invalid value: " + badValue.getMessage());
         }
         in.requireEnd("a result");
         return result;
@@ -128,7 +128,9 @@ public final class ResultCodec {
             case LOCK_DEADLOCK -> new Result.LockDeadlock(in.readString());
             case SUSPENDED -> new Result.Suspended(new ResourceName(in.readString()));
             case OUTCOMES -> new Result.Outcomes(readOutcomes(in));
-            default -> throw new MalformedBytesException("result tag " + tag + " is unknown to this version");
+            default ->
+                throw new MalformedBytesException(
+                        "this release does not know results of type " + tag + "; a newer release may have written it");
         };
     }
 }

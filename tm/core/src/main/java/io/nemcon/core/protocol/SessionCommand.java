@@ -139,9 +139,9 @@ public sealed interface SessionCommand
 
         public OpenIncident {
             if (branch.length() > BRANCH_LENGTH_MAX || evidence.length() > EVIDENCE_LENGTH_MAX) {
-                throw new IllegalArgumentException(
-                        "incident text too long: branch " + branch.length() + " of " + BRANCH_LENGTH_MAX + ", evidence "
-                                + evidence.length() + " of " + EVIDENCE_LENGTH_MAX + " characters");
+                throw new IllegalArgumentException("the incident can't be opened: its branch name has "
+                        + branch.length() + " characters (limit " + BRANCH_LENGTH_MAX + "), and its description has "
+                        + evidence.length() + " (limit " + EVIDENCE_LENGTH_MAX + ")");
             }
         }
 
@@ -181,8 +181,9 @@ public sealed interface SessionCommand
             if (database.isEmpty()
                     || database.length() > DATABASE_LENGTH_MAX
                     || before.length() > DATABASE_LENGTH_MAX) {
-                throw new IllegalArgumentException("a database is known by 1 to " + DATABASE_LENGTH_MAX
-                        + " characters, not " + database.length() + ", nor " + before.length() + " before");
+                throw new IllegalArgumentException(
+                        "the identity of a database must have 1 to " + DATABASE_LENGTH_MAX + " characters, but has "
+                                + database.length() + ", and its previous identity has " + before.length());
             }
         }
 

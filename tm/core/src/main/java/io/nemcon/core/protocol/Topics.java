@@ -22,8 +22,8 @@ public record Topics(String text, boolean isPrefix) {
 
     public Topics {
         if (text.length() > LENGTH_MAX) {
-            throw new IllegalArgumentException(
-                    "a topic of " + text.length() + " characters, limit topicLengthMax is " + LENGTH_MAX);
+            throw new IllegalArgumentException("the topic of a watch has " + text.length()
+                    + " characters, but limit topicLengthMax is " + LENGTH_MAX);
         }
     }
 

@@ -21,7 +21,8 @@ public record Witness(String evidence) {
 
     public Witness {
         if (evidence.length() > LENGTH_MAX) {
-            throw new IllegalArgumentException("witness of " + evidence.length() + " characters, limit " + LENGTH_MAX);
+            throw new IllegalArgumentException(
+                    "a commit marker has " + evidence.length() + " characters, but the limit is " + LENGTH_MAX);
         }
     }
 

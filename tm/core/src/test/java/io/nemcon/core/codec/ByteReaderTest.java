@@ -52,25 +52,40 @@ class ByteReaderTest {
         assertThat(rest.get(1)).isEqualTo((byte) 3);
         assertThatThrownBy(in::readByte)
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessage("needs 1 more bytes, has 0");
+                .hasMessage("the encoded data is truncated: 1 more bytes are needed, but only 0 are left");
     }
 
     @Test
     void moreThanThereIsIsRefused() {
-        refused(new byte[7], ByteReader::readLong, "needs 8 more bytes, has 7");
-        refused(new byte[3], ByteReader::readInt, "needs 4 more bytes, has 3");
-        refused(new byte[] {5, 1}, ByteReader::readBytes, "a count of 5 is beyond its limit of 2");
-        refused(new byte[1], in -> in.readRaw(-1), "needs -1 more bytes, has 1");
-        refused(new byte[1], in -> in.slice(2), "needs 2 more bytes, has 1");
+        refused(
+                new byte[7],
+                ByteReader::readLong,
+                "the encoded data is truncated: 8 more bytes are needed, but only 7 are left");
+        refused(
+                new byte[3],
+                ByteReader::readInt,
+                "the encoded data is truncated: 4 more bytes are needed, but only 3 are left");
+        refused(new byte[] {5, 1}, ByteReader::readBytes, "the encoded data announces 5 elements, but the limit is 2");
+        refused(
+                new byte[1],
+                in -> in.readRaw(-1),
+                "the encoded data is truncated: -1 more bytes are needed, but only 1 are left");
+        refused(
+                new byte[1],
+                in -> in.slice(2),
+                "the encoded data is truncated: 2 more bytes are needed, but only 1 are left");
     }
 
     @Test
     void whatCannotBeIsRefused() {
-        refused(new byte[] {2}, ByteReader::readBoolean, "a boolean is 0 or 1, here it is 2");
+        refused(new byte[] {2}, ByteReader::readBoolean, "a boolean must be encoded as 0 or 1, but is 2");
         byte[] endless = {-1, -1, -1, -1, -1, -1, -1, -1, -1, -1, 1};
         refused(endless, ByteReader::readVar, "a variable-length number has more than 64 bits");
         byte[] negative = new ByteWriter().writeVar(-1).toByteArray();
-        refused(negative, in -> in.readCount(Integer.MAX_VALUE), "a count of -1 is beyond its limit of 2147483647");
+        refused(
+                negative,
+                in -> in.readCount(Integer.MAX_VALUE),
+                "the encoded data announces -1 elements, but the limit is 2147483647");
         refused(new byte[2], in -> in.requireEnd("a word"), "a word has 2 bytes too many");
     }
 

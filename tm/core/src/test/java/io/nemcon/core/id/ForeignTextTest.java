@@ -50,10 +50,10 @@ class ForeignTextTest {
     @Test
     void aNameWithHalfACharacterIsRefusedForItWouldBecomeAnother() {
         for (String half : List.of(HALF, "a" + HALF, HALF + "a", HALF + HALF, "\uDE00" + HALF)) {
-            assertThatThrownBy(() -> new LockName(half)).hasMessageContaining("half a character");
-            assertThatThrownBy(() -> new ServiceName(half)).hasMessageContaining("half a character");
-            assertThatThrownBy(() -> new LockQuery.Locks(half, "", 1)).hasMessageContaining("half a character");
-            assertThatThrownBy(() -> new RegistryQuery.Services("", half, 1)).hasMessageContaining("half a character");
+            assertThatThrownBy(() -> new LockName(half)).hasMessageContaining("unpaired");
+            assertThatThrownBy(() -> new ServiceName(half)).hasMessageContaining("unpaired");
+            assertThatThrownBy(() -> new LockQuery.Locks(half, "", 1)).hasMessageContaining("unpaired");
+            assertThatThrownBy(() -> new RegistryQuery.Services("", half, 1)).hasMessageContaining("unpaired");
         }
         assertThat(new LockName(WHOLE + WHOLE)).hasToString(WHOLE + WHOLE);
     }
@@ -67,7 +67,7 @@ class ForeignTextTest {
 
         assertThatThrownBy(() -> new ByteReader(cutOff).readString())
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessage("a text of 3 bytes is no UTF-8");
+                .hasMessage("a text of 3 bytes is not valid UTF-8");
         assertThat(new ByteReader(written).readString()).isEqualTo("a\uFFFD");
     }
 }

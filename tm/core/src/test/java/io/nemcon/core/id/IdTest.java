@@ -186,8 +186,8 @@ class IdTest {
     @Test
     void idsThatCannotBeAreRefused() {
         assertThatThrownBy(() -> new GroupId(0)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> new SessionId(0)).hasMessageContaining("above zero: 0");
-        assertThatThrownBy(() -> new Gtrid(GROUP, 1, new SessionId(1), 0)).hasMessageContaining("counts from 1: 0");
+        assertThatThrownBy(() -> new SessionId(0)).hasMessageContaining("greater than zero, but is 0");
+        assertThatThrownBy(() -> new Gtrid(GROUP, 1, new SessionId(1), 0)).hasMessageContaining("at least 1, but is 0");
         for (String bad : List.of("", " ", "a b", "a/b", "\u00e4", "a".repeat(65), "a\n", "a'--")) {
             assertThatThrownBy(() -> new ResourceName(bad))
                     .as(bad)

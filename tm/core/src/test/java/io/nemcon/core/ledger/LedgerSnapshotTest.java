@@ -98,7 +98,7 @@ class LedgerSnapshotTest {
         newer[0] = LedgerSnapshot.FORMAT_VERSION + 1;
         assertThatThrownBy(() -> LedgerSnapshot.read(newer))
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessageContaining("format 16, this version reads 2 to 15; upgrade this node");
+                .hasMessageContaining("format 16, but this release reads formats 2 to 15; upgrade this node");
     }
 
     /** So that a group can be upgraded node by node as long as nobody joins anything. */
@@ -164,7 +164,8 @@ class LedgerSnapshotTest {
         bytes[at] ^= 1;
         assertThatThrownBy(() -> LedgerSnapshot.read(closed(bytes)))
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessage("a snapshot at index " + ledger.index() + " has another hash than it says");
+                .hasMessage("a snapshot at index " + ledger.index()
+                        + " is damaged: the state read from it does not match its hash");
     }
 
     @Test

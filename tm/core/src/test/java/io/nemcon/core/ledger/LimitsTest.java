@@ -199,7 +199,7 @@ class LimitsTest {
         OperatorCommand body = new OperatorCommand.CloseIncident(1);
         assertThatThrownBy(() -> new Command.FromOperator("ann", " ", body)).hasMessage("the reason is empty");
         assertThatThrownBy(() -> new Command.FromOperator("ann", "x".repeat(501), body))
-                .hasMessage("the reason has 501 characters, limit 500");
+                .hasMessage("the reason has 501 characters, but the limit is 500");
         assertThatThrownBy(() -> new Command.FromOperator("", "x", body)).hasMessageContaining("is empty");
         assertThatThrownBy(() -> new Command.FromOperator("ann", "a\nWARN forged", body))
                 .hasMessage("the reason is not one line of text");

@@ -117,7 +117,7 @@ class SequenceSetTest {
         bytes[0] = 3;
         assertThatThrownBy(() -> SequenceSet.readFrom(new ByteReader(bytes)))
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessage("a set of 3 sequences has 2");
+                .hasMessage("a stored set of transaction numbers is damaged: it should have 3 elements, but has 2");
     }
 
     private static SequenceSet setOf(Iterable<Long> sequences) {

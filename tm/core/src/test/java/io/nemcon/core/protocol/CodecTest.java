@@ -152,26 +152,28 @@ class CodecTest {
         byte[] manyCommands = {1, 0, 0, 0, 0, 0, 0, 0, 0, (byte) 0xFF, (byte) 0xFF, (byte) 0xFF, (byte) 0xFF, 0x07};
         assertThatThrownBy(() -> EntryCodec.decode(manyCommands))
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessageContaining("beyond its limit of " + EntryCodec.COMMANDS_MAX);
+                .hasMessageContaining("but the limit is " + EntryCodec.COMMANDS_MAX);
         byte[] longText = {9, (byte) 0xFF, (byte) 0xFF, (byte) 0xFF, (byte) 0xFF, 0x07, 65};
         assertThatThrownBy(() -> ResultCodec.decode(longText))
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessageContaining("a count of 2147483647 is beyond its limit of 6");
+                .hasMessageContaining("announces 2147483647 elements, but the limit is 6");
     }
 
     @Test
     void whatANewerVersionWroteIsRefusedInWords() {
         assertThatThrownBy(() -> EntryCodec.decode(new byte[] {2, 0, 0}))
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessageContaining("log entry of format 2, this version reads 1")
+                .hasMessageContaining("the log entry has format 2, but this release reads format 1")
                 .hasMessageContaining("upgrade this node");
         assertThatThrownBy(() -> CommandCodec.decode(new byte[] {99}))
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessageContaining("command tag 99 is unknown to this version; upgrade this node");
-        assertThatThrownBy(() -> ResultCodec.decode(new byte[] {77})).hasMessageContaining("result tag 77 is unknown");
+                .hasMessageContaining("does not know commands of type 99; upgrade this node");
+        assertThatThrownBy(() -> ResultCodec.decode(new byte[] {77}))
+                .hasMessageContaining("does not know results of type 77");
         assertThatThrownBy(() -> QueryCodec.decode(new byte[] {77}))
                 .hasMessageContaining("does not know queries of type 77");
-        assertThatThrownBy(() -> AnswerCodec.decode(new byte[] {77})).hasMessageContaining("answer tag 77 is unknown");
+        assertThatThrownBy(() -> AnswerCodec.decode(new byte[] {77}))
+                .hasMessageContaining("does not know answers of type 77");
         assertThatThrownBy(() -> ResultCodec.decode(new byte[] {5, 9, 0}))
                 .isInstanceOf(MalformedBytesException.class)
                 .hasMessageContaining("constant 9 of Outcome is unknown to this version");
@@ -181,7 +183,7 @@ class CodecTest {
     void anEntryWithOneUnknownCommandIsRefusedAsAWhole() {
         byte[] known = CommandCodec.encode(new Command.LeaderStarted());
         byte[] entry = EntryCodec.encode(5, List.of(known, new byte[] {99}, known));
-        assertThatThrownBy(() -> EntryCodec.decode(entry)).hasMessageContaining("command tag 99");
+        assertThatThrownBy(() -> EntryCodec.decode(entry)).hasMessageContaining("commands of type 99");
     }
 
     @Test
@@ -215,7 +217,7 @@ class CodecTest {
             damaged[form] = other;
             assertThatThrownBy(() -> CommandCodec.decode(damaged))
                     .isInstanceOf(MalformedBytesException.class)
-                    .hasMessageContaining("form ");
+                    .hasMessageContaining("unknown encoding ");
         }
     }
 

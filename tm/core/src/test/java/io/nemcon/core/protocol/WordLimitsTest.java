@@ -28,35 +28,39 @@ class WordLimitsTest {
     @Test
     void aNameOfASession() {
         assertThat(open(128).name()).hasSize(128);
-        refused(() -> open(129), "session name of 129 characters, limit 128");
+        refused(() -> open(129), "session name has 129 characters, but the limit is 128");
     }
 
     @Test
     void textsOfAnIncident() {
         assertThat(incident(400, 1_000).evidence()).hasSize(1_000);
-        refused(() -> incident(401, 1), "branch 401 of 400, evidence 1 of 1000 characters");
-        refused(() -> incident(1, 1_001), "branch 1 of 400, evidence 1001 of 1000 characters");
+        refused(
+                () -> incident(401, 1),
+                "its branch name has 401 characters (limit 400), and its description has 1 (limit 1000)");
+        refused(
+                () -> incident(1, 1_001),
+                "its branch name has 1 characters (limit 400), and its description has 1001 (limit 1000)");
     }
 
     @Test
     void aWitness() {
         assertThat(new Witness("w".repeat(128)).isPresent()).isTrue();
         assertThat(Witness.NONE.isPresent()).isFalse();
-        refused(() -> new Witness("w".repeat(129)), "witness of 129 characters, limit 128");
+        refused(() -> new Witness("w".repeat(129)), "a commit marker has 129 characters, but the limit is 128");
     }
 
     @Test
     void whatAnInstanceSays() {
         assertThat(instance("a".repeat(300), 64, 0).metadata()).hasSize(64);
-        refused(() -> instance("a".repeat(301), 0, 0), "address has 301 characters, limit 300");
+        refused(() -> instance("a".repeat(301), 0, 0), "address has 301 characters, but the limit is 300");
         refused(() -> instance(" ", 0, 0), "has no address");
-        refused(() -> instance("a", 65, 0), "number of metadata entries is 65, and may be 0 to 64");
-        refused(() -> instance("a", 1, 4_096), "length of metadata is 4098, and may be 0 to 4096");
+        refused(() -> instance("a", 65, 0), "number of metadata entries is 65, but must be from 0 to 64");
+        refused(() -> instance("a", 1, 4_096), "length of metadata is 4098, but must be from 0 to 4096");
         refused(() -> new InstanceKey(new ServiceName("cart"), ""), "an instance of cart has no id");
-        refused(() -> new ServiceName("n".repeat(201)), "201 characters: use 1 to 200");
-        refused(() -> new ServiceName(" cart"), "a blank at an end");
-        refused(() -> new InstanceKey(new ServiceName("cart"), "a\ud800"), "id has half a character");
-        refused(() -> instance("a\udc00", 0, 0), "address has half a character");
+        refused(() -> new ServiceName("n".repeat(201)), "1 to 200 characters, but has 201");
+        refused(() -> new ServiceName(" cart"), "begins or ends with white space");
+        refused(() -> new InstanceKey(new ServiceName("cart"), "a\ud800"), "id is not valid Unicode");
+        refused(() -> instance("a\udc00", 0, 0), "address is not valid Unicode");
     }
 
     private static Instance instance(String address, int entries, int length) {
@@ -80,7 +84,7 @@ class WordLimitsTest {
     void branchesOfADecision() {
         DecidedBranch branch = new DecidedBranch(ORDERS, 0, Witness.NONE);
         assertReadBack(decide(Collections.nCopies(CommandCodec.BRANCHES_MAX, branch)));
-        refusedWhenRead(decide(Collections.nCopies(CommandCodec.BRANCHES_MAX + 1, branch)), "limit of 256");
+        refusedWhenRead(decide(Collections.nCopies(CommandCodec.BRANCHES_MAX + 1, branch)), "but the limit is 256");
     }
 
     @Test
@@ -89,7 +93,7 @@ class WordLimitsTest {
         assertReadBack(new SessionCommand.Finished(Collections.nCopies(CommandCodec.FINISHED_MAX, branch)));
         refusedWhenRead(
                 new SessionCommand.Finished(Collections.nCopies(CommandCodec.FINISHED_MAX + 1, branch)),
-                "limit of 4096");
+                "but the limit is 4096");
     }
 
     @Test
@@ -99,7 +103,7 @@ class WordLimitsTest {
         byte[] longer = QueryCodec.encode(new Query.Outcomes(Collections.nCopies(QueryCodec.GTRIDS_MAX + 1, GTRID)));
         assertThatThrownBy(() -> QueryCodec.decode(longer))
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessageContaining("limit of 10000");
+                .hasMessageContaining("but the limit is 10000");
     }
 
     @Test
@@ -110,7 +114,7 @@ class WordLimitsTest {
         byte[] longer = AnswerCodec.encode(new Answer.Outcomes(Collections.nCopies(AnswerCodec.ROWS_MAX + 1, row)));
         assertThatThrownBy(() -> AnswerCodec.decode(longer))
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessageContaining("limit of 100000");
+                .hasMessageContaining("but the limit is 100000");
     }
 
     @Test
@@ -121,7 +125,7 @@ class WordLimitsTest {
                 new Entry(1, Collections.nCopies(EntryCodec.COMMANDS_MAX + 1, new Command.NoteHash())));
         assertThatThrownBy(() -> EntryCodec.decode(longer))
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessageContaining("limit of 4096");
+                .hasMessageContaining("but the limit is 4096");
     }
 
     private static Command.OpenSession open(int nameLength) {

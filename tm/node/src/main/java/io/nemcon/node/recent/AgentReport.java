@@ -108,7 +108,9 @@ public record AgentReport(
                     in.readVar(),
                     readFaults(in));
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("an agent's report contains an invalid value: " + badValue.getMessage());
+            throw new MalformedBytesException(
+                    "the status report that a recovery agent sent for monitoring has an invalid value: "
+                            + badValue.getMessage());
         }
     }
 

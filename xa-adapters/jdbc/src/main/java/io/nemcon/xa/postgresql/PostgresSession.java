@@ -141,7 +141,8 @@ final class PostgresSession implements Decisions.Work {
         boolean acknowledged = !statement.getMoreResults() && statement.getUpdateCount() >= 0;
         if (answer == null || !acknowledged || state() != TransactionState.IDLE) {
             throw new SQLException(
-                    "the server sent an unexpected response to " + end + "; the transaction state is " + state(),
+                    "PostgreSQL did not acknowledge " + end + " as expected, so Nemcon has to find out over another"
+                            + " connection whether it took effect (the driver's transaction state is " + state() + ")",
                     "08P01");
         }
         SynchronousCommit.requireAcknowledged(warnings);

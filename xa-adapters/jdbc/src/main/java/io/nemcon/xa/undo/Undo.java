@@ -120,7 +120,10 @@ public final class Undo {
     }
 
     private static SQLException noUndoMode(String url) {
-        return new SQLException("undo mode is not supported for the database at " + JdbcPasswords.masked(url), "0A000");
+        return new SQLException(
+                "undo mode is not supported for the database at " + JdbcPasswords.masked(url)
+                        + "; it needs PostgreSQL, MariaDB, MySQL or H2",
+                "0A000");
     }
 
     /** Names the roles that applications connect as. They are granted the rights that capture needs. */

@@ -132,7 +132,10 @@ public interface UndoSession {
      * is committed.
      */
     default boolean decide(BranchId branch, List<BranchId> others) throws SQLException {
-        throw new SQLException(describe() + " can't be the last resource of its transaction", "0A000");
+        throw new SQLException(
+                describe()
+                        + " can't be the last resource of its transaction, because this database can't record decisions in undo mode",
+                "0A000");
     }
 
     /** Cancels the running statement. May be called from any thread. */

@@ -260,8 +260,8 @@ class H2BranchTest {
 
         Listed listed = resource.prepared().get(0);
         assertThat(listed.branch()).isEqualTo(transaction.id("orders"));
-        assertThat(resource.rollback(listed)).contains("owner");
-        assertThat(resource.commit(listed)).contains("owner");
+        assertThat(resource.rollback(listed)).contains("the transaction that owns the branch");
+        assertThat(resource.commit(listed)).contains("the transaction that owns the branch");
 
         assertThat(branch.commit()).isEqualTo(BranchEnd.COMMITTED);
         branch.release();

@@ -177,7 +177,7 @@ class H2UndoInstallTest extends UndoneH2 {
         install();
         run("drop trigger nemcon_undo_1");
         assertThat(differences())
-                .containsExactly("table ACCOUNT: its trigger or its primary key is gone; nemcon undo install");
+                .containsExactly("table ACCOUNT: its undo trigger or its primary key is gone; nemcon undo install");
         install();
         run("drop table account cascade");
         assertThat(differences()).hasSize(1);

@@ -94,9 +94,9 @@ class ServerChecksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"10.5.1-MariaDB", "10.4.34-MariaDB-log", "10.1.48-MariaDB", "5.5.68-MariaDB"})
-    void anOlderOneIsRefusedWithTheVersionAndTheModeThatMendIt(String version) throws SQLException {
+    void anOlderOneIsRefusedWithTheVersionThatItNeeds(String version) throws SQLException {
         server.says("VERSION()", version);
-        assertThat(problem()).contains(version, "too old", "upgrade the server to 10.5.2", "undo/redo mode");
+        assertThat(problem()).contains(version, "too old", "upgrade the server to 10.5.2");
     }
 
     @ParameterizedTest
@@ -114,7 +114,7 @@ class ServerChecksTest {
     @Test
     void aNodeOfAGaleraClusterIsRefused() throws SQLException {
         server.says("wsrep_on", "wsrep_on");
-        assertThat(problem()).contains("wsrep_on is ON", "outside the cluster", "@@GLOBAL.wsrep_on", "undo/redo mode");
+        assertThat(problem()).contains("wsrep_on is ON", "outside the cluster", "@@GLOBAL.wsrep_on");
     }
 
     @Test

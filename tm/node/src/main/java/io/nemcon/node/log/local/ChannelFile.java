@@ -21,14 +21,16 @@ final class ChannelFile implements LogFile {
 
     private static final int PIECE_BYTES = 256 << 10;
 
+    private final Path file;
     private final AsynchronousFileChannel channel;
 
-    private ChannelFile(AsynchronousFileChannel channel) {
+    private ChannelFile(Path file, AsynchronousFileChannel channel) {
+        this.file = file;
         this.channel = channel;
     }
 
     static ChannelFile open(Path file, Platform platform, OpenOption... how) throws IOException {
-        return new ChannelFile(AsynchronousFileChannel.open(file, Set.of(how), platform.transfers()));
+        return new ChannelFile(file, AsynchronousFileChannel.open(file, Set.of(how), platform.transfers()));
     }
 
     @Override
@@ -42,7 +44,8 @@ final class ChannelFile implements LogFile {
         while (into.hasRemaining()) {
             int count = await(channel.read(piece(into), at));
             if (count < 0) {
-                throw new EOFException("the file ends at offset " + at + ", " + into.remaining() + " bytes too early");
+                throw new EOFException(
+                        file + " is truncated: it ends at offset " + at + ", " + into.remaining() + " bytes too early");
             }
             into.position(into.position() + count);
             at += count;

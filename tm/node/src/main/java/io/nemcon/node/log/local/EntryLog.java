@@ -125,8 +125,8 @@ public final class EntryLog implements Closeable {
 
     private static byte[] checked(byte[] entry) {
         if (entry.length > ENTRY_BYTES_MAX) {
-            throw new IllegalArgumentException(
-                    "a log entry may have at most " + ENTRY_BYTES_MAX + " bytes, but this one has " + entry.length);
+            throw new IllegalArgumentException("the ledger's log can't store this entry: it may have at most "
+                    + ENTRY_BYTES_MAX + " bytes, but has " + entry.length);
         }
         return entry;
     }

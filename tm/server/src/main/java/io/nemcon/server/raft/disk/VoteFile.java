@@ -134,9 +134,9 @@ final class VoteFile implements RaftMetaStorage {
             if (new ProtoBufFile(file.toString()).save(withChecksum(term, peer.toString()), true)) {
                 return true;
             }
-            LOG.error("{} could not be replaced", file);
+            LOG.error("the file {} with this node's Raft term and vote could not be replaced", file);
         } catch (IOException e) {
-            LOG.error("{} could not be written", file, e);
+            LOG.error("the file {} with this node's Raft term and vote could not be written", file, e);
         }
         if (node != null) {
             node.onError(new RaftException(ErrorType.ERROR_TYPE_META, RaftError.EIO, "%s could not be written", file));
