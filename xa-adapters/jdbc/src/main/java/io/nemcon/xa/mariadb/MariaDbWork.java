@@ -129,7 +129,7 @@ final class MariaDbWork implements WorkListener {
         return new SQLException(
                 "this statement is refused because its changes could not be undone: it could write to a table that is"
                         + " new and not guarded by the undo log (" + newTables.tables()
-                        + "), or to a table that its foreign keys reference; run nemcon undo install",
+                        + "), or to a table that its foreign keys reference; run nemcon undo install, which running applications notice at their next check, usually within 3 s",
                 "42000");
     }
 

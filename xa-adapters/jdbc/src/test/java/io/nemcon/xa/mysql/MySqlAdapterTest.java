@@ -94,7 +94,7 @@ class MySqlAdapterTest {
                 quoteCharacter = '"',
                 value = {
                     "xa_detach_on_prepare | OFF | ON | SET PERSIST xa_detach_on_prepare = ON",
-                    "read_only | ON | OFF | name the primary",
+                    "read_only | ON | OFF | point the URL at the primary",
                     "default_storage_engine | MyISAM | InnoDB | default_storage_engine = 'InnoDB'"
                 })
         void refusesAnUnsafeSettingAndNamesTheRemedy(String variable, String unsafe, String safe, String remedy)

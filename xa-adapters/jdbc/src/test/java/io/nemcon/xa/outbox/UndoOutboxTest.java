@@ -75,6 +75,7 @@ class UndoOutboxTest {
                     OutboxDelivery.start(nemcon, "orders", orders, message -> received.add(message.text()))) {
                 await().atMost(SOON).until(() -> delivery.health().active()); // so it has seen the table unguarded
                 guard(url, schema, "item", table);
+                await().atMost(SOON).pollInSameThread().until(() -> acceptsMessages(nemcon, orders));
                 nemcon.userTransaction().begin();
                 nemcon.outbox(orders).send("orders", "a", "undone");
                 nemcon.transactionManager().getTransaction().enlistResource(new NamedXa("other", refusing(() -> {
@@ -91,6 +92,20 @@ class UndoOutboxTest {
                 assertThat(received).isEqualTo(List.of("meanwhile", "after"));
                 assertThat(delivery.health().fault()).isEmpty();
             }
+        }
+    }
+
+    /** A running data source notices an installation at its next check of the undo log, and refuses until then. */
+    private static boolean acceptsMessages(Nemcon nemcon, NemconDataSource orders) throws Exception {
+        nemcon.userTransaction().begin();
+        try {
+            nemcon.outbox(orders).send("orders", "a", "rolled back");
+            return true;
+        } catch (SQLException refused) {
+            assertThat(refused.getMessage()).contains("new and not guarded");
+            return false;
+        } finally {
+            nemcon.userTransaction().rollback();
         }
     }
 
