@@ -433,7 +433,7 @@ final class ResourceAgent implements AutoCloseable {
         } catch (TimeoutException nothingCame) {
             return; // time for the next round
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("waiting for a wake-up failed unexpectedly", impossible);
+            throw new IllegalStateException("internal error: waiting for a wake-up failed unexpectedly", impossible);
         } catch (InterruptedException interrupted) {
             closed = true;
         }

@@ -245,7 +245,7 @@ public final class GroupClient implements AutoCloseable {
 
     private AskFailedException inWords(@Nullable Throwable failure, boolean changes) {
         if (!(failure instanceof GroupException known)) {
-            throw new IllegalStateException("a request failed with an unexpected exception", failure);
+            throw new IllegalStateException("internal error: a request failed with an unexpected exception", failure);
         }
         return switch (known.knowledge()) {
             case REFUSED -> AskFailedException.refused(known);

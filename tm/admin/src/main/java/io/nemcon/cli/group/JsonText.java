@@ -92,7 +92,7 @@ public final class JsonText {
         try {
             return field.getAccessor().invoke(record);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(record.getClass() + " has to be public", e);
+            throw new IllegalStateException("internal error: " + record.getClass() + " has to be public", e);
         }
     }
 

@@ -116,7 +116,8 @@ final class RemoteRequest<T> {
         Throwable bare =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (!(bare instanceof WireException known)) {
-            throw new IllegalStateException("a request to the group failed with an unexpected exception", failure);
+            throw new IllegalStateException(
+                    "internal error: a request to the group failed with an unexpected exception", failure);
         }
         line.said(String.valueOf(known.getMessage()));
         maybeDone |= known.status() == WireStatus.UNKNOWN_OUTCOME;

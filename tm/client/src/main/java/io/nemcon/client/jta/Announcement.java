@@ -47,6 +47,7 @@ record Announcement(Step.Answers protocol, TransactionDeadline deadline) {
                     Reason.LIMIT_REACHED,
                     "its branches in undo mode could not be registered with the group: " + refused.why());
         }
-        throw new IllegalStateException("unexpected answer to the registration of undo branches: " + result);
+        throw new IllegalStateException(
+                "internal error: unexpected answer to the registration of undo branches: " + result);
     }
 }

@@ -103,7 +103,8 @@ final class BranchCalls {
             report(report.command().branches());
             return List.of();
         }
-        throw new IllegalStateException(parts.transaction() + " received an unexpected commit protocol step: " + step);
+        throw new IllegalStateException(
+                "internal error: " + parts.transaction() + " received an unexpected commit protocol step: " + step);
     }
 
     /** Waits for the group's answer to the announcement of branches whose work others see before the decision. */

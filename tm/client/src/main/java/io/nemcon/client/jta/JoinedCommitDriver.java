@@ -423,7 +423,7 @@ final class JoinedCommitDriver implements Terminator {
     private TransactionParts parts() {
         TransactionParts parts = made;
         if (parts == null) {
-            throw new IllegalStateException("the joined transaction is not initialized yet");
+            throw new IllegalStateException("internal error: the joined transaction is not initialized yet");
         }
         return parts;
     }

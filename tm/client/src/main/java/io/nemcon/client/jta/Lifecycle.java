@@ -187,7 +187,7 @@ final class Lifecycle {
         host.awaitDone(done());
         Told ended = told();
         if (ended == null) {
-            throw new IllegalStateException("tx " + gtrid + " has ended without a result, which is a bug in Nemcon");
+            throw new IllegalStateException("internal error: tx " + gtrid + " has ended without a result");
         }
         return ended;
     }

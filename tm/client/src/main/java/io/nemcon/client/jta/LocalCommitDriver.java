@@ -145,7 +145,7 @@ final class LocalCommitDriver {
         run(first);
         Told verdict = told;
         if (verdict == null) {
-            throw new IllegalStateException("tx " + slot.gtrid() + " ended without a result, which is a bug in Nemcon");
+            throw new IllegalStateException("internal error: tx " + slot.gtrid() + " ended without a result");
         }
         if (late != null) {
             status.accept(Status.STATUS_COMMITTED);
@@ -325,8 +325,8 @@ final class LocalCommitDriver {
             decided = answer.outcome();
             return protocol.decided(answer.outcome(), answer.reason());
         }
-        throw new IllegalStateException(
-                "tx " + slot.gtrid() + ": unexpected answer to the request to record its decision: " + result);
+        throw new IllegalStateException("internal error: tx " + slot.gtrid()
+                + ": unexpected answer to the request to record its decision: " + result);
     }
 
     /** Hands the late answer over to a resolving thread. Runs on the channel's thread, which must not block. */

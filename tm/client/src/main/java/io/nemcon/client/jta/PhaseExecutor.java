@@ -121,7 +121,7 @@ final class PhaseExecutor implements AutoCloseable {
         List<T> complete = new ArrayList<>(results.size());
         for (T result : results) {
             if (result == null) {
-                throw new IllegalStateException("a call of phase " + phase + " ended without a result");
+                throw new IllegalStateException("internal error: a call of phase " + phase + " ended without a result");
             }
             complete.add(result);
         }

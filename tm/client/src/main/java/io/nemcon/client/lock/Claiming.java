@@ -109,7 +109,7 @@ public final class Claiming {
             claim.release();
             return null;
         } catch (ExecutionException never) {
-            throw new IllegalStateException("a lock request failed unexpectedly", never);
+            throw new IllegalStateException("internal error: a lock request failed unexpectedly", never);
         } catch (InterruptedException interrupted) {
             claim.release();
             throw interrupted;

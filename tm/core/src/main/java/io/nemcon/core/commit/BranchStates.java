@@ -77,7 +77,8 @@ final class BranchStates {
     BranchState answered(int number) {
         BranchState branch = require(number);
         if (!branch.asked) {
-            throw new IllegalStateException("tx " + gtrid + ": branch " + number + " gave an unexpected answer");
+            throw new IllegalStateException(
+                    "internal error: tx " + gtrid + ": branch " + number + " gave an unexpected answer");
         }
         branch.asked = false;
         return branch;
@@ -89,7 +90,7 @@ final class BranchStates {
                 return branch;
             }
         }
-        throw new IllegalStateException("tx " + gtrid + " has no branch " + number);
+        throw new IllegalStateException("internal error: tx " + gtrid + " has no branch " + number);
     }
 
     /**

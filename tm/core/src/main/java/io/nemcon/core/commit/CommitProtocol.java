@@ -394,8 +394,8 @@ public final class CommitProtocol implements Step.Answers {
     @Override
     public List<Step> branchEnded(int number, Ended ended, String description) {
         if (phase != Phase.ROLLING_BACK && phase != Phase.COMMITTING && phase != Phase.ABORTING) {
-            throw new IllegalStateException(
-                    "tx " + gtrid + " is " + phase + ", so no branch can be committed" + " or rolled back now");
+            throw new IllegalStateException("internal error: tx " + gtrid + " is " + phase
+                    + ", so no branch can be committed" + " or rolled back now");
         }
         BranchState branch = branches.answered(number);
         branch.ended(ended, phase == Phase.COMMITTING ? Decision.COMMIT : Decision.ABORT, description);
@@ -492,7 +492,7 @@ public final class CommitProtocol implements Step.Answers {
 
     private void require(Phase expected) {
         if (phase != expected) {
-            throw new IllegalStateException("tx " + gtrid + " is " + phase + ", not " + expected);
+            throw new IllegalStateException("internal error: tx " + gtrid + " is " + phase + ", not " + expected);
         }
     }
 

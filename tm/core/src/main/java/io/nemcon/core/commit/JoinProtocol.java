@@ -230,8 +230,8 @@ public final class JoinProtocol implements Step.Answers {
 
     private void require(boolean expected) {
         if (!expected) {
-            throw new IllegalStateException("this step is not allowed while the work of session " + session + " in tx "
-                    + gtrid + " is " + phase);
+            throw new IllegalStateException("internal error: this step is not allowed while the work of session "
+                    + session + " in tx " + gtrid + " is " + phase);
         }
     }
 }

@@ -87,7 +87,7 @@ final class SequenceSet {
         try {
             bits.serialize(out.reserve(size).order(ByteOrder.LITTLE_ENDIAN));
         } catch (IOException impossible) {
-            throw new IllegalStateException("writing a bitmap into memory failed", impossible);
+            throw new IllegalStateException("internal error: writing a bitmap into memory failed", impossible);
         }
     }
 

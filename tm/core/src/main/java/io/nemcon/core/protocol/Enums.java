@@ -16,8 +16,10 @@ public final class Enums {
     public static <E extends Enum<E>> E read(ByteReader in, E[] constants) {
         int ordinal = in.readByte();
         if (ordinal >= constants.length) {
-            throw new MalformedBytesException("constant " + ordinal + " of "
-                    + constants.getClass().componentType().getSimpleName() + " is unknown to this version");
+            throw new MalformedBytesException(
+                    "a message or stored record has value " + ordinal + " of "
+                            + constants.getClass().componentType().getSimpleName()
+                            + ", which this release does not know; a newer release may have written it, so upgrade this process");
         }
         return constants[ordinal];
     }

@@ -42,7 +42,7 @@ public record Listed(
     /** Returns the branch's id, which must be of our form. */
     BranchId known() {
         if (branch == null) {
-            throw new IllegalStateException(text + " is not a branch of this group");
+            throw new IllegalStateException("internal error: " + text + " is not a branch of this group");
         }
         return branch;
     }

@@ -492,7 +492,8 @@ public final class RecoveryProtocol {
 
     private void require(Phase expected) {
         if (phase != expected) {
-            throw new IllegalStateException("recovery of " + resource + " is " + phase + ", not " + expected);
+            throw new IllegalStateException(
+                    "internal error: recovery of " + resource + " is " + phase + ", not " + expected);
         }
     }
 }

@@ -176,7 +176,7 @@ class CodecTest {
                 .hasMessageContaining("does not know answers of type 77");
         assertThatThrownBy(() -> ResultCodec.decode(new byte[] {5, 9, 0}))
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessageContaining("constant 9 of Outcome is unknown to this version");
+                .hasMessageContaining("value 9 of Outcome, which this release does not know");
     }
 
     @Test

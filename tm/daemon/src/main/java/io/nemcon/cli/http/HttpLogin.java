@@ -46,7 +46,7 @@ final class HttpLogin {
         try {
             return MessageDigest.getInstance("SHA-256").digest(password.getBytes(StandardCharsets.UTF_8));
         } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
+            throw new IllegalStateException("this JDK does not provide SHA-256", impossible);
         }
     }
 

@@ -110,7 +110,8 @@ public final class GroupMembers implements AutoCloseable {
             fail(
                     asked,
                     failure == null
-                            ? new IllegalStateException("the membership request returned no" + " result")
+                            ? new IllegalStateException(
+                                    "internal error: the membership request returned no" + " result")
                             : failure,
                     answer);
             return;
@@ -193,7 +194,8 @@ public final class GroupMembers implements AutoCloseable {
             case REMOVE -> remove(rules, node, asked.dryRun());
             case PROMOTE -> promote(rules, node, asked.dryRun());
             case LIST, TRANSFER ->
-                throw new IllegalStateException("LIST and TRANSFER should have been handled" + " earlier");
+                throw new IllegalStateException(
+                        "internal error: LIST and TRANSFER should have been handled" + " earlier");
         };
     }
 

@@ -10,12 +10,12 @@ public record UnknownMessage() implements Message {
 
     @Override
     public int number() {
-        throw new IllegalStateException("an unknown message can't be sent");
+        throw new IllegalStateException("internal error: an unknown message can't be sent");
     }
 
     @Override
     public void write(FieldWriter out) {
-        throw new IllegalStateException("an unknown message can't be sent");
+        throw new IllegalStateException("internal error: an unknown message can't be sent");
     }
 
     @Override

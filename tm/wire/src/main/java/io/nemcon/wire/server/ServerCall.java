@@ -79,7 +79,7 @@ final class ServerCall implements WireCall {
 
     private void answer(Envelope reply) {
         if (!answered.compareAndSet(false, true)) {
-            throw new IllegalStateException("call " + call.id() + " ("
+            throw new IllegalStateException("internal error: call " + call.id() + " ("
                     + WireRequest.nameOf(call.service(), call.method()) + ") of " + peer + " was already answered");
         }
         if (Peer.isLarge(reply)) {

@@ -150,8 +150,8 @@ public final class Decision {
     private Decisions.Entry ready() {
         Decisions.Entry known = entry;
         if (known == null) {
-            throw new IllegalStateException(
-                    "tx " + gtrid + ": the database was not set up as the last resource before its commit");
+            throw new IllegalStateException("internal error: tx " + gtrid
+                    + ": the database was not set up as the last resource before its commit");
         }
         return known;
     }

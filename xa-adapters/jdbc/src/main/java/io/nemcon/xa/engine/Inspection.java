@@ -20,7 +20,7 @@ public interface Inspection extends AutoCloseable {
 
     /** Ends the prepared branch. The result is {@link BranchStatus#PENDING} unless the answer proves the outcome. */
     default BranchStatus finish(Decision decision) throws SQLException {
-        throw new IllegalStateException("the branch is not prepared");
+        throw new IllegalStateException("internal error: the branch is not prepared");
     }
 
     /** Returns the outcome of the branch, which is not prepared. */

@@ -39,7 +39,7 @@ public interface UndoLogPort {
 
     /** See {@link io.nemcon.client.branch.Branch#commitLater}. */
     default void commitLater(Consumer<BranchEnd> ended) {
-        throw new IllegalStateException("this branch does not support an asynchronous commit");
+        throw new IllegalStateException("internal error: this branch does not support an asynchronous commit");
     }
 
     /** Waits a moment for the agent that has to report the committed branch. Returns whether it has. */

@@ -51,7 +51,8 @@ abstract class HandleProxy<T extends Wrapper> implements InvocationHandler {
         } catch (InvocationTargetException thrown) {
             throw asSqlException(method, thrown.getCause());
         } catch (IllegalAccessException e) {
-            throw new IllegalStateException("a method of a public interface is not accessible: " + method, e);
+            throw new IllegalStateException(
+                    "internal error: a method of a public interface is not accessible: " + method, e);
         }
     }
 

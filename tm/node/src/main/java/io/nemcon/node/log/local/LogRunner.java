@@ -112,7 +112,10 @@ final class LogRunner implements Runnable {
             }
             listener.onStateChange(state);
         } catch (RuntimeException e) {
-            LOG.error("the listener of the log in {} failed while the log stopped", files.folder(), e);
+            LOG.error(
+                    "internal error: the ledger threw an exception when it was notified that its log in {} has stopped",
+                    files.folder(),
+                    e);
         }
     }
 

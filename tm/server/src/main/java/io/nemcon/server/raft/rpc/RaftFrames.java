@@ -63,8 +63,8 @@ final class RaftFrames {
             message.writeTo(out);
         } catch (IOException e) {
             throw new IllegalStateException(
-                    "a Raft message could not be serialized into its declared size of " + (frame.length - head)
-                            + " bytes",
+                    "internal error: a Raft message could not be serialized into its declared size of "
+                            + (frame.length - head) + " bytes",
                     e);
         }
         return frame;

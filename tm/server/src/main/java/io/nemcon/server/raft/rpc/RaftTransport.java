@@ -53,7 +53,8 @@ public final class RaftTransport implements AutoCloseable {
     /** Begins to take requests. May be called once. */
     public synchronized void start(String group, long incarnation, LifeBook incarnations, LeaderWatch watch) {
         if (started != null) {
-            throw new IllegalStateException("the Raft transport of group " + group + " was already started");
+            throw new IllegalStateException(
+                    "internal error: the Raft transport of group " + group + " was already started");
         }
         ScheduledThreadPoolExecutor greeter =
                 new ScheduledThreadPoolExecutor(1, new DaemonThreads("nemcon-raft-greeter"));
@@ -138,7 +139,7 @@ public final class RaftTransport implements AutoCloseable {
 
     private synchronized Started started() {
         if (started == null) {
-            throw new IllegalStateException("the Raft transport was not started");
+            throw new IllegalStateException("internal error: the Raft transport was not started");
         }
         return started;
     }

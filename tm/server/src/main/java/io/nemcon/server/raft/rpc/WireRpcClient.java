@@ -38,7 +38,8 @@ final class WireRpcClient implements RpcClient {
 
     private GreetedPeers peers() {
         if (peers == null) {
-            throw new IllegalStateException("this client was created without its node's TransportOptions");
+            throw new IllegalStateException(
+                    "internal error: this client was created without its node's TransportOptions");
         }
         return peers;
     }

@@ -59,7 +59,8 @@ final class RowVersions {
     private Value[] key(Value[] row) {
         Value[] key = primary.of(row);
         if (key == null) {
-            throw new IllegalStateException("found a row without a primary key in " + primary.index.getTable());
+            throw new IllegalStateException(
+                    "internal error: found a row without a primary key in " + primary.index.getTable());
         }
         return key;
     }

@@ -162,7 +162,7 @@ final class Content {
                 case TABLE -> tables.add(readTable(in));
                 case BRANCH -> branches.add(readBranch(in));
                 case END -> end = true;
-                default -> throw new MalformedBytesException("an item has the unknown kind " + kind);
+                default -> throw new MalformedBytesException("a record in the redo file has the unknown type " + kind);
             }
         }
         return new Items(about, branches, end);
@@ -198,8 +198,8 @@ final class Content {
     private ChangedRow readRow(ByteReader in) {
         int number = in.readCount(Integer.MAX_VALUE);
         if (number >= tables.size()) {
-            throw new MalformedBytesException(
-                    "a row refers to table number " + number + ", which the file has not" + " defined");
+            throw new MalformedBytesException("a row in the redo file refers to table number " + number
+                    + ", which the file has not" + " defined");
         }
         ChangedTable table = tables.get(number);
         int images = in.readByte();
@@ -218,7 +218,9 @@ final class Content {
                 case TEXT -> in.readString();
                 case UNITS -> readUnits(in);
                 case AS_BEFORE -> i < before.size() ? before.get(i) : null;
-                default -> throw new MalformedBytesException("a value has the unknown encoding " + form);
+                default ->
+                    throw new MalformedBytesException(
+                            "a column value in the redo file has the unknown encoding " + form);
             };
         }
         return ChangedRow.values(values);
