@@ -123,7 +123,7 @@ class MembersEndToEndTest {
             await().atMost(TIMEOUT).untilAsserted(() -> {
                 assertThat(refused(leader, "member", "remove", others.get(1)))
                         .contains("2 voters, of which 1 answer")
-                        .contains("remove, " + wiped);
+                        .contains("restart or remove " + wiped);
             });
             assertThat(done(leader, "member", "add", wiped)).contains("is a voter already. If it lost its disk");
             done(leader, "member", "remove", wiped);
