@@ -66,8 +66,9 @@ public final class HttpPorts implements AutoCloseable {
         }
         Map<String, HttpRoute> health = new HashMap<>(routes);
         health.values().removeIf(route -> !(route instanceof HealthRoute));
+        InetSocketAddress address = address("http.probes", listen);
         try {
-            return new HttpPort(address(listen), HttpAccess.EVERYBODY, health);
+            return new HttpPort(address, HttpAccess.EVERYBODY, health);
         } catch (IOException taken) {
             throw new IOException("http.probes=" + listen + ": can't listen there: " + taken.getMessage(), taken);
         }
@@ -94,7 +95,7 @@ public final class HttpPorts implements AutoCloseable {
             throws IOException {
         HttpAccess access = access(config, listen);
         try {
-            HttpPort port = new HttpPort(address(listen), access, routes);
+            HttpPort port = new HttpPort(address("http.listen", listen), access, routes);
             LOG.info("HTTP port: {}", port.uri());
             return port;
         } catch (BindException taken) {
@@ -117,16 +118,16 @@ public final class HttpPorts implements AutoCloseable {
         }
     }
 
-    private static InetSocketAddress address(WireEndpoint listen) throws IOException {
+    private static InetSocketAddress address(String key, WireEndpoint listen) throws IOException {
         try {
             return new InetSocketAddress(InetAddress.getByName(listen.host()), listen.port());
         } catch (UnknownHostException unknown) {
-            throw new IOException("http.listen=" + listen + ": unknown host", unknown);
+            throw new IOException(key + "=" + listen + ": unknown host", unknown);
         }
     }
 
     private static HttpAccess access(HttpConfig config, WireEndpoint listen) throws IOException {
-        boolean onLoopback = address(listen).getAddress().isLoopbackAddress();
+        boolean onLoopback = address("http.listen", listen).getAddress().isLoopbackAddress();
         Path certificate = config.certificate();
         Path privateKey = config.privateKey();
         boolean hasTls = certificate != null;

@@ -104,6 +104,15 @@ class HttpPortsTest {
         }
     }
 
+    @Test
+    void anUnknownHostOfTheProbesIsReportedWithTheirKey() {
+        WireEndpoint probes = new WireEndpoint("no.such.host.invalid", 7661);
+        HttpConfig config = new HttpConfig(null, false, null, null, false, null, List.of(), probes);
+
+        assertThatThrownBy(() -> HttpPorts.open(config, Map.of()))
+                .hasMessage("http.probes=no.such.host.invalid:7661: unknown host");
+    }
+
     private static int statusOf(URI uri) throws Exception {
         return HttpClient.newHttpClient()
                 .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding())
