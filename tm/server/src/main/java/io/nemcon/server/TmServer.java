@@ -27,7 +27,6 @@ import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireService;
 import io.nemcon.wire.client.WireClient;
-import io.nemcon.wire.client.WireClientConfig;
 import io.nemcon.wire.server.WireServer;
 import io.nemcon.wire.server.WireServerConfig;
 import java.nio.file.Path;
@@ -113,8 +112,7 @@ public final class TmServer implements AutoCloseable {
         this.config = config;
         this.version = version;
         Measurement measured = new Measurement(host, metrics);
-        this.toPeers = new WireClient(
-                new WireClientConfig("node " + config.name(), "", config.security(), WirePeerLinks.CLIENT_LIMITS));
+        this.toPeers = WirePeerLinks.newClient("node " + config.name(), config.security());
         RaftTransport transport = new RaftTransport(host, measured.of(new WirePeerLinks(toPeers)), versions.newest());
         RaftLog log = measured.log(raftConfig(config), transport);
         log.failure().thenAccept(stopped::completeExceptionally);

@@ -9,7 +9,6 @@ import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.WireService;
 import io.nemcon.wire.WireStatus;
 import io.nemcon.wire.client.WireClient;
-import io.nemcon.wire.client.WireClientConfig;
 import io.nemcon.wire.server.WireServer;
 import io.nemcon.wire.server.WireServerConfig;
 import java.time.Duration;
@@ -28,16 +27,15 @@ final class Network implements AutoCloseable {
     private final Map<WireEndpoint, WireServer> servers = new ConcurrentHashMap<>();
     private final Map<WireEndpoint, WireClient> clients = new ConcurrentHashMap<>();
     private final Map<WireEndpoint, Links> links = new ConcurrentHashMap<>();
-    private final Map<WireEndpoint, Set<Thread>> receivers = new ConcurrentHashMap<>();
+    private final Map<List<WireEndpoint>, Set<Thread>> receivers = new ConcurrentHashMap<>();
 
-    /** Returns the threads on which answers of this node have arrived. */
-    Set<Thread> receiversOf(WireEndpoint peer) {
-        return receivers.computeIfAbsent(peer, first -> ConcurrentHashMap.newKeySet());
+    /** Returns the threads on which the peer's answers have arrived at the caller. */
+    Set<Thread> receivers(WireEndpoint caller, WireEndpoint peer) {
+        return receivers.computeIfAbsent(List.of(caller, peer), first -> ConcurrentHashMap.newKeySet());
     }
 
     PeerLinks linksOf(WireEndpoint self) {
-        WireClient client = new WireClient(
-                new WireClientConfig(self.toString(), "", WireSecurity.none(), WirePeerLinks.CLIENT_LIMITS));
+        WireClient client = WirePeerLinks.newClient(self.toString(), WireSecurity.none());
         clients.put(self, client);
         Links made = new Links(self, new WirePeerLinks(client));
         links.put(self, made);
@@ -114,7 +112,7 @@ final class Network implements AutoCloseable {
             if (reaches(peer)) {
                 real.call(peer, method, payload, deadline).whenComplete((answer, failure) -> {
                     if (answer != null && Thread.currentThread() != caller) {
-                        receiversOf(peer).add(Thread.currentThread());
+                        receivers(self, peer).add(Thread.currentThread());
                     }
                     if (!reaches(peer)) {
                         return;

@@ -12,8 +12,10 @@ import io.nemcon.server.raft.TestNode.Answer;
 import io.nemcon.server.raft.rpc.WirePeerLinks;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -65,23 +67,30 @@ final class RaftLogGroupTest {
         }
     }
 
-    /** See {@link WirePeerLinks#CLIENT_LIMITS}. */
+    /** See {@link WirePeerLinks#CLIENT_LIMITS} and {@link WirePeerLinks#newClient}. */
     @Test
-    void answersOfAllPeersArriveOnOneEventLoop() throws Exception {
+    void answersOfAllPeersArriveOnOneEventLoopThatNoOtherNodeUses() throws Exception {
         try (TestGroup group = group(3)) {
-            List<TestNode> followers = group.others(group.awaitLeader());
-            await().atMost(TIMEOUT).untilAsserted(() -> {
-                group.commitSurely("one more");
-                assertThat(followers)
-                        .allSatisfy(follower -> assertThat(group.network().receiversOf(follower.self()))
-                                .isNotEmpty());
-            });
+            TestNode leader = group.awaitLeader();
+            Set<Thread> ofLeader = awaitReceivers(group, leader);
+            leader.stop();
+            Set<Thread> ofNextLeader = awaitReceivers(group, group.awaitLeaderAmong(group.others(leader)));
 
-            assertThat(followers.stream()
-                            .flatMap(follower -> group.network().receiversOf(follower.self()).stream())
-                            .distinct())
-                    .hasSize(1);
+            assertThat(ofLeader).hasSize(1);
+            assertThat(ofNextLeader).hasSize(1).doesNotContainAnyElementsOf(ofLeader);
         }
+    }
+
+    /** Returns the threads on which a node receives answers, once each running peer has sent it one. */
+    private static Set<Thread> awaitReceivers(TestGroup group, TestNode node) {
+        List<Set<Thread>> byPeer = group.others(node).stream()
+                .map(peer -> group.network().receivers(node.self(), peer.self()))
+                .toList();
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            group.commitSurely("one more");
+            assertThat(byPeer).noneMatch(Set::isEmpty);
+        });
+        return byPeer.stream().flatMap(Set::stream).collect(Collectors.toSet());
     }
 
     /** A new leader may be elected within the old one's lease, see {@link EarlyElection}. */

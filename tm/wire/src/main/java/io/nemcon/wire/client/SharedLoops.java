@@ -37,6 +37,15 @@ final class SharedLoops {
         }
     }
 
+    /** Returns new loops that no other client will join. The client has to {@link #leave} them. */
+    static SharedLoops exclusive(int threads) {
+        SharedLoops loops = new SharedLoops(threads);
+        synchronized (ALL) {
+            loops.clients++;
+        }
+        return loops;
+    }
+
     EventLoopGroup group() {
         return group;
     }
@@ -50,7 +59,7 @@ final class SharedLoops {
         synchronized (ALL) {
             last = --clients == 0;
             if (last) {
-                ALL.remove(threads);
+                ALL.remove(threads, this);
             }
         }
         if (last) {

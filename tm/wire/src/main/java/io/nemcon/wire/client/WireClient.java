@@ -9,6 +9,7 @@ import io.nemcon.wire.WireStatus;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntFunction;
 
 /** Opens connections to nodes. They share its event loops. Thread-safe. */
 public final class WireClient implements AutoCloseable {
@@ -21,9 +22,23 @@ public final class WireClient implements AutoCloseable {
 
     /** @throws WireException if a PEM file is not usable; the message names it */
     public WireClient(WireClientConfig config) throws WireException {
+        this(config, SharedLoops::join);
+    }
+
+    private WireClient(WireClientConfig config, IntFunction<SharedLoops> loopsOf) {
         this.config = config;
         this.dialer = new Dialer(config);
-        this.loops = SharedLoops.join(config.limits().ioThreads());
+        this.loops = loopsOf.apply(config.limits().ioThreads());
+    }
+
+    /**
+     * Creates a client that does not share its event loops with the other clients in this process. Use it if a callback
+     * may block, because on a shared loop that would hold up all the others.
+     *
+     * @throws WireException if a PEM file is not usable; the message names it
+     */
+    public static WireClient withOwnEventLoops(WireClientConfig config) throws WireException {
+        return new WireClient(config, SharedLoops::exclusive);
     }
 
     /** Opens a connection, which is established in the background. */

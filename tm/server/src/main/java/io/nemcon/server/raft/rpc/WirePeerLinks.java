@@ -4,8 +4,10 @@ import io.nemcon.wire.WireConnection;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireLimits;
+import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.WireStatus;
 import io.nemcon.wire.client.WireClient;
+import io.nemcon.wire.client.WireClientConfig;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +31,14 @@ public final class WirePeerLinks implements PeerLinks {
     /** Uses the client, which the caller closes. */
     public WirePeerLinks(WireClient client) {
         this.client = client;
+    }
+
+    /**
+     * Creates the client for a node's connections to its peers. It has an event loop of its own, because JRaft may read
+     * the log on that loop: a disk that hangs must not stop other nodes or clients in the same process.
+     */
+    public static WireClient newClient(String name, WireSecurity security) {
+        return WireClient.withOwnEventLoops(new WireClientConfig(name, "", security, CLIENT_LIMITS));
     }
 
     @Override
