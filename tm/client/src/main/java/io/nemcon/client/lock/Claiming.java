@@ -10,6 +10,7 @@ import io.nemcon.node.host.Host;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,11 @@ public final class Claiming {
     public interface Maker {
         LockClaim make() throws SessionException;
     }
+
+    /** How long {@link #confirm} waits for the group. */
+    private static final long CONFIRM_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final long CONFIRM_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final Host host;
     private final Sessions sessions;
@@ -50,6 +56,32 @@ public final class Claiming {
 
     LockClaim claim(LockCommand.Acquire acquire) throws SessionException {
         return sessions.claims().claim(acquire);
+    }
+
+    /**
+     * Whether a granted claim is certainly still held. While the session's lease lasts, this is known without a
+     * request. After a long pause or an outage the group may have ended the session without this process having heard
+     * of it, so a heartbeat is sent and its answer is awaited.
+     *
+     * @return false if the claim is lost, if the group did not answer in time, or if the thread is interrupted first
+     */
+    boolean confirm(LockClaim claim) {
+        if (isUncertain(claim)) {
+            sessions.renewSoon();
+            long untilNanos = host.nanoTime() + CONFIRM_TIMEOUT_NANOS;
+            try {
+                while (isUncertain(claim) && host.nanoTime() - untilNanos < 0) {
+                    host.sleep(CONFIRM_POLL_NANOS);
+                }
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+        return claim.leftNanos(host.nanoTime()) >= 0;
+    }
+
+    private boolean isUncertain(LockClaim claim) {
+        return claim.isHeld() && claim.leftNanos(host.nanoTime()) < 0;
     }
 
     /**

@@ -47,10 +47,12 @@ public interface DistributedLock extends Lock {
     boolean tryLock(long time, TimeUnit unit) throws InterruptedException;
 
     /**
-     * Undoes one {@link #lock}. Does not wait for the group. What is unlocked inside a transaction becomes free when
-     * the transaction has ended.
+     * Undoes one {@link #lock}. What is unlocked inside a transaction becomes free when the transaction has ended. Does
+     * not wait for the group, unless the session may have expired, as after a long pause: then it waits up to two
+     * seconds for the group to confirm the session.
      *
-     * @throws LockLostException if this was the thread's last hold, and the lock had been lost before
+     * @throws LockLostException if this was the thread's last hold, and the lock had been lost before, or the
+     *     session may have expired and the group did not confirm it
      * @throws IllegalMonitorStateException if the thread does not hold the lock
      */
     @Override

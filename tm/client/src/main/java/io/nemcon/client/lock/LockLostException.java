@@ -1,8 +1,9 @@
 package io.nemcon.client.lock;
 
 /**
- * Thrown by {@link DistributedLock#unlock} when the lock was lost before: another holder may have had it meanwhile. A
- * transaction that relied on the lock was rolled back; check what else was done under it.
+ * Thrown by {@link DistributedLock#unlock} when the lock was lost before, or when the group cannot confirm that it was
+ * not: another holder may have had it meanwhile. No transaction commits after the loss of a lock that it relies on;
+ * check what else was done under it.
  */
 public final class LockLostException extends LockException {
 

@@ -104,10 +104,17 @@ final class ThreadLock implements DistributedLock {
             return;
         }
         holds.remove(wants);
-        boolean held = hold.claim.isHeld();
+        boolean confirmed = claiming.confirm(hold.claim);
+        boolean knownLost = !hold.claim.isHeld();
         holds.giveBack(hold.grant);
-        if (!held) {
+        if (knownLost) {
             throw lost();
+        }
+        if (!confirmed) {
+            throw new LockLostException(Claiming.names(wants)
+                    + " may have been lost while this thread held it: the group has not acknowledged this process's"
+                    + " heartbeats for so long that its session may have expired; another thread or process may have"
+                    + " held the lock since");
         }
     }
 

@@ -333,7 +333,7 @@ public final class Sessions implements AutoCloseable {
     }
 
     /** Sends a heartbeat now, not only when it is due. */
-    void renewSoon() {
+    public void renewSoon() {
         if (succession.begun() && !closing) {
             soon(heartbeats::send);
             soon(claims::look); // a grant may have been told over the old connection

@@ -56,8 +56,13 @@ final class LockGroup implements AutoCloseable {
 
     /** One that is connected in some other way. */
     Nemcon client(String name, UnaryOperator<GroupChannel> line) {
+        return client(name, Host.real(), line);
+    }
+
+    /** One that also runs on a host of its own. */
+    Nemcon client(String name, Host host, UnaryOperator<GroupChannel> line) {
         NemconConfig config = NemconConfig.group("127.0.0.1:1").name(name).closeTimeout(Duration.ZERO);
-        Nemcon client = HostedClient.open(Host.real(), config, line.apply(node.channel(name)));
+        Nemcon client = HostedClient.open(host, config, line.apply(node.channel(name)));
         clients.add(client);
         return client;
     }
