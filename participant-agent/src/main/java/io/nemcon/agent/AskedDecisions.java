@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -300,9 +301,12 @@ final class AskedDecisions implements UnreportedCommits.Group {
                 commits.stream().map(DecisionRecords.Committed::gtrid).toList();
         report(
                 new DeciderCommand.Settled(resource.name(), committed, not),
-                "the agent checked which transactions of a dead application this last resource has committed: it"
-                        + " committed " + committed
-                        + " and did not commit " + not);
+                "the agent looked up the transactions that a stopped application left in doubt, in this database's"
+                        + " decision table. Committed: " + listed(committed) + ". To be rolled back: " + listed(not));
+    }
+
+    private static String listed(List<Gtrid> gtrids) {
+        return gtrids.isEmpty() ? "none" : gtrids.stream().map(Gtrid::toString).collect(Collectors.joining(", "));
     }
 
     @Override

@@ -117,7 +117,7 @@ final class NemconClient implements Nemcon {
         try {
             Sessions sessions = Sessions.open(host, channel, sessionConfig(config));
             NemconClient client = new NemconClient(host, config, channel, sessions);
-            LOG.info("client {} uses {}", config.name(), client.describe());
+            LOG.info("the Nemcon client named '{}' uses {}", config.name(), client.describe());
             return client;
         } catch (GroupException failed) {
             channel.close();

@@ -30,8 +30,8 @@ public final class DecisionCheck {
                     CHECK,
                     table.name()
                             + (there ? " can't be written by this user" : " does not exist, and " + hindrance)
-                            + ", so this database can't be the last resource, and the group decides its transactions;"
-                            + " if it can't prepare either, it can't share a transaction with other resources",
+                            + ", so this database can't be the last resource. Its transactions with other resources"
+                            + " need two-phase commit or undo mode, and their decisions are written to Nemcon's own log",
                     table.mend(user));
         }
         return Finding.ok(

@@ -406,7 +406,9 @@ public final class Decisions implements AutoCloseable {
                 LOG.warn("transactions that span this and other databases will be rolled back: {}", why);
             } else {
                 LOG.info(
-                        "the group decides transactions by two-phase commit instead, as with DecidedBy.GROUP: {}", why);
+                        "this database is not used as the last resource, so commit decisions are written to Nemcon's"
+                                + " own log instead, which is as safe but slower: {}",
+                        why);
             }
         }
         return refuse(why, nanos, false);
