@@ -55,7 +55,7 @@ class StartLogTest {
                 .filteredOn(line -> !line.getLoggerName().startsWith("io.nemcon.boot."))
                 .map(Object::toString)
                 .satisfiesExactlyInAnyOrder(
-                        line -> assertThat(line).contains("client application uses"),
+                        line -> assertThat(line).contains("client named 'application' uses"),
                         line -> assertThat(line).contains("INFO", "resource orders"),
                         line -> assertThat(line).contains("WARN", "resource cache", "dies with its process"),
                         line -> assertThat(line).contains("WARN", "resource legacy", "can't prepare"));
