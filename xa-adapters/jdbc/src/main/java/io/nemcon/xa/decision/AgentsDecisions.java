@@ -31,7 +31,11 @@ public final class AgentsDecisions implements DecisionRecords {
         <T> T run(Task<T> task) throws ResourceUnreachableException;
     }
 
-    private final DecisionTable table;
+    private interface TableTask<T> {
+        T run(DecisionTable table, Connection connection) throws SQLException;
+    }
+
+    private final Task<DecisionTable> findTable;
     private final Runner runner;
     private final Duration timeout;
 
@@ -40,14 +44,19 @@ public final class AgentsDecisions implements DecisionRecords {
 
     /** @param timeout how long a question waits for a commit in progress */
     public AgentsDecisions(DecisionTable table, Runner runner, Duration timeout) {
-        this.table = table;
+        this(connection -> table, runner, timeout);
+    }
+
+    /** @param findTable returns the table, for a database in which its name depends on the connection */
+    public AgentsDecisions(Task<DecisionTable> findTable, Runner runner, Duration timeout) {
+        this.findTable = findTable;
         this.runner = runner;
         this.timeout = timeout;
     }
 
     @Override
     public Answer ask(Gtrid gtrid, boolean mayRuleOut) throws ResourceUnreachableException {
-        return runner.run(connection ->
+        return run((table, connection) ->
                 JdbcDecisionStore.lookup(table, connection, timeout).ask(gtrid, mayRuleOut));
     }
 
@@ -55,7 +64,8 @@ public final class AgentsDecisions implements DecisionRecords {
     public List<NotedDecision> old(GroupId group, int max) throws ResourceUnreachableException {
         long now = System.currentTimeMillis();
         String prefix = group.toString();
-        List<Row> rows = runner.run(connection -> select(
+        List<Row> rows = run((table, connection) -> select(
+                table,
                 connection,
                 "gtrid > ? AND gtrid < ? AND decided_at <= ?",
                 max,
@@ -76,7 +86,7 @@ public final class AgentsDecisions implements DecisionRecords {
     @Override
     public void remove(List<Gtrid> keys) throws ResourceUnreachableException {
         if (!keys.isEmpty()) {
-            runner.run(connection -> {
+            run((table, connection) -> {
                 table.remove(connection, keys);
                 return keys;
             });
@@ -85,8 +95,9 @@ public final class AgentsDecisions implements DecisionRecords {
 
     @Override
     public List<ActiveSession> activeSessions(GroupId group, int max) throws ResourceUnreachableException {
-        return runner.run(connection -> {
+        return run((table, connection) -> {
             List<Row> rows = select(
+                    table,
                     connection,
                     "gtrid > ? AND gtrid < ? AND outcome = '" + DecisionRows.ACTIVE + "'",
                     max,
@@ -113,7 +124,7 @@ public final class AgentsDecisions implements DecisionRecords {
 
     @Override
     public List<Committed> commitsFrom(Gtrid first, int max) throws ResourceUnreachableException {
-        return runner.run(connection -> {
+        return run((table, connection) -> {
             List<Row> rows = new DecisionRows(table, connection).commitsFrom(first, max);
             Witness position = rows.isEmpty() ? Witness.NONE : table.awaitDurability(connection);
             List<Committed> commits = new ArrayList<>();
@@ -127,8 +138,13 @@ public final class AgentsDecisions implements DecisionRecords {
         });
     }
 
+    private <T> T run(TableTask<T> task) throws ResourceUnreachableException {
+        return runner.run(connection -> task.run(findTable.run(connection), connection));
+    }
+
     /** Returns no rows if there is no table, or this user could not remove them. */
-    private List<Row> select(Connection connection, String condition, int max, Object... parameters)
+    private List<Row> select(
+            DecisionTable table, Connection connection, String condition, int max, Object... parameters)
             throws SQLException {
         return table.isThere(connection) && table.mayWrite(connection)
                 ? new DecisionRows(table, connection).select(condition, max, parameters)

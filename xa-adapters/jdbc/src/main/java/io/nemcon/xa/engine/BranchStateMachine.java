@@ -91,12 +91,12 @@ public class BranchStateMachine implements Branch {
 
     @Override
     public boolean looksReadOnly() {
-        return !transaction.mayHaveWritten();
+        return !transaction.work().mayHaveWritten();
     }
 
     @Override
     public String partCommitted() {
-        return transaction.partCommitted();
+        return transaction.work().partCommitted();
     }
 
     @Override
@@ -122,7 +122,7 @@ public class BranchStateMachine implements Branch {
         if (phase == Phase.PREPARED) {
             return PrepareAnswer.yes(witness);
         }
-        if (transaction.isReadOnly()) {
+        if (transaction.work().isReadOnly()) {
             return endReadOnly();
         }
         Optional<String> obstacle = closeForWork();
@@ -460,7 +460,7 @@ public class BranchStateMachine implements Branch {
 
     /** Some drivers can't tell while a statement runs: they would wait for its end. */
     private @Nullable SQLException failure() {
-        return connection.isIdle() ? transaction.failure() : null;
+        return connection.isIdle() ? transaction.work().failure() : null;
     }
 
     @Override

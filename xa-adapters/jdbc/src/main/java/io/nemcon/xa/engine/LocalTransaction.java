@@ -29,29 +29,16 @@ public interface LocalTransaction {
     /** Returns what asks the database about this branch over other connections. Called once at most. */
     Inspector inspector();
 
-    // ---- what was seen of the work; these methods send nothing
+    ObservedWork work();
 
-    /** Whether anything was done at all. */
-    boolean worked();
-
-    /** Whether anything but reads was seen. */
-    boolean mayHaveWritten();
-
-    /** Whether the server refuses all writes of this transaction, so that a vote could not write either. */
-    default boolean isReadOnly() {
-        return false;
+    /** Whether there is a transaction in the database that has to be ended. */
+    default boolean worked() {
+        return work().any();
     }
 
     /** Returns why the work can't be committed, if it can't. */
-    Optional<String> obstacle();
-
-    /** Returns the error because of which the work can't be committed; null if there was none. */
-    @Nullable
-    SQLException failure();
-
-    /** See {@link io.nemcon.client.branch.Branch#partCommitted}. */
-    default String partCommitted() {
-        return "";
+    default Optional<String> obstacle() {
+        return Optional.ofNullable(work().trouble());
     }
 
     // ---- commands

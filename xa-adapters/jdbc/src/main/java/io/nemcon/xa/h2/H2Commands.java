@@ -7,6 +7,7 @@ import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.engine.BranchStatus;
 import io.nemcon.xa.engine.Inspector;
+import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.engine.TwoPhasePort;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -14,13 +15,13 @@ import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.Deadline;
 import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.twophase.BranchCommands;
+import io.nemcon.xa.twophase.BranchXid;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +35,7 @@ final class H2Commands implements BranchCommands, TwoPhasePort {
     private static final Logger LOG = LoggerFactory.getLogger(H2Commands.class);
 
     private final BranchId id;
-    private final H2Xid xid;
+    private final BranchXid xid;
     private final AdapterSettings settings;
     private final H2Prepared prepared;
     private final H2Connection connection;
@@ -55,7 +56,7 @@ final class H2Commands implements BranchCommands, TwoPhasePort {
             BranchId id, BranchContext context, AdapterSettings settings, H2Prepared prepared, Connection borrowed)
             throws SQLException {
         this.id = id;
-        this.xid = new H2Xid(id);
+        this.xid = new BranchXid(id);
         this.settings = settings;
         this.prepared = prepared;
         this.connection = borrowed.unwrap(H2Connection.class);
@@ -103,28 +104,8 @@ final class H2Commands implements BranchCommands, TwoPhasePort {
     }
 
     @Override
-    public boolean mayHaveSnapshot() {
-        return work.any();
-    }
-
-    @Override
-    public boolean mayHaveWritten() {
-        return work.mayHaveWritten();
-    }
-
-    @Override
-    public Optional<String> obstacle() {
-        return Optional.ofNullable(work.trouble());
-    }
-
-    @Override
-    public @Nullable SQLException failure() {
-        return work.rolledBackBy();
-    }
-
-    @Override
-    public String partCommitted() {
-        return work.partCommitted();
+    public ObservedWork work() {
+        return work;
     }
 
     @Override

@@ -81,7 +81,7 @@ final class H2Database implements AdaptedDatabase {
 
     @Override
     public RecoverableResource recoverable() {
-        return new H2Recovery(settings.name(), source, prepared);
+        return new H2Recovery(settings, source, prepared);
     }
 
     @Override

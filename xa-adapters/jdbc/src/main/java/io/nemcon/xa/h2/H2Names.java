@@ -1,6 +1,7 @@
 package io.nemcon.xa.h2;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.twophase.BranchXid;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ final class H2Names {
     private H2Names() {}
 
     static String of(BranchId branch) {
-        H2Xid xid = new H2Xid(branch);
+        BranchXid xid = new BranchXid(branch);
         return "XID|" + xid.getFormatId() + "|" + ENCODER.encodeToString(xid.getBranchQualifier()) + "|"
                 + ENCODER.encodeToString(xid.getGlobalTransactionId());
     }

@@ -2,6 +2,7 @@ package io.nemcon.xa.h2;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.spi.Deadline;
+import io.nemcon.xa.twophase.BranchXid;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -136,7 +137,7 @@ final class H2Prepared {
             letGo(branch, connection);
             return false;
         }
-        H2Xid xid = new H2Xid(branch);
+        BranchXid xid = new BranchXid(branch);
         try {
             if (commit) {
                 connection.xaResource().commit(xid, false);

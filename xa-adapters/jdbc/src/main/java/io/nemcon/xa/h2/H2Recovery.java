@@ -1,13 +1,16 @@
 package io.nemcon.xa.h2;
 
+import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.NumberedPlace;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
+import io.nemcon.xa.decision.AgentsDecisions;
 import io.nemcon.xa.engine.DatabaseRecovery;
+import io.nemcon.xa.local.QualifiedTable;
+import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -23,14 +26,20 @@ final class H2Recovery extends DatabaseRecovery<Connection> {
 
     private final H2XaDataSource source;
     private final H2Prepared prepared;
+    private final AgentsDecisions decisions;
+
     /** Whether the last {@link #place} had a number. */
     private boolean numberTold;
 
     /** Whether that number has been dropped since, so that {@link #place} has to create another one. */
     private boolean numberLost;
 
-    H2Recovery(ResourceName name, H2XaDataSource source, H2Prepared prepared) {
-        super(name);
+    H2Recovery(AdapterSettings settings, H2XaDataSource source, H2Prepared prepared) {
+        super(settings.name());
+        this.decisions = new AgentsDecisions(
+                connection -> new QualifiedTable(connection, connection.getSchema()),
+                this::onConnection,
+                settings.verifyTimeout());
         this.source = source;
         this.prepared = prepared;
     }
@@ -65,6 +74,16 @@ final class H2Recovery extends DatabaseRecovery<Connection> {
     @Override
     public String rollback(Listed branch) throws ResourceUnreachableException {
         return finish(branch, false);
+    }
+
+    /** Another application may use this database in local mode. */
+    @Override
+    public DecisionRecords decisions() {
+        return decisions;
+    }
+
+    private <T> T onConnection(AgentsDecisions.Task<T> task) throws ResourceUnreachableException {
+        return ask(task::run);
     }
 
     private String finish(Listed branch, boolean commit) throws ResourceUnreachableException {

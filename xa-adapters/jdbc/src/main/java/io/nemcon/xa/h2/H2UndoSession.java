@@ -1,13 +1,13 @@
 package io.nemcon.xa.h2;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.spi.Deadline;
 import io.nemcon.xa.undo.UndoSession;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A branch in undo mode on its own connection to H2. Its work is captured from the first statement on, and its vote is
@@ -32,28 +32,8 @@ final class H2UndoSession implements UndoSession {
     }
 
     @Override
-    public boolean worked() {
-        return work.any();
-    }
-
-    @Override
-    public boolean mayHaveWritten() {
-        return work.mayHaveWritten();
-    }
-
-    @Override
-    public @Nullable String trouble() {
-        return work.trouble();
-    }
-
-    @Override
-    public @Nullable SQLException failure() {
-        return work.rolledBackBy();
-    }
-
-    @Override
-    public String partCommitted() {
-        return work.partCommitted();
+    public ObservedWork work() {
+        return work;
     }
 
     @Override

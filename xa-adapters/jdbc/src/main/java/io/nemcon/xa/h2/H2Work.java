@@ -1,5 +1,6 @@
 package io.nemcon.xa.h2;
 
+import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
 import java.sql.SQLException;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Tracks the work on a branch's connection, and refuses statements at which H2 would commit. A commit that the text did
  * not show is noticed by the session's transaction, which is another one then. Thread-safe.
  */
-final class H2Work implements WorkListener {
+final class H2Work implements WorkListener, ObservedWork {
 
     /** First words of statements that commit what was done before them. */
     private static final Set<String> COMMITTING_WORDS = Set.of(
@@ -142,30 +143,29 @@ final class H2Work implements WorkListener {
         }
     }
 
-    /** What a statement has committed of the work; empty if nothing. */
-    String partCommitted() {
+    @Override
+    public String partCommitted() {
         String by = endedBy;
         return by == null ? "" : by;
     }
 
-    /** Whether anything was done at all. */
-    boolean any() {
+    @Override
+    public boolean any() {
         return any;
     }
 
-    boolean mayHaveWritten() {
+    @Override
+    public boolean mayHaveWritten() {
         return mayHaveWritten;
     }
 
-    /** The error at which H2 rolled back all the work; null if it did not. */
-    @Nullable
-    SQLException rolledBackBy() {
+    @Override
+    public @Nullable SQLException failure() {
         return rolledBackBy;
     }
 
-    /** Why the work cannot be committed, as text; null if it can. */
-    @Nullable
-    String trouble() {
+    @Override
+    public @Nullable String trouble() {
         SQLException cause = rolledBackBy;
         return cause == null ? endedBy : "H2 rolled back all that was done before this error: " + cause.getMessage();
     }

@@ -10,6 +10,7 @@ import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.engine.BranchStatus;
 import io.nemcon.xa.engine.Inspector;
 import io.nemcon.xa.engine.LastResourcePort;
+import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
@@ -83,23 +84,8 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     }
 
     @Override
-    public boolean worked() {
-        return work.any();
-    }
-
-    @Override
-    public boolean mayHaveWritten() {
-        return work.mayHaveWritten();
-    }
-
-    @Override
-    public Optional<String> obstacle() {
-        return Optional.ofNullable(work.trouble());
-    }
-
-    @Override
-    public @Nullable SQLException failure() {
-        return work.rolledBackBy();
+    public ObservedWork work() {
+        return work;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.nemcon.xa.local;
 
+import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.PlainReads;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Tracks the work on a branch's connection by its SQL and its errors, since nothing else is the same in every database.
  * Thread-safe.
  */
-public final class LocalWork implements WorkListener {
+public final class LocalWork implements WorkListener, ObservedWork {
 
     private static final Set<String> DEFINITIONS =
             Set.of("create", "alter", "drop", "truncate", "rename", "grant", "revoke", "comment");
@@ -68,6 +69,7 @@ public final class LocalWork implements WorkListener {
         }
     }
 
+    @Override
     public boolean any() {
         return any;
     }
@@ -77,16 +79,17 @@ public final class LocalWork implements WorkListener {
         return firstFailure;
     }
 
+    @Override
     public boolean mayHaveWritten() {
         return mayHaveWritten;
     }
 
-    /** The error at which the database rolled back all the work; null if it did not. */
-    public @Nullable SQLException rolledBackBy() {
+    @Override
+    public @Nullable SQLException failure() {
         return rolledBackBy;
     }
 
-    /** Why the work cannot be committed, as text; null if it can. */
+    @Override
     public @Nullable String trouble() {
         SQLException cause = rolledBackBy;
         return cause == null

@@ -5,6 +5,7 @@ import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.engine.BranchStatus;
 import io.nemcon.xa.engine.Inspector;
+import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.engine.TwoPhasePort;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -74,28 +75,13 @@ final class MariaDbCommands implements BranchCommands, TwoPhasePort {
     }
 
     @Override
-    public boolean worked() {
-        return work.any();
-    }
-
-    @Override
-    public boolean mayHaveWritten() {
-        return work.mayHaveWritten();
-    }
-
-    @Override
-    public boolean isReadOnly() {
-        return work.isReadOnly();
+    public ObservedWork work() {
+        return work;
     }
 
     @Override
     public Optional<String> obstacle() {
         return Optional.empty(); // the server itself says what is wrong when the branch is ended
-    }
-
-    @Override
-    public @Nullable SQLException failure() {
-        return work.rolledBackBy();
     }
 
     @Override

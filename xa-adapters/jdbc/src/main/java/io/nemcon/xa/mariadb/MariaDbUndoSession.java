@@ -1,6 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DriverCalls;
@@ -10,7 +11,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 import org.mariadb.jdbc.util.constants.ServerStatus;
 
 /**
@@ -97,38 +97,12 @@ final class MariaDbUndoSession implements UndoSession {
     }
 
     @Override
-    public boolean worked() {
-        return work.any();
-    }
-
-    @Override
-    public boolean mayHaveWritten() {
-        return work.mayHaveWritten();
-    }
-
-    @Override
-    public boolean isReadOnly() {
-        return work.isReadOnly();
+    public ObservedWork work() {
+        return work;
     }
 
     /** Statements that came after it were let through, in a transaction of their own. */
-    @Override
-    public @Nullable String trouble() {
-        SQLException by = work.rolledBackBy();
-        return by == null ? null : "the server has already rolled back the branch: " + MariaDbErrors.message(by);
-    }
-
-    @Override
-    public @Nullable SQLException failure() {
-        return work.rolledBackBy();
-    }
-
     /** Whatever ends the transaction by the way is refused before it runs. */
-    @Override
-    public String partCommitted() {
-        return "";
-    }
-
     @Override
     public boolean endedReadOnly() throws SQLException {
         if (work.mayHaveWritten()) {

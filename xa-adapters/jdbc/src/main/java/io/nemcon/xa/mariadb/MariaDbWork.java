@@ -1,5 +1,6 @@
 package io.nemcon.xa.mariadb;
 
+import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.PlainReads;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
@@ -12,7 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the work on a branch's connection. Thread-safe. */
-final class MariaDbWork implements WorkListener {
+final class MariaDbWork implements WorkListener, ObservedWork {
 
     private static final Pattern TEMPORARY =
             Pattern.compile("\\b(?:create|drop)\\b[^;]*\\btemporary\\b", Pattern.CASE_INSENSITIVE);
@@ -202,8 +203,8 @@ final class MariaDbWork implements WorkListener {
         }
     }
 
-    /** Whether anything was done at all. */
-    boolean any() {
+    @Override
+    public boolean any() {
         return any;
     }
 
@@ -212,11 +213,13 @@ final class MariaDbWork implements WorkListener {
         return plain;
     }
 
-    boolean isReadOnly() {
+    @Override
+    public boolean isReadOnly() {
         return readOnly;
     }
 
-    boolean mayHaveWritten() {
+    @Override
+    public boolean mayHaveWritten() {
         return !readOnly && (readsMayWrite || moreThanReads);
     }
 
@@ -225,10 +228,15 @@ final class MariaDbWork implements WorkListener {
         return !readOnly && moreThanReads;
     }
 
-    /** The error at which the server rolled back all the work; null if there was none. */
-    @Nullable
-    SQLException rolledBackBy() {
+    @Override
+    public @Nullable SQLException failure() {
         return rolledBackBy;
+    }
+
+    @Override
+    public @Nullable String trouble() {
+        SQLException by = rolledBackBy;
+        return by == null ? null : "the server has already rolled back the branch: " + MariaDbErrors.message(by);
     }
 
     /** The first error, to explain why the branch could not be ended; empty if there was none. */

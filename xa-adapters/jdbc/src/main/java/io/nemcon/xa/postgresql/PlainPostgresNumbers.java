@@ -84,40 +84,10 @@ final class PlainPostgresNumbers implements TransactionNumbers {
             connection.setAutoCommit(autoCommit);
             return answer;
         };
-        return new Position<>() {
+        return new PostgresPosition(server, newestCommit) {
             @Override
             public long take() throws SQLException {
                 return Long.parseLong(String.valueOf(server.to("select txid_current()::text")));
-            }
-
-            @Override
-            public String database() throws SQLException {
-                return PostgresIdentity.wordsOf(server);
-            }
-
-            @Override
-            public boolean succeeds(String before) throws SQLException {
-                return PostgresIdentity.succeeds(server, before);
-            }
-
-            @Override
-            public String lostCommits() throws SQLException {
-                return newestCommit.lostBy(server);
-            }
-
-            @Override
-            public String lostCommit(long timeline, long position) throws SQLException {
-                return NewestCommit.lostBy(server, timeline, position);
-            }
-
-            @Override
-            public void reportCommitsTo(Commits group) {
-                newestCommit.reportTo(group);
-            }
-
-            @Override
-            public void setBackIsKnown() {
-                newestCommit.forget();
             }
 
             @Override

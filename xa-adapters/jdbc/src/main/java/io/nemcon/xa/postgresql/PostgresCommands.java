@@ -8,6 +8,7 @@ import io.nemcon.xa.decision.Decision;
 import io.nemcon.xa.engine.BranchStatus;
 import io.nemcon.xa.engine.Inspector;
 import io.nemcon.xa.engine.LastResourcePort;
+import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.engine.TwoPhasePort;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -143,28 +144,8 @@ final class PostgresCommands implements BranchCommands, TwoPhasePort, LastResour
     }
 
     @Override
-    public boolean worked() {
-        return work.any();
-    }
-
-    @Override
-    public boolean mayHaveWritten() {
-        return work.mayHaveWritten();
-    }
-
-    @Override
-    public Optional<String> obstacle() {
-        return Optional.ofNullable(work.trouble());
-    }
-
-    @Override
-    public @Nullable SQLException failure() {
-        return work.failure();
-    }
-
-    @Override
-    public String partCommitted() {
-        return work.partCommitted();
+    public ObservedWork work() {
+        return work;
     }
 
     @Override

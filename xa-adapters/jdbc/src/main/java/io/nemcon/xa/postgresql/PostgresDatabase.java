@@ -301,7 +301,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
     @Override
     public Position<SQLException> whereaboutsOf(Connection connection) {
         PostgresIdentity.Answers server = question -> PostgresTimelines.ask(connection, question, 1)[0];
-        return new Position<>() {
+        return new PostgresPosition(server, newestCommit) {
             @Override
             public long run() throws SQLException {
                 return PostgresIdentity.runOf(server);
@@ -310,36 +310,6 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
             @Override
             public long take() throws SQLException {
                 return positionOf(connection);
-            }
-
-            @Override
-            public String database() throws SQLException {
-                return PostgresIdentity.wordsOf(server);
-            }
-
-            @Override
-            public boolean succeeds(String before) throws SQLException {
-                return PostgresIdentity.succeeds(server, before);
-            }
-
-            @Override
-            public String lostCommits() throws SQLException {
-                return newestCommit.lostBy(server);
-            }
-
-            @Override
-            public String lostCommit(long timeline, long position) throws SQLException {
-                return NewestCommit.lostBy(server, timeline, position);
-            }
-
-            @Override
-            public void reportCommitsTo(Commits group) {
-                newestCommit.reportTo(group);
-            }
-
-            @Override
-            public void setBackIsKnown() {
-                newestCommit.forget();
             }
 
             @Override

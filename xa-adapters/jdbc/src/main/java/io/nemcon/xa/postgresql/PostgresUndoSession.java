@@ -2,6 +2,7 @@ package io.nemcon.xa.postgresql;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.Decision;
+import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.Trials;
 import io.nemcon.xa.undo.UndoSession;
@@ -62,28 +63,8 @@ final class PostgresUndoSession implements UndoSession {
     }
 
     @Override
-    public boolean worked() {
-        return work.any();
-    }
-
-    @Override
-    public boolean mayHaveWritten() {
-        return work.mayHaveWritten();
-    }
-
-    @Override
-    public @Nullable String trouble() {
-        return work.trouble();
-    }
-
-    @Override
-    public @Nullable SQLException failure() {
-        return work.failure();
-    }
-
-    @Override
-    public String partCommitted() {
-        return work.partCommitted();
+    public ObservedWork work() {
+        return work;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.nemcon.xa.postgresql;
 
+import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.TextCache;
 import io.nemcon.xa.handle.WorkListener;
@@ -16,7 +17,7 @@ import org.postgresql.core.TransactionState;
  * another one, and what became of the first, only the transaction's id tells; it is read only before a statement that
  * may do so. Thread-safe.
  */
-final class PostgresWork implements WorkListener {
+final class PostgresWork implements WorkListener, ObservedWork {
 
     private static final Pattern CHANGE = Pattern.compile(
             "\\bset\\s+(?:(?:session|local)\\s+)?(?:role|authorization|transaction\\b[^;]*\\bread\\s+only)\\b|set_config\\s*\\(\\s*'role'",
@@ -174,13 +175,14 @@ final class PostgresWork implements WorkListener {
         }
     }
 
-    /** What a statement, or a user of the driver's own connection, has committed of the work; empty if nothing. */
-    String partCommitted() {
+    @Override
+    public String partCommitted() {
         return partCommitted;
     }
 
     /** Whether anything was done at all, through handles or on the driver's own connection, as COPY is. */
-    boolean any() {
+    @Override
+    public boolean any() {
         return any || session.state() != TransactionState.IDLE;
     }
 
@@ -189,19 +191,19 @@ final class PostgresWork implements WorkListener {
         return !changed && !session.isReadOnly();
     }
 
-    boolean mayHaveWritten() {
+    @Override
+    public boolean mayHaveWritten() {
         return mayHaveWritten;
     }
 
     /** The error after which the server only accepts a rollback; null if it accepts a commit. */
-    @Nullable
-    SQLException failure() {
+    @Override
+    public @Nullable SQLException failure() {
         return session.state() == TransactionState.FAILED ? firstFailure : null;
     }
 
-    /** Why the work cannot be committed, as text; null if it can. */
-    @Nullable
-    String trouble() {
+    @Override
+    public @Nullable String trouble() {
         if (!any()) {
             return null;
         }

@@ -12,11 +12,6 @@ public interface BranchCommands extends LocalTransaction {
     /** Restores the connection's settings, so that it can go back to the pool. */
     void reset() throws SQLException;
 
-    /** Whether a statement may have taken a snapshot. */
-    default boolean mayHaveSnapshot() {
-        return worked();
-    }
-
     /** Called last, when the connection has gone back to the pool or was discarded. */
     default void released() {}
 }

@@ -10,6 +10,7 @@ import io.nemcon.xa.decision.Decision;
 import io.nemcon.xa.engine.BranchStatus;
 import io.nemcon.xa.engine.Inspector;
 import io.nemcon.xa.engine.LastResourcePort;
+import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.engine.UndoInspector;
 import io.nemcon.xa.engine.UndoLogPort;
 import io.nemcon.xa.engine.UndoState;
@@ -79,33 +80,8 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
     }
 
     @Override
-    public boolean worked() {
-        return session.worked();
-    }
-
-    @Override
-    public boolean mayHaveWritten() {
-        return session.mayHaveWritten();
-    }
-
-    @Override
-    public boolean isReadOnly() {
-        return session.isReadOnly();
-    }
-
-    @Override
-    public Optional<String> obstacle() {
-        return Optional.ofNullable(session.trouble());
-    }
-
-    @Override
-    public @Nullable SQLException failure() {
-        return session.failure();
-    }
-
-    @Override
-    public String partCommitted() {
-        return session.partCommitted();
+    public ObservedWork work() {
+        return session.work();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.nemcon.xa.undo;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.Decision;
+import io.nemcon.xa.engine.ObservedWork;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -15,22 +16,7 @@ public interface UndoSession {
 
     // ---- what was seen of the work; sends no query
 
-    boolean worked();
-
-    boolean mayHaveWritten();
-
-    /** See {@link io.nemcon.xa.engine.LocalTransaction#isReadOnly}. */
-    default boolean isReadOnly() {
-        return false;
-    }
-
-    /** Says why the work can't be committed; null if it can. */
-    @Nullable
-    String trouble();
-
-    /** The error because of which the work can't be committed; null if there is none. */
-    @Nullable
-    SQLException failure();
+    ObservedWork work();
 
     /**
      * Most branches of other transactions that this one's last message can commit too; 0 if it can't. If it can, no
@@ -61,9 +47,6 @@ public interface UndoSession {
     default long number() {
         return 0;
     }
-
-    /** Describes work that a statement has already committed, as a clause; empty if there is none. */
-    String partCommitted();
 
     // ---- commands
 

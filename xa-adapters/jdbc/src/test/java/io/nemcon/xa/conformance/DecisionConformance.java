@@ -7,14 +7,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nemcon.agent.NotedDecision;
 import io.nemcon.agent.RecoverableResource;
+import io.nemcon.agent.ResourceAddress;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Vote;
+import io.nemcon.xa.DatabaseResourceAdapter;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.spi.Mode;
@@ -80,6 +83,35 @@ public abstract class DecisionConformance extends Conformance {
         branch.release();
         assertPoolIsSound(orders);
         await().until(() -> ask("select count(*) from " + database.decisions() + " where outcome = 'C'"), "0"::equals);
+    }
+
+    @Test
+    void aStandaloneAgentThatKnowsOnlyTheUrlAnswersForALocalDatabase() throws Exception {
+        assumeTrue(database.mode() == Mode.LOCAL, "in the other modes an application's agent is of the same kind");
+        NemconDataSource orders = open("orders");
+        Transaction committed = withdrawTen(orders);
+        Branch first = ending(committed);
+        assertThat(first.readyToDecide()).isEmpty();
+        assertThat(first.decide()).isEqualTo(OnePhaseEnd.COMMITTED);
+        first.release();
+        Transaction late = withdrawTen(orders);
+        Branch second = ending(late);
+        assertThat(second.readyToDecide()).isEmpty();
+        ResourceAddress address = new ResourceAddress(
+                new ResourceName("orders"),
+                database.url(),
+                database.user(),
+                database.password(),
+                database.properties());
+
+        try (RecoverableResource standalone = new DatabaseResourceAdapter().open(address)) {
+            assertThat(standalone.decidedToCommit(committed.gtrid)).isTrue();
+            assertThat(standalone.decidedToCommit(late.gtrid)).isFalse();
+        }
+
+        assertThat(second.decide().ended()).isEqualTo(Ended.ROLLED_BACK);
+        second.release();
+        assertThat(balance(1)).isEqualTo(90);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.nemcon.xa.testkit.StandIn;
 import java.sql.DriverManager;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Databases by their local transactions, by the part of the suite that they take part in. */
 @Tag("long")
@@ -57,6 +58,34 @@ class LocalConformanceTest {
                 @Override
                 public String decisionText() {
                     return "COMMIT";
+                }
+            });
+        }
+    }
+
+    @Nested
+    @EnabledIf(value = "io.nemcon.xa.testkit.MySqlServer#isInstalled", disabledReason = "NEMCON_MYSQL is not set")
+    class MySqlByUrl extends DecisionConformance {
+        MySqlByUrl() {
+            super(new MySqlConformance() {
+                @Override
+                public NemconDataSourceBuilder connectTo(NemconDataSourceBuilder source, String url) {
+                    return super.connectTo(source, url).mode(Mode.LOCAL);
+                }
+
+                @Override
+                public Mode mode() {
+                    return Mode.LOCAL;
+                }
+
+                @Override
+                public String decisionText() {
+                    return "COMMIT";
+                }
+
+                @Override
+                public boolean endsHolders() {
+                    return false;
                 }
             });
         }

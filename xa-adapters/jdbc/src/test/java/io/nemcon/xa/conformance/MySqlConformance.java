@@ -16,7 +16,7 @@ import java.util.Set;
 import javax.sql.XADataSource;
 
 /** A MySQL server with its binary log on, over Connector/J, for a user who is no administrator. */
-final class MySqlConformance extends VendorConformance {
+class MySqlConformance extends VendorConformance {
 
     private static final String NAME = "conformance";
 

@@ -10,6 +10,7 @@ import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.TestMySql;
+import io.nemcon.xa.twophase.BranchXid;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -56,23 +57,6 @@ class MySqlAdapterTest {
         String gtrid = "7ff70d4f8dd80001000000010000000000000007%016x".formatted(1 + random.nextInt(1_000_000));
         BranchId branch = BranchId.parse(gtrid + "-cea6b13840ee1f1d00000001");
         return random.nextBoolean() ? branch : branch.decidedElsewhere();
-    }
-
-    private record BranchXid(BranchId branch) implements Xid {
-        @Override
-        public int getFormatId() {
-            return branch.formatId();
-        }
-
-        @Override
-        public byte[] getGlobalTransactionId() {
-            return branch.gtrid().toBytes();
-        }
-
-        @Override
-        public byte[] getBranchQualifier() {
-            return branch.bqual();
-        }
     }
 
     @Nested

@@ -5,14 +5,14 @@ import io.nemcon.node.host.Host;
 import io.nemcon.simulation.machine.Machine;
 import io.nemcon.xa.engine.ConnectionLease;
 import io.nemcon.xa.engine.LocalTransaction;
+import io.nemcon.xa.engine.ObservedWork;
 import java.sql.SQLException;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The engine's view of a transaction on a simulated connection, as far as it is the same in every mode. Blocks. */
-abstract class SimTransaction implements LocalTransaction, ConnectionLease {
+abstract class SimTransaction implements LocalTransaction, ObservedWork, ConnectionLease {
 
     final BranchId id;
     final SimDatabase database;
@@ -73,7 +73,12 @@ abstract class SimTransaction implements LocalTransaction, ConnectionLease {
     }
 
     @Override
-    public boolean worked() {
+    public ObservedWork work() {
+        return this;
+    }
+
+    @Override
+    public boolean any() {
         return worked;
     }
 
@@ -83,8 +88,8 @@ abstract class SimTransaction implements LocalTransaction, ConnectionLease {
     }
 
     @Override
-    public Optional<String> obstacle() {
-        return Optional.ofNullable(failure).map(this::message);
+    public @Nullable String trouble() {
+        return failure == null ? null : message(failure);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Vote;
+import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.handle.WorkListener;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -46,7 +47,7 @@ class UndoBranchTest {
     private TwoPhaseBranch branch;
 
     /** The branch's own connection. */
-    private final class Session implements UndoSession {
+    private final class Session implements UndoSession, ObservedWork {
         private boolean lent = true;
         private SQLException onVote;
         private boolean voteArrives = true;
@@ -54,7 +55,12 @@ class UndoBranchTest {
         private boolean ended;
 
         @Override
-        public boolean worked() {
+        public ObservedWork work() {
+            return this;
+        }
+
+        @Override
+        public boolean any() {
             return true;
         }
 

@@ -1,10 +1,10 @@
-package io.nemcon.xa.h2;
+package io.nemcon.xa.twophase;
 
 import io.nemcon.core.id.BranchId;
 import javax.transaction.xa.Xid;
 
-/** A branch id in the form that XA needs. Equal by value, because H2 compares xids with equals. */
-record H2Xid(BranchId branch) implements Xid {
+/** A branch id in the form that XA needs. Equal by value, because drivers compare xids with equals. */
+public record BranchXid(BranchId branch) implements Xid {
 
     @Override
     public int getFormatId() {

@@ -1,0 +1,46 @@
+package io.nemcon.xa.postgresql;
+
+import io.nemcon.agent.Position;
+import java.sql.SQLException;
+
+/** Asks a PostgreSQL server which database it is, and whether it has lost commits of this process. */
+abstract class PostgresPosition implements Position<SQLException> {
+
+    private final PostgresIdentity.Answers server;
+    private final NewestCommit newestCommit;
+
+    PostgresPosition(PostgresIdentity.Answers server, NewestCommit newestCommit) {
+        this.server = server;
+        this.newestCommit = newestCommit;
+    }
+
+    @Override
+    public String database() throws SQLException {
+        return PostgresIdentity.wordsOf(server);
+    }
+
+    @Override
+    public boolean succeeds(String before) throws SQLException {
+        return PostgresIdentity.succeeds(server, before);
+    }
+
+    @Override
+    public String lostCommits() throws SQLException {
+        return newestCommit.lostBy(server);
+    }
+
+    @Override
+    public String lostCommit(long timeline, long position) throws SQLException {
+        return NewestCommit.lostBy(server, timeline, position);
+    }
+
+    @Override
+    public void reportCommitsTo(Commits group) {
+        newestCommit.reportTo(group);
+    }
+
+    @Override
+    public void setBackIsKnown() {
+        newestCommit.forget();
+    }
+}
