@@ -71,6 +71,9 @@ final class PostgresCommands implements BranchCommands, TwoPhasePort, LastResour
     /** Whether the commit that decides the transaction was answered by an error that proves nothing. */
     private boolean decisionFailed;
 
+    /** Whether an agent had written the transaction's row into the decision table first. */
+    private boolean ruledOut;
+
     private final NewestCommit.OfBranch newest;
 
     /** Where the server's log stood when the branch was prepared; null if that was not read. */
@@ -239,8 +242,18 @@ final class PostgresCommands implements BranchCommands, TwoPhasePort, LastResour
             return timeline.witness(session.decide(decision, number, newest));
         } catch (SQLException e) {
             decisionFailed = !PostgresErrors.refusedByTable(e, decision);
+            ruledOut = PostgresErrors.is(e, PostgresErrors.DUPLICATE_KEY)
+                    && String.valueOf(e.getMessage()).contains("nemcon_decision");
             throw e;
         }
+    }
+
+    @Override
+    public String details() {
+        return ruledOut
+                ? "; this is no fault of the database: a recovery agent had already recorded the transaction as rolled"
+                        + " back, as it does when this process's session has expired after a pause or an outage"
+                : "";
     }
 
     @Override

@@ -123,7 +123,11 @@ public abstract class DecisionConformance extends Conformance {
 
         assertThat(agent().decidedToCommit(transaction.gtrid)).isFalse();
 
-        assertThat(branch.decide().ended()).isEqualTo(Ended.ROLLED_BACK);
+        OnePhaseEnd refused = branch.decide();
+        assertThat(refused.ended()).isEqualTo(Ended.ROLLED_BACK);
+        if (database.mode() == Mode.TWO_PHASE) {
+            assertThat(refused.why()).contains("a recovery agent had already recorded the transaction as rolled back");
+        }
         branch.release();
         assertThat(agent().decidedToCommit(transaction.gtrid)).isFalse();
         assertThat(balance(1)).isEqualTo(100);
