@@ -20,7 +20,8 @@
       io/nemcon/server/TmServer.java,
       io/nemcon/server/config/package-info.java,
       io/nemcon/server/config/HttpConfig.java,
-      io/nemcon/server/config/NodeConfig.java
+      io/nemcon/server/config/NodeConfig.java,
+      io/nemcon/server/config/ZooKeeperConfig.java
     </api>
   </properties>
 

@@ -162,7 +162,22 @@ public final class LedgerNode implements AutoCloseable {
 
     /** Returns a snapshot of the ledger that holds all that was acknowledged before this call. */
     public CompletableFuture<byte[]> copy() {
-        return reads.copy();
+        return copy(CompletableFuture::completedFuture);
+    }
+
+    /** @param complete adds other state to the snapshot. Called on the apply thread, before the next entry */
+    public CompletableFuture<byte[]> copy(Function<byte[], CompletableFuture<byte[]>> complete) {
+        return reads.copy(complete);
+    }
+
+    /** See {@link Ledger#lockNames}. Only for the apply thread. */
+    public List<String> lockNames(String prefix) {
+        return ledger.lockNames(prefix);
+    }
+
+    /** Returns the time that this node, as the leader, would write into an entry now. */
+    public long entryTimeMs() {
+        return time.millis();
     }
 
     /** Asks the log for a snapshot now. */

@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -75,16 +76,16 @@ final class LedgerReads {
     }
 
     /** Returns a snapshot of the ledger that holds all that was acknowledged before this call. */
-    CompletableFuture<byte[]> copy() {
-        CompletableFuture<byte[]> copy = new CompletableFuture<>();
+    CompletableFuture<byte[]> copy(Function<byte[], CompletableFuture<byte[]>> complete) {
+        CompletableFuture<CompletableFuture<byte[]>> copy = new CompletableFuture<>();
         confirm(copy, () -> {
             if (ledger.get().group() == null) {
                 fail(copy, NOT_FORMED);
             } else {
-                copy.complete(LedgerSnapshot.write(ledger.get()));
+                copy.complete(complete.apply(LedgerSnapshot.write(ledger.get())));
             }
         });
-        return copy;
+        return copy.thenCompose(Function.identity());
     }
 
     private void readHere(Query query, ReadLevel level, CompletableFuture<ReadAnswer> answer) {

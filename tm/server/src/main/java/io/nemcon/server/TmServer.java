@@ -23,10 +23,12 @@ import io.nemcon.server.raft.RaftLogConfig;
 import io.nemcon.server.raft.RaftTimings;
 import io.nemcon.server.raft.rpc.RaftTransport;
 import io.nemcon.server.raft.rpc.WirePeerLinks;
+import io.nemcon.server.tree.service.TreeService;
 import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireService;
 import io.nemcon.wire.client.WireClient;
+import io.nemcon.wire.client.WireClientConfig;
 import io.nemcon.wire.server.WireServer;
 import io.nemcon.wire.server.WireServerConfig;
 import java.nio.file.Path;
@@ -57,6 +59,7 @@ public final class TmServer implements AutoCloseable {
 
     private final NodeConfig config;
     private final WireClient toPeers;
+    private final TreeService tree;
     private final LedgerNode node;
     private final GroupMembers members;
     private final NodeMachine machine;
@@ -82,7 +85,7 @@ public final class TmServer implements AutoCloseable {
         this(config, version, metrics, List.of());
     }
 
-    /** Creates a node that has more services on its port. Their numbers are above those of its own. */
+    /** Creates a node that has more services on its port. Their numbers are from 3 to 999. */
     public TmServer(NodeConfig config, String version, NodeMetrics metrics, List<WireService> more) {
         this(Host.real(), config, version, metrics, more);
     }
@@ -116,8 +119,12 @@ public final class TmServer implements AutoCloseable {
         RaftTransport transport = new RaftTransport(host, measured.of(new WirePeerLinks(toPeers)), versions.newest());
         RaftLog log = measured.log(raftConfig(config), transport);
         log.failure().thenAccept(stopped::completeExceptionally);
+        this.tree = new TreeService(treeConfig(config, transport), log, this::ledgerNode);
         this.node = new LedgerNode(
-                host, nodeConfig(config).withVersions(versions), measured.of(log), stopped::completeExceptionally);
+                host,
+                nodeConfig(config).withVersions(versions),
+                measured.of(tree.ledgerLog()),
+                stopped::completeExceptionally);
         this.own = node.channel(config.name());
         this.members = new GroupMembers(
                 host,
@@ -127,7 +134,7 @@ public final class TmServer implements AutoCloseable {
                 node::ledgerVersion,
                 node.channel("operators of " + config.name())::propose);
         this.machine = new NodeMachine(host, config.folder());
-        this.ledgerService = new LedgerService(host, node, version, members::ask, machine::addTo);
+        this.ledgerService = new LedgerService(host, node, version, members::ask, machine::addTo, tree::copy);
         this.wire = new WireServer(
                 new WireServerConfig(
                         config.name(),
@@ -136,9 +143,23 @@ public final class TmServer implements AutoCloseable {
                         "",
                         config.security(),
                         WireLimits.defaults()),
-                Stream.concat(Stream.of(measured.of(ledgerService), transport.service()), more.stream())
+                Stream.concat(
+                                Stream.of(measured.of(ledgerService), transport.service(), tree.wireService()),
+                                more.stream())
                         .toList());
         measured.opened(config.address(), config.folder(), log, node, wire);
+    }
+
+    private LedgerNode ledgerNode() {
+        return node;
+    }
+
+    private static TreeService.Config treeConfig(NodeConfig config, RaftTransport transport) {
+        return new TreeService.Config(
+                config.address(),
+                new WireClientConfig("tree of " + config.name(), "", config.security(), WireLimits.defaults()),
+                config.zooKeeper().cleanUpInterval(),
+                transport::hurry);
     }
 
     private static LedgerNodeConfig nodeConfig(NodeConfig config) {
@@ -240,12 +261,18 @@ public final class TmServer implements AutoCloseable {
         return node.state();
     }
 
+    /** Returns this node's replica of the tree, for the port that serves it. Not part of the API. */
+    public TreeService tree() {
+        return tree;
+    }
+
     @Override
     public void close() {
         closed = true;
         wire.close();
         members.close();
         machine.close();
+        tree.close();
         node.close();
         toPeers.close();
         stopped.complete(null);

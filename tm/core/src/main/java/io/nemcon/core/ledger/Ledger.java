@@ -190,6 +190,18 @@ public final class Ledger {
                 .toList();
     }
 
+    /** Returns the names of the locks with this prefix that are held, kept or wanted, in order. */
+    public List<String> lockNames(String prefix) {
+        List<String> names = new ArrayList<>();
+        for (String name : locks.from(prefix, true).keySet()) {
+            if (!name.startsWith(prefix)) {
+                break;
+            }
+            names.add(name);
+        }
+        return names;
+    }
+
     /** Whether a lock is reserved after its session expired. */
     public boolean hasLockDelays() {
         return locks.hasDelays();

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  *     commits that are reported after a restore still show it ({@link DeciderCommand.Admitted}), and
  *     agents are asked for them ({@link DeciderCommand.Unreported}); positions in the
  *     write-ahead logs of databases ({@link DeciderCommand.Reached})
+ * 8   the log may have entries for the tree of ZooKeeper's clients, and snapshots may have that tree
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -75,8 +76,11 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version a transaction waits only for databases that could have decided it. */
     public static final int WITH_DECIDER_TAGS = 7;
 
+    /** Since this version a node knows the log entries that are not for the ledger, but for ZooKeeper's clients. */
+    public static final int WITH_TREE = 8;
+
     /** The versions that this software knows. */
-    public static final LedgerVersions OURS = new LedgerVersions(WITH_DECIDER_TAGS, LedgerVersions::broughtBy);
+    public static final LedgerVersions OURS = new LedgerVersions(WITH_TREE, LedgerVersions::broughtBy);
 
     private static int broughtBy(Command command) {
         if (command instanceof Command.FromOperator operator) {

@@ -8,6 +8,8 @@
  * nemcon-apply           owns the state of a node; in an application nemcon-log
  * nemcon-tick            wakes it every 50 ms, and less often while it is idle
  * nemcon-members         changes the group's members
+ * nemcon-tree            owns the tree of ZooKeeper's clients, once that is used
+ * nemcon-zookeeper-*     serves their sockets
  * nemcon-watches         tells watchers of changes
  * nemcon-wire-*          serves sockets, and never blocks
  * nemcon-session-*       sends a client's heartbeats and reports

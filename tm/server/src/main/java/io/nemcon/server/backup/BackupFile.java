@@ -6,6 +6,7 @@ import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.ledger.LedgerSnapshot;
 import io.nemcon.core.protocol.LedgerVersions;
+import io.nemcon.server.tree.GroupState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,12 +16,12 @@ import java.util.zip.CRC32C;
 
 /**
  * The file of a backup: a line that names the format, where and when it was saved (its length first), a snapshot of the
- * ledger, and CRC-32C of all that. {@link BackupWriter} writes it.
+ * group's state, and CRC-32C of all that. {@link BackupWriter} writes it.
  *
  * @param savedMs when it was saved, by the clock there
  * @param node the node that sent the state
  * @param release the release that saved it
- * @param state a {@link LedgerSnapshot}
+ * @param state a {@link GroupState}
  */
 public record BackupFile(long savedMs, String node, String release, byte[] state) {
 
@@ -102,7 +103,7 @@ public record BackupFile(long savedMs, String node, String release, byte[] state
      */
     public Ledger ledger() throws IOException {
         try {
-            Ledger ledger = LedgerSnapshot.read(state);
+            Ledger ledger = LedgerSnapshot.read(GroupState.of(state).ledger());
             String tooNew = LedgerVersions.OURS.refusalOf(ledger.version());
             if (!tooNew.isEmpty()) {
                 throw new IOException(tooNew);

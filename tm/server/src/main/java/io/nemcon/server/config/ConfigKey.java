@@ -46,6 +46,15 @@ public enum ConfigKey implements Setting {
             "http.probes",
             "",
             "address and port for /livez and /readyz only, without TLS and password (default: none)"),
+    ZOOKEEPER_LISTEN("zookeeper.listen", "", "address and port for ZooKeeper's clients (default: none)"),
+    ZOOKEEPER_ALLOW(
+            "zookeeper.allow", "", "networks that may connect to that port, such as 10.1.0.0/16, comma-separated"),
+    ZOOKEEPER_CERTIFICATE("zookeeper.certificate", "", "PEM file of that port's certificate chain; turns TLS on"),
+    ZOOKEEPER_PRIVATE_KEY("zookeeper.privateKey", "", "PEM file of the private key for zookeeper.certificate"),
+    ZOOKEEPER_LOGIN_FILE(
+            "zookeeper.loginFile", "", "file with the user:password that every ZooKeeper client has to log in with"),
+    ZOOKEEPER_CLEAN_UP_INTERVAL(
+            "zookeeper.cleanUpInterval", "1m", "how often empty containers and expired TTL nodes are removed"),
     RAFT_ELECTION_TIMEOUT(
             "raft.electionTimeout",
             "750ms",

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param address the address by which other nodes reach it
  * @param joins whether it is added to a running group, and was not a member when the group was formed
  * @param http the HTTP port of {@code nemcon server}
+ * @param zooKeeper the port of {@code nemcon server} for ZooKeeper's clients
  * @param described every key with its value, secrets masked
  */
 public record NodeConfig(
@@ -39,9 +40,48 @@ public record NodeConfig(
         Duration disconnectGrace,
         Duration retention,
         HttpConfig http,
+        ZooKeeperConfig zooKeeper,
         String described) {
 
     private static final WireEndpoint HTTP_DEFAULT = new WireEndpoint("127.0.0.1", 7660);
+
+    /** Creates the configuration of a node without a port for ZooKeeper's clients. */
+    public NodeConfig(
+            String name,
+            WireEndpoint listen,
+            WireEndpoint address,
+            String group,
+            List<WireEndpoint> voters,
+            List<WireEndpoint> observers,
+            boolean joins,
+            Path folder,
+            WireSecurity security,
+            Duration electionTimeout,
+            Duration maxElectionDelay,
+            Duration rpcTimeout,
+            Duration disconnectGrace,
+            Duration retention,
+            HttpConfig http,
+            String described) {
+        this(
+                name,
+                listen,
+                address,
+                group,
+                voters,
+                observers,
+                joins,
+                folder,
+                security,
+                electionTimeout,
+                maxElectionDelay,
+                rpcTimeout,
+                disconnectGrace,
+                retention,
+                http,
+                ZooKeeperConfig.OFF,
+                described);
+    }
 
     /** Creates the configuration of a node without an HTTP port. */
     public NodeConfig(
@@ -148,6 +188,7 @@ public record NodeConfig(
                     read.duration(ConfigKey.SESSION_DISCONNECT_GRACE),
                     read.duration(ConfigKey.OUTCOMES_RETENTION),
                     HttpKeys.read(values, read, HTTP_DEFAULT, security, nodes),
+                    ZooKeeperConfig.read(values, read, security),
                     values.describe());
             values.check();
             return config;

@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The ledger's service on a node's port: handles the requests of clients, agents and operators. Each connection has its
@@ -62,24 +63,27 @@ public final class LedgerService implements WireService {
                 version,
                 (request, named) -> CompletableFuture.failedFuture(new GroupException(
                         GroupException.Knowledge.REFUSED, "the members of this node's group can't be changed")),
-                CompletableFuture::completedFuture);
+                CompletableFuture::completedFuture,
+                node::copy);
     }
 
     /**
      * @param members answers requests about the group's members
      * @param machine adds to the node's status what only its machine knows
+     * @param state returns the group's state for a backup
      */
     public LedgerService(
             Host host,
             LedgerNode node,
             String version,
             Members members,
-            Function<NodeStatus, CompletableFuture<NodeStatus>> machine) {
+            Function<NodeStatus, CompletableFuture<NodeStatus>> machine,
+            Supplier<CompletableFuture<byte[]>> state) {
         this.host = host;
         this.node = node;
         this.version = version;
         this.members = members;
-        this.copies = new StateCopies(host, node::copy);
+        this.copies = new StateCopies(host, state);
         this.reports = new AgentReports(host);
         this.machine = machine;
     }

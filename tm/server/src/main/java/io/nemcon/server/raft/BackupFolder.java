@@ -5,10 +5,10 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.ledger.LedgerSnapshot;
-import io.nemcon.core.protocol.EntryCodec;
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.node.log.LogException;
 import io.nemcon.server.raft.disk.CopiedLog;
+import io.nemcon.server.tree.GroupState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -38,42 +38,45 @@ final class BackupFolder {
     }
 
     /**
-     * Returns the ledger as it was after the last entry of the log.
+     * Returns the state as it was after the last entry of the log.
      *
      * @param scratch an empty folder for a copy of the log, because the copy itself is only read
      */
-    Ledger ledger(Path scratch) throws LogException {
+    SavedState state(Path scratch) throws LogException {
         if (!Files.isRegularFile(folder.resolve("identity"))) {
             throw new LogException("there is no file 'identity' in " + folder + ": give a backup file written"
                     + " by 'nemcon backup save', or a copy of a node's whole data folder, made while that"
                     + " node was stopped");
         }
         try {
-            Ledger ledger = snapshot();
-            replay(CopiedLog.open(folder, ledger.index(), scratch), ledger);
+            SavedState state = snapshot();
+            Ledger ledger = state.ledger();
+            replay(CopiedLog.open(folder, ledger.index(), scratch), state);
             String tooNew = LedgerVersions.OURS.refusalOf(ledger.version());
             if (!tooNew.isEmpty()) {
                 throw new IOException(tooNew);
             }
-            return ledger;
+            return state;
         } catch (IOException | MalformedBytesException | IllegalStateException damaged) {
             throw new LogException("the copy " + folder + " can't be read: " + damaged.getMessage(), damaged);
         }
     }
 
-    private Ledger snapshot() throws IOException {
+    private SavedState snapshot() throws IOException {
         Path snapshots = folder.resolve("snapshots");
         if (!Files.isDirectory(snapshots)) {
-            return new Ledger();
+            return new SavedState(new Ledger(), null);
         }
         try (Stream<Path> all = Files.list(snapshots)) {
             Optional<Path> newest = all.filter(one ->
                             SNAPSHOT.matcher(one.getFileName().toString()).matches())
                     .max(Comparator.comparingLong(BackupFolder::index));
-            return newest.isEmpty()
-                    ? new Ledger()
-                    : LedgerSnapshot.read(SnapshotFile.read(newest.get().resolve(SnapshotFile.NAME))
-                            .state());
+            if (newest.isEmpty()) {
+                return new SavedState(new Ledger(), null);
+            }
+            GroupState saved = GroupState.of(
+                    SnapshotFile.read(newest.get().resolve(SnapshotFile.NAME)).state());
+            return new SavedState(LedgerSnapshot.read(saved.ledger()), saved.tree());
         }
     }
 
@@ -81,9 +84,9 @@ final class BackupFolder {
         return Long.parseLong(snapshot.getFileName().toString().substring("snapshot_".length()));
     }
 
-    /** Applies the log to the ledger. What follows a damaged entry is left out, as if the copy were older. */
-    private static void replay(CopiedLog log, Ledger ledger) throws IOException {
-        long after = ledger.index();
+    /** Applies the log to the state. What follows a damaged entry is left out, as if the copy were older. */
+    private static void replay(CopiedLog log, SavedState state) throws IOException {
+        long after = state.ledger().index();
         if (log.last() > after && log.first() > after + 1) {
             throw new IOException("its log begins at entry " + log.first() + ", but its newest snapshot ends at entry "
                     + after + ", so the entries in between are missing");
@@ -94,16 +97,16 @@ final class BackupFolder {
                 LOG.warn("entry {} of the copy's log can't be read; only the entries before it are restored", index);
                 return;
             }
-            apply(entry, index, ledger);
+            apply(entry, index, state);
         }
     }
 
-    private static void apply(LogEntry entry, long index, Ledger ledger) {
+    private static void apply(LogEntry entry, long index, SavedState state) {
         if (entry.getType() == EntryType.ENTRY_TYPE_DATA) {
             ByteBuffer data = entry.sliceData();
             byte[] bytes = new byte[data.remaining()];
             data.get(bytes);
-            ledger.apply(index, entry.getId().getTerm(), EntryCodec.decode(bytes));
+            state.apply(index, entry.getId().getTerm(), bytes);
         }
     }
 }

@@ -6,12 +6,11 @@ import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.nemcon.core.ledger.Ledger;
-import io.nemcon.core.ledger.LedgerSnapshot;
-import io.nemcon.core.ledger.Restoration;
 import io.nemcon.node.log.LogException;
 import io.nemcon.server.backup.BackupFile;
 import io.nemcon.server.raft.disk.SnapshotFolder;
 import io.nemcon.server.raft.rpc.PeerAddresses;
+import io.nemcon.server.tree.GroupState;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,8 +63,9 @@ public final class GroupRestore {
             requireEmpty(folder);
             Path scratch = Files.createDirectories(making.resolve("scratch"));
             try {
-                Ledger ledger = restored(read(copy, scratch), copy);
-                byte[] state = LedgerSnapshot.write(ledger);
+                SavedState saved = read(copy, scratch);
+                byte[] state = restored(saved, copy);
+                Ledger ledger = saved.ledger();
                 requireName(config.group(), state);
                 make(making.resolve("node"), new SnapshotFile(ledger.index(), FIRST_TERM, state), config);
                 Ledger.Counts counts = ledger.counts();
@@ -89,23 +89,24 @@ public final class GroupRestore {
     }
 
     /** Reads a file of {@code nemcon backup save}, or the copy of a node's folder. */
-    private static Ledger read(Path copy, Path scratch) throws LogException {
+    private static SavedState read(Path copy, Path scratch) throws LogException {
         if (!Files.exists(copy)) {
             throw new LogException("there is no file or folder " + copy);
         }
         if (!Files.isRegularFile(copy)) {
-            return new BackupFolder(copy).ledger(scratch);
+            return new BackupFolder(copy).state(scratch);
         }
         try {
-            return BackupFile.read(copy).ledger();
+            BackupFile backup = BackupFile.read(copy);
+            return new SavedState(backup.ledger(), GroupState.of(backup.state()).tree());
         } catch (IOException unreadable) {
             throw new LogException("the backup can't be restored: " + unreadable.getMessage(), unreadable);
         }
     }
 
-    private static Ledger restored(Ledger backup, Path copy) throws LogException {
+    private static byte[] restored(SavedState backup, Path copy) throws LogException {
         try {
-            return Restoration.of(backup);
+            return backup.restore();
         } catch (IllegalArgumentException unusable) {
             throw new LogException(
                     "the copy " + copy + " holds no group that can be restored: " + unusable.getMessage(), unusable);

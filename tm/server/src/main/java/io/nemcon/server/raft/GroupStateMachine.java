@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -143,9 +144,12 @@ final class GroupStateMachine extends StateMachineAdapter {
     }
 
     /** Called on the apply thread. */
-    private byte[] takeSnapshot() {
-        byte[] state = listener.takeSnapshot();
-        pace.snapshot(state.length);
+    private CompletableFuture<byte[]> takeSnapshot() {
+        CompletableFuture<byte[]> state = listener instanceof DeferredSnapshots deferred
+                ? deferred.beginSnapshot()
+                : CompletableFuture.completedFuture(listener.takeSnapshot());
+        pace.restart();
+        state.thenAccept(bytes -> pace.stateBytes(bytes.length));
         return state;
     }
 

@@ -1,7 +1,7 @@
 package io.nemcon.server.raft;
 
 /**
- * Counts what was applied since the last snapshot. Apply thread only.
+ * Counts what was applied since the last snapshot. Apply thread only, except {@link #stateBytes(int)}.
  *
  * <p>A node that starts again reads the snapshot and applies what came after it, which is the longer part while the
  * state is small. So a small state is written more often, and a large one no more often than the policy says: writing
@@ -18,7 +18,7 @@ final class SnapshotPace {
     private final SnapshotPolicy policy;
     private long entries;
     private long bytes;
-    private long stateBytes;
+    private volatile long stateBytes;
 
     SnapshotPace(SnapshotPolicy policy) {
         this.policy = policy;
@@ -36,13 +36,19 @@ final class SnapshotPace {
         return true;
     }
 
-    /** Called with the size of the state whenever a snapshot was taken or restored. */
+    /** Called with the size of the state when a snapshot was restored. */
     void snapshot(int size) {
-        stateBytes = size;
+        stateBytes(size);
         restart();
     }
 
-    private void restart() {
+    /** Called with the size of the state when a snapshot was encoded. */
+    void stateBytes(int size) {
+        stateBytes = size;
+    }
+
+    /** Begins to count anew. */
+    void restart() {
         entries = 0;
         bytes = 0;
     }

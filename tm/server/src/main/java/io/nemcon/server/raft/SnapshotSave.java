@@ -8,9 +8,11 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.nemcon.server.raft.disk.SnapshotFolder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,12 +24,12 @@ final class SnapshotSave extends ApplyThread.Step {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSave.class);
 
-    private final Supplier<byte[]> state;
+    private final Supplier<CompletableFuture<byte[]>> state;
     private final SnapshotWriter writer;
     private final Closure done;
     private final Executor disk;
 
-    SnapshotSave(Supplier<byte[]> state, SnapshotWriter writer, Closure done, Executor disk) {
+    SnapshotSave(Supplier<CompletableFuture<byte[]>> state, SnapshotWriter writer, Closure done, Executor disk) {
         this.state = state;
         this.writer = writer;
         this.done = done;
@@ -38,15 +40,26 @@ final class SnapshotSave extends ApplyThread.Step {
     void run() {
         boolean handedOn = false;
         try {
-            byte[] bytes = state.get();
-            disk.execute(() -> write(bytes));
+            state.get().whenComplete(this::encoded);
             handedOn = true;
-        } catch (RejectedExecutionException e) {
-            LOG.debug("the node is closing, so no snapshot is written", e);
         } finally {
             if (!handedOn) {
                 abandon();
             }
+        }
+    }
+
+    private void encoded(byte @Nullable [] bytes, @Nullable Throwable failure) {
+        if (bytes == null) {
+            LOG.warn("no snapshot is taken, so the log grows until one succeeds: {}", String.valueOf(failure));
+            abandon();
+            return;
+        }
+        try {
+            disk.execute(() -> write(bytes));
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the node is closing, so no snapshot is written", e);
+            abandon();
         }
     }
 

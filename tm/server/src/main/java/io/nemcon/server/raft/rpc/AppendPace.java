@@ -32,9 +32,13 @@ final class AppendPace {
     /** Calls in a group at most, so that a member that has much to catch up on is not kept waiting. */
     static final int HELD_MAX = 64;
 
+    /** How long {@link #hurry} lasts. */
+    static final long HURRIED_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final ScheduledExecutorService timer;
     private final LongSupplier nanoTime;
     private final Map<WireEndpoint, Turn> turns = new ConcurrentHashMap<>();
+    private final Map<WireEndpoint, Long> hurriedSinceNs = new ConcurrentHashMap<>();
     private final SpareVoters voters;
     private volatile Set<WireEndpoint> observers = Set.of();
 
@@ -56,7 +60,7 @@ final class AppendPace {
      * @param line sends a call to this peer, always the same; called on any thread, one at a time once it has waited
      */
     void send(WireEndpoint peer, AppendCall call, Consumer<AppendCall> line) {
-        boolean mayWait = observers.contains(peer) || voters.canWait(peer);
+        boolean mayWait = (observers.contains(peer) || voters.canWait(peer)) && !isHurried(peer);
         Consumer<AppendCall> timed = one -> line.accept(voters.timed(peer, one));
         Turn turn = mayWait ? turns.computeIfAbsent(peer, first -> new Turn()) : turns.get(peer);
         if (turn == null) {
@@ -64,6 +68,18 @@ final class AppendPace {
         } else {
             turn.add(call, timed, mayWait);
         }
+    }
+
+    /** Sends this member its entries at once for a while, because its clients wait until it has applied them. */
+    void hurry(WireEndpoint peer) {
+        if (turns.containsKey(peer)) { // entries for the others were never held back
+            hurriedSinceNs.put(peer, nanoTime.getAsLong());
+        }
+    }
+
+    private boolean isHurried(WireEndpoint peer) {
+        Long sinceNs = hurriedSinceNs.get(peer);
+        return sinceNs != null && nanoTime.getAsLong() - sinceNs < HURRIED_NS;
     }
 
     /** The calls that are held for one peer. */

@@ -129,6 +129,11 @@ public final class RaftTransport implements AutoCloseable {
         pace().members(voters, observers);
     }
 
+    /** See {@link AppendPace#hurry}. */
+    public void hurry(WireEndpoint peer) {
+        pace().hurry(peer);
+    }
+
     GreetedPeers peers() {
         return started().peers;
     }

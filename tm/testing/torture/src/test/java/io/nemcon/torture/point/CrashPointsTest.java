@@ -130,9 +130,15 @@ class CrashPointsTest {
         codeUnits()
                 .that(describe("use a port", CrashPointsTest::usesAPort))
                 .and(describe("do not merely hand on", method -> !has(BETWEEN, method.getOwner(), method.getName())))
+                .and(describe(
+                        "are not of the tree, which the crash matrix does not use", CrashPointsTest::isNotOfTheTree))
                 .should(passACrashPoint())
                 .because("a process may die before it and after it, and tests have to be able to see to that")
                 .check(product);
+    }
+
+    private static boolean isNotOfTheTree(JavaCodeUnit method) {
+        return !method.getOwner().getPackageName().startsWith("io.nemcon.server.tree");
     }
 
     private static boolean usesAPort(JavaCodeUnit method) {

@@ -1,0 +1,106 @@
+package io.nemcon.server.tree.service;
+
+import io.nemcon.core.codec.ByteReader;
+import io.nemcon.core.codec.ByteWriter;
+import io.nemcon.core.codec.MalformedBytesException;
+import io.nemcon.server.tree.TreeLimits;
+import io.nemcon.wire.WireCall;
+import io.nemcon.wire.WireEndpoint;
+import io.nemcon.wire.WireException;
+import io.nemcon.wire.WireService;
+import io.nemcon.wire.WireStatus;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+
+/** The requests that a node's tree sends to the leader, and the leader's service for them. */
+interface TreeLeader {
+
+    /** Far above the numbers that programs with an embedded node use for their own services. */
+    int SERVICE = 1000;
+
+    /** The sender's address, whether it is an observer, and a batch of commands. Answered once that is committed. */
+    int PROPOSE = 1;
+
+    /** Session ids. Answered with those that the leader refuses to renew. */
+    int RENEW = 2;
+
+    /** A {@link TreeImport}, which operators send. */
+    int IMPORT = 3;
+
+    /** Completes when the batch is committed. Fails with a {@link WireException}. */
+    CompletableFuture<Void> propose(byte[] commands, TreeProposer.Origin origin, WireEndpoint sender);
+
+    /** Restarts the timeouts of these sessions. Completes with those that are being expired. */
+    CompletableFuture<List<Long>> renew(Collection<Long> sessions);
+
+    static byte[] encode(Collection<Long> sessions) {
+        ByteWriter out = new ByteWriter().writeVar(sessions.size());
+        sessions.forEach(out::writeLong);
+        return out.toByteArray();
+    }
+
+    static List<Long> decodeSessions(byte[] bytes) {
+        ByteReader in = new ByteReader(bytes);
+        List<Long> sessions = new ArrayList<>();
+        for (int left = in.readCount(TreeLimits.SESSIONS_MAX); left > 0; left--) {
+            sessions.add(in.readLong());
+        }
+        return sessions;
+    }
+
+    /** Returns the status and text of a failed request. What is not known to have failed has an unknown outcome. */
+    static WireException causeOf(Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return cause instanceof WireException known
+                ? known
+                : new WireException(WireStatus.UNKNOWN_OUTCOME, String.valueOf(cause));
+    }
+
+    /** Serves the requests of other nodes and of operators on this node's port. */
+    record Service(TreeLeader local, Function<TreeImport, CompletableFuture<byte[]>> importer) implements WireService {
+
+        @Override
+        public int number() {
+            return SERVICE;
+        }
+
+        @Override
+        public void handle(WireCall call) {
+            answer(call).whenComplete((answer, failure) -> {
+                if (failure == null) {
+                    call.reply(answer);
+                } else {
+                    WireException cause = causeOf(failure);
+                    call.fail(cause.status(), String.valueOf(cause.getMessage()), "");
+                }
+            });
+        }
+
+        private CompletableFuture<byte[]> answer(WireCall call) {
+            try {
+                return switch (call.method()) {
+                    case PROPOSE -> propose(new ByteReader(call.payload()));
+                    case RENEW -> local.renew(decodeSessions(call.payload())).thenApply(TreeLeader::encode);
+                    case IMPORT -> importer.apply(TreeImport.fromBytes(call.payload()));
+                    default ->
+                        CompletableFuture.failedFuture(new WireException(
+                                WireStatus.UNKNOWN_METHOD, "this node's tree has no method " + call.method()));
+                };
+            } catch (MalformedBytesException | IllegalArgumentException bad) {
+                return CompletableFuture.failedFuture(
+                        new WireException(WireStatus.REFUSED, "malformed request for the tree: " + bad.getMessage()));
+            }
+        }
+
+        private CompletableFuture<byte[]> propose(ByteReader in) {
+            WireEndpoint sender = WireEndpoint.parse(in.readString());
+            TreeProposer.Origin origin = in.readBoolean() ? TreeProposer.Origin.OBSERVER : TreeProposer.Origin.FOLLOWER;
+            return local.propose(in.readRaw(in.remaining()), origin, sender).thenApply(committed -> new byte[0]);
+        }
+    }
+}

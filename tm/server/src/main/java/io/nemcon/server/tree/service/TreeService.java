@@ -1,0 +1,344 @@
+package io.nemcon.server.tree.service;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nemcon.core.protocol.LedgerVersions;
+import io.nemcon.node.LedgerNode;
+import io.nemcon.node.log.ReplicatedLog;
+import io.nemcon.node.log.Role;
+import io.nemcon.server.tree.Outcome;
+import io.nemcon.server.tree.Pins;
+import io.nemcon.server.tree.Tree;
+import io.nemcon.server.tree.TreeCodec;
+import io.nemcon.server.tree.TreeCommand;
+import io.nemcon.server.tree.TreeEntry;
+import io.nemcon.server.tree.TreeSnapshot;
+import io.nemcon.wire.WireEndpoint;
+import io.nemcon.wire.WireException;
+import io.nemcon.wire.WireService;
+import io.nemcon.wire.WireStatus;
+import io.nemcon.wire.client.WireClientConfig;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One node's replica of the tree. Every node has one, whether or not it serves ZooKeeper's clients, and it has no
+ * thread until the tree is used.
+ *
+ * <p>If the tree throws or differs from the leader's, it stops and its port is closed, while the ledger goes on. The
+ * node then takes no snapshots, so its log keeps everything that a repaired release needs to rebuild the tree.
+ */
+public final class TreeService implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TreeService.class);
+
+    /**
+     * @param self this node's address
+     * @param toLeader for the connection that forwards commands
+     * @param cleanUpInterval how often the leader looks for containers and TTL nodes to remove
+     * @param hurry asks the leader's log not to delay the entries for a node, because clients wait there
+     */
+    public record Config(
+            WireEndpoint self, WireClientConfig toLeader, Duration cleanUpInterval, Consumer<WireEndpoint> hurry) {}
+
+    private final Config config;
+    private final ReplicatedLog log;
+    private final Supplier<LedgerNode> ledger;
+    private final TreeThread thread = new TreeThread(this::tick, this::flush);
+    private final TreeLog treeLog;
+    private final TreeProposer proposer;
+    private final TreeLeader local = new LocalLeader();
+    private final RemoteLeader remote;
+
+    /** The term in which this node leads; 0 if it does not. Written on the apply thread. */
+    private volatile long leadingTerm;
+
+    private volatile TreeFigures figures = TreeFigures.UNUSED;
+
+    // The remaining fields belong to the tree's thread.
+    private Tree tree = new Tree();
+    private @Nullable TreeListener listener;
+    private @Nullable CommandForwarder forwarder;
+    private @Nullable Housekeeper housekeeper;
+    private long housekeeperTerm;
+
+    /** @param ledger the ledger that runs on {@link #ledgerLog}; not asked for before the log is started */
+    public TreeService(Config config, ReplicatedLog log, Supplier<LedgerNode> ledger) {
+        this.config = config;
+        this.log = log;
+        this.ledger = ledger;
+        this.treeLog = new TreeLog(log, new Input(), () -> ledger.get().lockNames(Pins.PREFIX));
+        this.proposer = new TreeProposer(log, () -> ledger.get().entryTimeMs());
+        this.remote = new RemoteLeader(config.toLeader(), () -> log.state().leader());
+        thread.stopped().thenAccept(TreeService::logStop);
+    }
+
+    private static void logStop(Throwable cause) {
+        if (!(cause instanceof CancellationException)) {
+            LOG.error(
+                    "the ZooKeeper tree has failed on this node, which closes its ZooKeeper port and takes no more"
+                            + " snapshots. Transactions and locks go on. Please report this, and restart the node",
+                    cause);
+        }
+    }
+
+    /** Returns the log for the ledger, which does not see the tree's entries. */
+    public ReplicatedLog ledgerLog() {
+        return treeLog;
+    }
+
+    /** Returns the service by which other nodes reach the leader's tree. */
+    public WireService wireService() {
+        return new TreeLeader.Service(local, this::importNodes);
+    }
+
+    private CompletableFuture<byte[]> importNodes(TreeImport request) {
+        CompletableFuture<Void> committed = request.dryRun()
+                ? CompletableFuture.completedFuture(null)
+                : local.propose(
+                        TreeCodec.encode(List.of(request.command())), TreeProposer.Origin.LEADER, config.self());
+        return committed.thenCompose(done -> afterReadIndex(() -> request.answerFrom(tree)));
+    }
+
+    /** Returns the ledger and the tree for a backup. If the tree has failed, the backup has only the ledger. */
+    public CompletableFuture<byte[]> copy() {
+        return ledger.get().copy(bytes -> treeLog.withTree(bytes).exceptionally(failed -> {
+            LOG.warn("this backup lacks the ZooKeeper tree, because the tree has failed on this node");
+            return bytes;
+        }));
+    }
+
+    public TreeFigures figures() {
+        return figures;
+    }
+
+    public boolean hasFailed() {
+        return thread.stopped().isDone() && !(thread.stopped().join() instanceof CancellationException);
+    }
+
+    public Role role() {
+        return log.state().role();
+    }
+
+    /** Whether a leader is known, and the group's ledger version allows the tree. */
+    public boolean isAvailable() {
+        return !log.state().leader().isEmpty() && ledger.get().ledgerVersion() >= LedgerVersions.WITH_TREE;
+    }
+
+    /** Reads from the tree on its thread. The function must not keep anything of the tree. */
+    public <T> CompletableFuture<T> look(Function<Tree, T> reading) {
+        return thread.call(() -> reading.apply(tree));
+    }
+
+    /** Connects the port. Called once. */
+    public void serve(TreeListener port) {
+        thread.stopped().thenRun(port::stopped);
+        thread.execute(() -> {
+            listener = port;
+            forwarder = new CommandForwarder(this::forward, thread::execute, port);
+        });
+    }
+
+    /** Runs the task on the tree's thread. If it throws, the tree fails. */
+    public void execute(Runnable task) {
+        thread.execute(task);
+    }
+
+    /** Returns the tree. Only for the tree's thread. */
+    public Tree tree() {
+        return tree;
+    }
+
+    /** Sends a command to the leader. The port sees it again when it is applied here. Only for the tree's thread. */
+    public void submit(TreeCommand.FromClient command) {
+        requireNonNull(forwarder).add(command);
+    }
+
+    /**
+     * Has the leader restart the timeouts of these sessions. Completes, on any thread, with those that are being
+     * expired. Each of the others lives for its whole timeout, counted from this call, whoever leads.
+     */
+    public CompletableFuture<List<Long>> renew(Collection<Long> sessions) {
+        return (role() == Role.LEADER ? local : remote).renew(sessions);
+    }
+
+    /** Completes once the tree here has everything that the group had committed before this call. */
+    public CompletableFuture<Void> sync() {
+        return afterReadIndex(() -> true).thenAccept(done -> {});
+    }
+
+    private <T> CompletableFuture<T> afterReadIndex(Supplier<T> onTreeThread) {
+        CompletableFuture<Void> ready = new CompletableFuture<>();
+        log.readIndex(new ReplicatedLog.ReadCallback() {
+            @Override
+            public void ready() {
+                ready.complete(null);
+            }
+
+            @Override
+            public void failed(String why) {
+                ready.completeExceptionally(new WireException(WireStatus.UNAVAILABLE, why));
+            }
+        });
+        return ready.thenCompose(confirmed -> thread.call(onTreeThread));
+    }
+
+    private CompletableFuture<Void> forward(byte[] commands) {
+        return switch (role()) {
+            case LEADER -> local.propose(commands, TreeProposer.Origin.LEADER, config.self());
+            case OBSERVER -> remote.propose(commands, TreeProposer.Origin.OBSERVER, config.self());
+            default -> remote.propose(commands, TreeProposer.Origin.FOLLOWER, config.self());
+        };
+    }
+
+    private void apply(byte[] entry) {
+        long timeMs = TreeEntry.timeMs(entry);
+        for (TreeCommand command : TreeEntry.commands(entry)) {
+            Outcome outcome = tree.apply(command, timeMs);
+            if (housekeeper != null) {
+                housekeeper.applied(command, outcome, tree);
+            }
+            if (listener != null) {
+                listener.applied(command, outcome);
+            }
+        }
+    }
+
+    /** Returns the housekeeper of the term in which this node leads; null if it does not lead. */
+    private @Nullable Housekeeper housekeeper() {
+        long term = leadingTerm;
+        if (term != housekeeperTerm) {
+            housekeeperTerm = term;
+            housekeeper = term == 0 ? null : new Housekeeper(config.cleanUpInterval(), System.nanoTime());
+        }
+        return housekeeper;
+    }
+
+    private void tick() {
+        long nowNanos = System.nanoTime();
+        Housekeeper leader = housekeeper();
+        if (leader != null) {
+            List<TreeCommand> due = leader.tick(tree, nowNanos, ledger.get().entryTimeMs());
+            if (!due.isEmpty()) {
+                proposer.propose(TreeCodec.encode(due), TreeProposer.Origin.LEADER, housekeeperTerm);
+            }
+        }
+        if (listener != null && forwarder != null) {
+            forwarder.tick();
+            listener.tick(nowNanos);
+        }
+        figures = new TreeFigures(
+                tree.nodes().count(),
+                tree.nodes().ephemeralCount(),
+                tree.sessions().size(),
+                tree.nodes().bytes());
+    }
+
+    private void flush() {
+        if (listener != null && forwarder != null) {
+            listener.flush();
+            forwarder.flush();
+        }
+    }
+
+    /** Has to be called before the log is closed, which would wait for a snapshot that is under way. */
+    @Override
+    public void close() {
+        thread.close();
+        remote.close();
+    }
+
+    private final class Input implements TreeLog.TreeInput {
+
+        @Override
+        public void entry(byte[] entry) {
+            thread.feed(entry.length, () -> apply(entry));
+        }
+
+        @Override
+        public void pins(List<String> lockNames) {
+            thread.feed(Long.BYTES * lockNames.size(), () -> {
+                Outcome outcome = tree.pin(lockNames);
+                if (listener != null) {
+                    listener.applied(null, outcome);
+                }
+            });
+        }
+
+        @Override
+        public void restore(byte @Nullable [] snapshot, List<String> lockNames) {
+            thread.execute(() -> {
+                tree = new Tree(); // frees the memory of the old one first
+                if (listener != null) {
+                    listener.replaced();
+                }
+                if (snapshot != null) {
+                    tree = TreeSnapshot.read(snapshot);
+                }
+                tree.pin(lockNames);
+            });
+        }
+
+        @Override
+        public void leading(long term) {
+            leadingTerm = term;
+        }
+
+        @Override
+        public CompletableFuture<byte[]> snapshot() {
+            return thread.call(() -> TreeSnapshot.write(tree));
+        }
+    }
+
+    /** This node as the leader. */
+    private final class LocalLeader implements TreeLeader {
+
+        @Override
+        public CompletableFuture<Void> propose(byte[] commands, TreeProposer.Origin origin, WireEndpoint sender) {
+            long term = leadingTerm;
+            if (term == 0) {
+                return CompletableFuture.failedFuture(notLeader());
+            }
+            int version = ledger.get().ledgerVersion();
+            if (version < LedgerVersions.WITH_TREE) {
+                return CompletableFuture.failedFuture(new WireException(
+                        WireStatus.REFUSED,
+                        "the ZooKeeper tree needs ledger version " + LedgerVersions.WITH_TREE + ", but version "
+                                + version + " is in force: upgrade and start all nodes of the group"));
+            }
+            if (thread.isBehind()) {
+                return CompletableFuture.failedFuture(
+                        new WireException(WireStatus.BUSY, "the leader's tree has too many entries left to apply"));
+            }
+            if (origin != TreeProposer.Origin.LEADER) {
+                config.hurry().accept(sender);
+            }
+            return proposer.propose(commands, origin, term);
+        }
+
+        /** The read index proves that no other leader had begun to count before this request was sent. */
+        @Override
+        public CompletableFuture<List<Long>> renew(Collection<Long> sessions) {
+            return afterReadIndex(() -> {
+                        Housekeeper leader = role() == Role.LEADER ? housekeeper() : null;
+                        return leader == null
+                                ? CompletableFuture.<List<Long>>failedFuture(notLeader())
+                                : CompletableFuture.completedFuture(leader.renew(sessions, tree));
+                    })
+                    .thenCompose(Function.identity());
+        }
+
+        private WireException notLeader() {
+            return new WireException(WireStatus.NOT_LEADER, "this node is not the leader");
+        }
+    }
+}

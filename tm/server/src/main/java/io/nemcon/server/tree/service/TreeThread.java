@@ -1,0 +1,131 @@
+package io.nemcon.server.tree.service;
+
+import io.nemcon.server.raft.rpc.DaemonThreads;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * The thread that owns the tree. It starts with its first task. Whatever a task throws stops this thread and nothing
+ * else. Thread-safe.
+ */
+final class TreeThread {
+
+    private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int TASKS_PER_FLUSH_MAX = 256;
+
+    /** Bytes of log entries that may wait for the tree, as when a node replays its log. */
+    private static final long BACKLOG_BYTES_MAX = 64L * 1024 * 1024;
+
+    /** How long the ledger's thread waits for room in the backlog, before the tree is given up. */
+    private static final Duration BACKLOG_TIMEOUT = Duration.ofSeconds(20);
+
+    private final Runnable tick;
+    private final Runnable flush;
+    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    private final Set<CompletableFuture<?>> awaited = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<Throwable> stopped = new CompletableFuture<>();
+    private final AtomicBoolean started = new AtomicBoolean();
+    private final AtomicLong backlogBytes = new AtomicLong();
+
+    TreeThread(Runnable tick, Runnable flush) {
+        this.tick = tick;
+        this.flush = flush;
+    }
+
+    /** Completes with the failure that stopped the thread, or with a {@link CancellationException} if it was closed. */
+    CompletableFuture<Throwable> stopped() {
+        return stopped;
+    }
+
+    /** Runs the task after those before it, unless the thread stops first. Callers limit how many they have waiting. */
+    void execute(Runnable task) {
+        if (stopped.isDone()) {
+            return;
+        }
+        tasks.add(task);
+        if (!started.get() && started.compareAndSet(false, true)) {
+            new DaemonThreads("nemcon-tree").newThread(this::loop).start();
+        }
+    }
+
+    /** Like {@link #execute}. The future fails if the thread stops first. */
+    <T> CompletableFuture<T> call(Supplier<T> task) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        awaited.add(result);
+        result.whenComplete((value, failure) -> awaited.remove(result));
+        execute(() -> result.complete(task.get()));
+        if (stopped.isDone()) {
+            result.completeExceptionally(stopped.join());
+        }
+        return result;
+    }
+
+    /** Like {@link #execute}, for a log entry of this size. Waits while the backlog is full. */
+    void feed(int bytes, Runnable task) {
+        long pause = TimeUnit.MILLISECONDS.toNanos(1);
+        for (long waited = 0; backlogBytes.get() > BACKLOG_BYTES_MAX && !stopped.isDone(); waited += pause) {
+            if (waited > BACKLOG_TIMEOUT.toNanos()) {
+                stop(new IllegalStateException("limit treeBacklogBytesMax of " + BACKLOG_BYTES_MAX
+                        + " reached: the tree's thread has not applied a log entry for "
+                        + BACKLOG_TIMEOUT.toSeconds() + " s"));
+            }
+            LockSupport.parkNanos(pause);
+        }
+        backlogBytes.addAndGet(bytes);
+        execute(() -> {
+            backlogBytes.addAndGet(-bytes);
+            task.run();
+        });
+    }
+
+    /** Whether so many entries wait that the leader should take no more, before its ledger has to wait too. */
+    boolean isBehind() {
+        return backlogBytes.get() > BACKLOG_BYTES_MAX / 2 && !stopped.isDone();
+    }
+
+    private void loop() {
+        try {
+            long nextTick = System.nanoTime();
+            while (!stopped.isDone()) {
+                runTasks(nextTick - System.nanoTime());
+                if (System.nanoTime() - nextTick >= 0) {
+                    nextTick = System.nanoTime() + TICK_NANOS;
+                    tick.run();
+                }
+                flush.run();
+            }
+        } catch (InterruptedException | RuntimeException | Error failure) { // the outer edge: the ledger has to go on
+            stop(failure);
+        }
+    }
+
+    private void runTasks(long timeoutNanos) throws InterruptedException {
+        Runnable task = tasks.poll(timeoutNanos, TimeUnit.NANOSECONDS);
+        for (int count = 1; task != null; count++) {
+            task.run();
+            task = count < TASKS_PER_FLUSH_MAX ? tasks.poll() : null;
+        }
+    }
+
+    private void stop(Throwable cause) {
+        if (stopped.complete(cause)) {
+            tasks.clear();
+            awaited.forEach(result -> result.completeExceptionally(cause));
+        }
+    }
+
+    /** Stops the thread after its present task. Does not wait for that. */
+    void close() {
+        stop(new CancellationException("the node is closing"));
+    }
+}
