@@ -41,6 +41,7 @@
     <module>xa-adapters/services</module>
     <module>xa-adapters/spring-boot-starter</module>
     <module>xa-adapters/kafka</module>
+    <module>xa-adapters/curator</module>
   </modules>
 
   <properties>
@@ -78,6 +79,8 @@
     <jakarta.jms.version>3.1.0</jakarta.jms.version>
     <pooled-jms.version>3.1.9</pooled-jms.version>
     <jakarta.servlet.version>6.0.0</jakarta.servlet.version>
+    <zookeeper.version>3.9.6</zookeeper.version>
+    <curator.version>5.9.0</curator.version>
     <kafka.version>4.4.0</kafka.version>
     <hibernate.oldest.version>6.6.53.Final</hibernate.oldest.version>
     <hikari.version>7.1.0</hikari.version>
@@ -126,7 +129,9 @@
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-xa-adapters</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-kafka</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-curator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-admin</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-protocols</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-daemon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-servlet</artifactId><version>${project.version}</version></dependency>
@@ -344,6 +349,7 @@
       <modules>
         <module>tm/testing/simulation</module>
         <module>tm/admin</module>
+        <module>tm/protocols</module>
         <module>tm/daemon</module>
         <module>tm/cli</module>
         <module>tm/testing/harness</module>

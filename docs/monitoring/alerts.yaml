@@ -50,6 +50,17 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The disk of {{ $labels.instance }} will be full within four hours
+      - alert: NemconZooKeeperTreeFailed
+        expr: nemcon_zookeeper_failed > 0
+        labels: {severity: critical}
+        annotations:
+          summary: The ZooKeeper tree of {{ $labels.instance }} has stopped, and its log grows until it is restarted
+      - alert: NemconZooKeeperTreeFull
+        expr: nemcon_zookeeper_size_bytes / nemcon_zookeeper_size_limit_bytes > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The ZooKeeper tree of group {{ $labels.group }} has {{ $value | humanizePercentage }} of its largest size
       - alert: NemconHeapFull
         expr: jvm_memory_used_bytes{group!="",id=~".*(Old|Tenured) Gen"} / (jvm_memory_max_bytes > 0) > 0.9
         for: 10m

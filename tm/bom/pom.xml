@@ -44,6 +44,7 @@
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-servlet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-services</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-kafka</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-curator</artifactId><version>${project.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 </project>

@@ -16,6 +16,16 @@
 
   <dependencies>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-daemon</artifactId></dependency>
+    <!-- A real ZooKeeper server to import from, with the libraries that it does not declare. -->
+    <dependency>
+      <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>${zookeeper.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.5</version><scope>test</scope></dependency>
+    <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.0.2</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>

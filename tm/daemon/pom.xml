@@ -25,6 +25,7 @@
       <exclusions><exclusion><groupId>org.messaginghub</groupId><artifactId>pooled-jms</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-server</artifactId></dependency>
+    <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-protocols</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>runtime</scope></dependency>

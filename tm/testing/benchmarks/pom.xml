@@ -21,8 +21,6 @@
     <jboss-transaction-spi.version>8.0.0.Final</jboss-transaction-spi.version>
     <atomikos.version>6.0.0</atomikos.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <zookeeper.version>3.9.6</zookeeper.version>
-    <curator.version>5.9.0</curator.version>
     <jetcd.version>0.8.6</jetcd.version>
     <!-- The version that jetcd asks for. -->
     <grpc.version>1.76.0</grpc.version>

@@ -7,6 +7,7 @@ import io.nemcon.cli.config.ConfigCommand;
 import io.nemcon.cli.context.ContextCommand;
 import io.nemcon.cli.context.UserSettings;
 import io.nemcon.cli.doctor.DoctorCommand;
+import io.nemcon.cli.importing.ImportCommand;
 import io.nemcon.cli.manual.CompletionCommand;
 import io.nemcon.cli.node.StatusCommand;
 import io.nemcon.cli.operator.ElectionCommand;
@@ -51,6 +52,7 @@ import picocli.CommandLine.HelpCommand;
             ElectionCommand.class,
             ServiceCommand.class,
             BackupCommand.class,
+            ImportCommand.class,
             AuditCommand.class,
             DoctorCommand.class,
             UndoCommand.class,

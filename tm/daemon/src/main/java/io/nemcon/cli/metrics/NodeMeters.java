@@ -5,8 +5,10 @@ import io.nemcon.cli.http.HttpRoute;
 import io.nemcon.cli.metrics.TimeBuckets.Series;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.protocols.zookeeper.ZooKeeperPort;
 import io.nemcon.server.metrics.NodeMetrics;
 import io.nemcon.server.metrics.NodeReadings;
+import io.nemcon.server.tree.service.TreeService;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,6 +65,11 @@ public final class NodeMeters implements NodeMetrics {
     /** Returns the route for {@code /metrics}. */
     public HttpRoute route() {
         return new MetricsRoute(meters.registry(), this::refresh);
+    }
+
+    /** Adds the gauges of the node's tree, and of its port for ZooKeeper's clients if it has one. */
+    public void measure(TreeService tree, @Nullable ZooKeeperPort port) {
+        TreeGauges.register(meters, tree, port);
     }
 
     private void refresh() {

@@ -94,6 +94,7 @@ public class ServerCommand implements Callable<Integer> {
         try {
             TlsContexts.server(node.security());
             HttpPorts.check(node.http());
+            ServedNode.zooKeeperTls(node.zooKeeper());
         } catch (WireException | IOException unusable) {
             err.println("nemcon server: " + unusable.getMessage());
             return USAGE;

@@ -12,6 +12,9 @@ import io.nemcon.agent.VitalSigns;
 import io.nemcon.agent.outbox.OutboxHealth;
 import io.nemcon.cli.http.HttpRoute;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.protocols.zookeeper.ZooKeeperPort;
+import io.nemcon.server.TmServer;
+import io.nemcon.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +60,7 @@ class MonitoringFilesTest {
         NodeMeters node = new NodeMeters("orders");
         node.opened(new FixedReadings());
         node.answered("decide", "ok", 1_000_000);
+        addZooKeeper(node);
         HttpRoute page = node.route();
         System.gc(); // the first collection adds its meters, on another thread
         while (!Pages.read(page).contains("jvm_gc_pause")) {
@@ -82,6 +86,16 @@ class MonitoringFilesTest {
                 .route());
         METRICS.put("up", Set.of());
         addApplications();
+    }
+
+    /** Neither the node nor its port is started. */
+    private static void addZooKeeper(NodeMeters meters) throws Exception {
+        NodeConfig config =
+                NodeConfig.read(null, Map.of(), List.of("data.folder=target/unused", "zookeeper.listen=127.0.0.1:1"));
+        try (TmServer server = new TmServer(config, "test");
+                ZooKeeperPort port = new ZooKeeperPort(config.zooKeeper(), null, server.tree())) {
+            meters.measure(server.tree(), port);
+        }
     }
 
     private static void addMetrics(HttpRoute page) throws Exception {

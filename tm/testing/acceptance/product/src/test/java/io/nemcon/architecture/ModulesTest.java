@@ -14,7 +14,7 @@ import com.tngtech.archunit.lang.ArchRule;
  *
  * <pre>
  * core &lt;- node &lt;-+- client &lt;- agent &lt;- xa &lt;-+- daemon &lt;- cli &lt;- harness &lt;- samples &lt;- torture &lt;- benchmarks
- * core &lt;- wire &lt;-+- server &lt;----------- admin &lt;-+
+ * core &lt;- wire &lt;-+- server &lt;- admin, protocols &lt;-+
  * </pre>
  *
  * <p>{@link TestEquipmentTest} holds the last two, which are no libraries.
@@ -41,6 +41,8 @@ class ModulesTest {
             .definedBy("io.nemcon.client..")
             .layer("server")
             .definedBy(resideInAPackage("io.nemcon.server..").and(resideOutsideOfPackage("io.nemcon.server.cli..")))
+            .layer("protocols")
+            .definedBy("io.nemcon.protocols..")
             .layer("agent")
             .definedBy("io.nemcon.agent", "io.nemcon.agent.internal..", "io.nemcon.agent.outbox")
             .layer("xa")
@@ -59,6 +61,8 @@ class ModulesTest {
             .mayOnlyAccessLayers("core", "node", "wire")
             .whereLayer("server")
             .mayOnlyAccessLayers("core", "node", "wire")
+            .whereLayer("protocols")
+            .mayOnlyAccessLayers("core", "node", "wire", "server")
             .whereLayer("agent")
             .mayOnlyAccessLayers("core", "node", "wire", "client")
             .whereLayer("xa")

@@ -1,7 +1,7 @@
 package io.nemcon.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -18,7 +18,8 @@ import java.util.Set;
 @AnalyzeClasses(packages = "io.nemcon", importOptions = WithoutTests.class)
 class PureCoreTest {
 
-    private static final String CORE = "io.nemcon.core..";
+    /** The core, and the tree of ZooKeeper's clients, which is a second state machine in the same log. */
+    private static final String[] CORE = {"io.nemcon.core..", "io.nemcon.server.tree"};
 
     /** Whole packages, without those below them; what of them is not pure is named in {@link #IMPURE}. */
     private static final Set<String> PURE_PACKAGES = Set.of(
@@ -37,6 +38,8 @@ class PureCoreTest {
             "java.util.zip.CRC32C",
             "java.nio.ByteBuffer",
             "java.nio.ByteOrder",
+            "java.security.MessageDigest",
+            "java.security.NoSuchAlgorithmException",
             "java.io.IOException");
 
     private static final Set<String> IMPURE = Set.of(
@@ -85,7 +88,7 @@ class PureCoreTest {
     @ArchTest
     static final ArchRule coreUsesOnlyThePurePartsOfTheJdkAndTheBitmapLibrary = classes()
             .that()
-            .resideInAPackage(CORE)
+            .resideInAnyPackage(CORE)
             .should()
             .onlyDependOnClassesThat(describe("are pure", PureCoreTest::isPure))
             .because("no clock, thread, file, socket, logger or random number may reach a replica's state");
@@ -93,7 +96,7 @@ class PureCoreTest {
     @ArchTest
     static final ArchRule coreCallsNothingThatDiffersFromRunToRun = noClasses()
             .that()
-            .resideInAPackage(CORE)
+            .resideInAnyPackage(CORE)
             .should()
             .accessTargetWhere(
                     describe("target is time, environment, chance or an unstable order", PureCoreTest::differs))
@@ -102,7 +105,7 @@ class PureCoreTest {
     @ArchTest
     static final ArchRule coreKeepsNothingInStatics = fields().that()
             .areDeclaredInClassesThat()
-            .resideInAPackage(CORE)
+            .resideInAnyPackage(CORE)
             .and()
             .areStatic()
             .should()
@@ -115,7 +118,7 @@ class PureCoreTest {
             return true;
         }
         if (type.getPackageName().startsWith("org.roaringbitmap")
-                || resideInAPackage(CORE).test(type)) {
+                || resideInAnyPackage(CORE).test(type)) {
             return true;
         }
         return PURE_PACKAGES.contains(type.getPackageName()) && !IMPURE.contains(topLevel(type));

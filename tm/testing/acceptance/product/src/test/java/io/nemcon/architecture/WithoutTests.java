@@ -14,6 +14,7 @@ public final class WithoutTests implements ImportOption {
         return !location.contains("/test-classes/")
                 && !location.contains("-tests.jar")
                 && !location.contains("/io/nemcon/wire/shaded/")
+                && !location.contains("/io/nemcon/protocols/shaded/")
                 && !location.contains("/io/nemcon/server/shaded/");
     }
 }

@@ -1,0 +1,135 @@
+package io.nemcon.cli.importing;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.nemcon.cli.group.AskFailedException;
+import io.nemcon.cli.group.ExitCodes;
+import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.JsonText;
+import io.nemcon.cli.group.Operator;
+import io.nemcon.cli.operator.AnyPerson;
+import io.nemcon.cli.operator.GroupTask;
+import io.nemcon.cli.operator.Text;
+import io.nemcon.core.protocol.OperatorCommand;
+import io.nemcon.protocols.zookeeper.ZooKeeperSource;
+import io.nemcon.wire.WireEndpoint;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code nemcon import zookeeper}: copies the persistent nodes of a ZooKeeper ensemble into the group's tree. */
+@Command(
+        name = "zookeeper",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Copies the persistent nodes of a ZooKeeper ensemble, with their ACLs, versions and sequence counters.",
+            "It changes nothing in ZooKeeper, and never overwrites a node in the group, so you can run it again. Stop"
+                    + " the applications first. Containers and TTL nodes become persistent nodes."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:every persistent node is in the group, or would be",
+            "1:some nodes are not, and the output lists them; or ZooKeeper could not be read",
+            "2:wrong usage",
+            "3:the group's leader did not take the nodes; run the command again"
+        },
+        footer = {"", "Example:", "  nemcon import zookeeper --from zk1:2181 --dry-run"})
+final class ImportZooKeeperCommand extends GroupTask {
+
+    @Option(
+            names = "--from",
+            paramLabel = "HOST:PORT",
+            required = true,
+            description = "A ZooKeeper server, without TLS.")
+    private String from = "";
+
+    @Option(
+            names = "--login-file",
+            paramLabel = "FILE",
+            description = "File with a line user:password for each digest identity that the ACLs require.")
+    private @Nullable Path loginFile;
+
+    @Option(names = "--dry-run", description = "Only say what would be copied, and what could not be.")
+    private boolean dryRun;
+
+    @Mixin
+    private AnyPerson person = new AnyPerson();
+
+    @Override
+    protected int run(GroupClient client, PrintWriter out)
+            throws AskFailedException, IOException, InterruptedException {
+        Operator operator = person.operator();
+        if (from.contains(",") || from.contains("/")) {
+            throw new IllegalArgumentException("--from takes one server as host:port, without a chroot, because the"
+                    + " whole tree is imported; any server of the ensemble will do");
+        }
+        WireEndpoint server = WireEndpoint.parse(from);
+        TreeCopy copy = new TreeCopy(client, dryRun, this::say);
+        try (ZooKeeperSource source = ZooKeeperSource.connect(server, logins())) {
+            copy.run(source);
+        } catch (IOException unreadable) {
+            String why = unreadable instanceof EOFException
+                    ? "it closed the connection; check that it is serving, and that this port has no TLS"
+                    : unreadable.toString();
+            throw new AskFailedException(ExitCodes.FAILED, "ZooKeeper at " + server + " cannot be read: " + why);
+        }
+        String summary = copy.copied() + (dryRun ? " nodes would be in the group, " : " nodes are in the group, ")
+                + copy.problemCount() + (dryRun ? " could not be copied, " : " were not copied, ") + copy.ephemeral()
+                + " ephemeral nodes are left out";
+        if (isJson()) {
+            out.println(JsonText.object(json -> write(json, copy)));
+        } else {
+            copy.problems().forEach(problem -> out.println(Text.clean(problem.path() + ": " + problem.why())));
+            out.println(summary);
+        }
+        if (!dryRun) {
+            note(client, operator, copy.problemCount() == 0, summary);
+        }
+        return copy.problemCount() == 0 ? ExitCodes.DONE : ExitCodes.FAILED;
+    }
+
+    private List<String> logins() {
+        try {
+            return loginFile == null
+                    ? List.of()
+                    : Files.readAllLines(loginFile).stream()
+                            .filter(line -> !line.isBlank())
+                            .toList();
+        } catch (IOException unreadable) {
+            throw new IllegalArgumentException("--login-file cannot be read: " + unreadable, unreadable);
+        }
+    }
+
+    private void write(JsonGenerator json, TreeCopy copy) throws IOException {
+        json.writeBooleanField("dryRun", dryRun);
+        json.writeNumberField("copied", copy.copied());
+        json.writeNumberField("ephemeral", copy.ephemeral());
+        json.writeNumberField("notCopied", copy.problemCount());
+        JsonText.list(json, "problems", copy.problems(), (to, problem) -> {
+            to.writeStartObject();
+            to.writeStringField("path", problem.path());
+            to.writeStringField("why", problem.why());
+            to.writeEndObject();
+        });
+    }
+
+    private void note(GroupClient client, Operator operator, boolean complete, String summary)
+            throws InterruptedException {
+        OperatorCommand note = OperatorCommand.Note.of("import zookeeper", from, complete, summary);
+        String why;
+        try {
+            why = client.refusalOf(operator.asks(note), false, "the audit log entry", "nemcon audit list");
+        } catch (AskFailedException lost) {
+            why = String.valueOf(lost.getMessage());
+        }
+        if (!why.isEmpty()) {
+            say("the import was not recorded in the audit log: " + why);
+        }
+    }
+}

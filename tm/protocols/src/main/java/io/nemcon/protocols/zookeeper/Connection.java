@@ -1,0 +1,331 @@
+package io.nemcon.protocols.zookeeper;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nemcon.server.tree.Acl;
+import io.nemcon.server.tree.Code;
+import io.nemcon.server.tree.Identity;
+import io.nemcon.server.tree.Outcome;
+import io.nemcon.server.tree.TreeCommand;
+import io.nemcon.server.tree.TreeLimits;
+import io.nemcon.server.tree.service.TreeService;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.zookeeper.proto.AuthPacket;
+import org.apache.zookeeper.proto.SyncRequest;
+import org.apache.zookeeper.proto.SyncResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One client's connection and its requests, which are answered in the order in which they came. Writes are sent to the
+ * leader one after another, and answered when this node's tree has applied them. Any other request waits for the writes
+ * before it, and holds up those after it. Created on the event loop, and used on the tree's thread.
+ *
+ * <p>Requests are served only while the leader has renewed the session within the last third of its timeout. A client
+ * gives a connection up after two thirds without an answer. So it has stopped relying on its ephemeral nodes before any
+ * leader can expire them, even if this node is cut off from the group.
+ */
+final class Connection {
+
+    /** Time that a connection may wait for its session. */
+    private static final long ATTACH_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private enum State {
+        NEW,
+        ATTACHING,
+        OPEN,
+
+        /** Waits for a sync or for the end of its session, and begins no other request. */
+        BLOCKED,
+        CLOSED
+    }
+
+    private final Connections all;
+    private final TreeService tree;
+    private final ClientSocket socket;
+    private final Packets packets;
+    private final Queue<Request> waiting = new ArrayDeque<>();
+    private final Queue<Request> submitted = new ArrayDeque<>();
+    private State state = State.NEW;
+    private List<Identity> identities;
+    private @Nullable Handshake handshake;
+    private byte[] password = new byte[0];
+    private long id;
+    private long session;
+    private long timeoutNanos;
+
+    /** When the newest request was sent by which the leader has restarted the session's timeout. */
+    private long renewedNanos;
+
+    /** When the client's newest request arrived. */
+    private long heardNanos;
+
+    Connection(Connections all, TreeService tree, ClientSocket socket, Traffic traffic) {
+        this.all = all;
+        this.tree = tree;
+        this.socket = socket;
+        this.packets = new Packets(socket, traffic);
+        this.identities =
+                List.of(new Identity(Identity.IP, Logins.textOf(socket.address().getAddress())));
+    }
+
+    /** See {@link TreeCommand.FromClient#connection}. */
+    long id() {
+        return id;
+    }
+
+    /** Returns 0 until the connection has a session. */
+    long session() {
+        return session;
+    }
+
+    List<Identity> identities() {
+        return identities;
+    }
+
+    void open(Handshake first) {
+        handshake = first;
+        state = State.ATTACHING;
+        id = all.register(this);
+        renewedNanos = System.nanoTime();
+        heardNanos = renewedNanos;
+        password = first.session() == 0 ? all.newPassword() : first.password();
+        byte[] hash = Logins.hashOfSessionPassword(password);
+        tree.submit(
+                first.session() == 0
+                        ? new TreeCommand.OpenSession(id, hash, first.timeoutMs())
+                        : new TreeCommand.AttachSession(id, first.session(), hash, first.timeoutMs()));
+    }
+
+    void receive(Request request) {
+        if (state != State.CLOSED) {
+            heardNanos = System.nanoTime();
+            waiting.add(request);
+            serve();
+        }
+    }
+
+    /** Begins as many of the waiting requests as the order, the session's renewal and the client's reading allow. */
+    void serve() {
+        while (state == State.OPEN && !waiting.isEmpty() && socket.isWritable()) {
+            long ageNanos = System.nanoTime() - renewedNanos;
+            if (ageNanos > timeoutNanos / 6) {
+                all.renewSoon(this);
+            }
+            Request next = waiting.element();
+            boolean isWrite = OpCode.isWrite(next.type()) && all.isLoggedIn(identities);
+            if (ageNanos > timeoutNanos / 3 || !isWrite && !submitted.isEmpty()) {
+                return;
+            }
+            waiting.remove();
+            if (isWrite) {
+                submit(next, new TreeCommand.Write(id, session, identities, Writes.operationsOf(next)));
+            } else {
+                carryOut(next);
+            }
+        }
+    }
+
+    private void submit(Request request, TreeCommand.FromClient command) {
+        submitted.add(request);
+        tree.submit(command);
+    }
+
+    private void carryOut(Request request) {
+        if (request.body() instanceof AuthPacket auth) {
+            logIn(request, auth);
+        } else if (request.type() == OpCode.CLOSE_SESSION || needsLogin(request)) {
+            state = State.BLOCKED;
+            submit(request, new TreeCommand.CloseSession(id, session));
+        } else if (request.body() instanceof SyncRequest sync) {
+            state = State.BLOCKED;
+            tree.sync().whenComplete((done, failure) -> tree.execute(() -> synced(request, sync, failure)));
+        } else {
+            read(request);
+        }
+    }
+
+    private boolean needsLogin(Request request) {
+        return request.type() != OpCode.PING && !all.isLoggedIn(identities);
+    }
+
+    /** A client would not notice watches that could not be restored, so it has to connect again, maybe elsewhere. */
+    private void read(Request request) {
+        Reply reply = new Reads(tree.tree(), all.watches(), this).answer(request);
+        boolean restores = request.type() == OpCode.SET_WATCHES || request.type() == OpCode.SET_WATCHES_2;
+        reply(request, reply);
+        if (reply.code() == Code.UNIMPLEMENTED) {
+            closeBecause("it sent a request of type " + request.type() + ", which is not supported");
+        } else if (restores && reply.code() != Code.OK) {
+            close();
+        }
+    }
+
+    private void logIn(Request request, AuthPacket auth) {
+        byte[] credentials = auth.getAuth() == null ? new byte[0] : auth.getAuth();
+        if (Identity.IP.equals(auth.getScheme())) {
+            reply(request, Reply.EMPTY);
+        } else if (!Identity.DIGEST.equals(auth.getScheme())) {
+            refuseLogin(request, "it tried to log in with a scheme other than digest, which is not supported");
+        } else if (credentials.length > PortLimits.CREDENTIALS_BYTES_MAX) {
+            refuseLogin(request, Traffic.limit("credentialsBytesMax", PortLimits.CREDENTIALS_BYTES_MAX));
+        } else {
+            Identity digest = Logins.digest(new String(credentials, StandardCharsets.UTF_8));
+            identities = Stream.concat(identities.stream(), Stream.of(digest))
+                    .distinct()
+                    .toList();
+            if (identities.size() > 1 + PortLimits.IDENTITIES_MAX) {
+                refuseLogin(request, Traffic.limit("identitiesMax", PortLimits.IDENTITIES_MAX));
+            } else {
+                reply(request, Reply.EMPTY);
+            }
+        }
+    }
+
+    private void refuseLogin(Request request, String why) {
+        reply(request, Reply.error(Code.AUTH_FAILED));
+        closeBecause(why);
+    }
+
+    private void synced(Request request, SyncRequest sync, @Nullable Throwable failure) {
+        if (state != State.BLOCKED) {
+            return;
+        }
+        if (failure != null) {
+            closeBecause("the leader did not confirm its sync");
+            return;
+        }
+        state = State.OPEN;
+        reply(request, Reply.of(new SyncResponse(sync.getPath())));
+        serve();
+    }
+
+    /** Called when this node's tree has applied a command of this connection. */
+    void applied(TreeCommand.FromClient command, Outcome outcome) {
+        if (state == State.ATTACHING) {
+            attached(
+                    command instanceof TreeCommand.AttachSession attach
+                            ? attach.session()
+                            : tree.tree().zxid(),
+                    outcome.code());
+            return;
+        }
+        Request request = submitted.remove();
+        if (command instanceof TreeCommand.Write) {
+            reply(request, Writes.replyTo(request, outcome));
+            if (outcome.code() == Code.QUOTA_EXCEEDED) {
+                logRefusal(Traffic.limit("treeBytesMax", TreeLimits.TREE_BYTES_MAX));
+            }
+            serve();
+        } else if (request.type() == OpCode.CLOSE_SESSION) {
+            reply(request, Reply.error(outcome.code()));
+            close();
+        } else {
+            reply(request, Reply.error(Code.LOGIN_REQUIRED));
+            closeBecause("it has not logged in with the user and password of zookeeper.loginFile");
+        }
+    }
+
+    private void attached(long granted, Code code) {
+        Handshake first = requireNonNull(handshake);
+        if (code == Code.QUOTA_EXCEEDED) {
+            closeBecause(Traffic.limit("sessionsMax", TreeLimits.SESSIONS_MAX));
+        } else if (code != Code.OK) {
+            packets.add(out -> first.writeAnswer(out, 0, 0, new byte[Handshake.PASSWORD_BYTES]));
+            close();
+        } else {
+            int timeoutMs = requireNonNull(tree.tree().session(granted)).timeoutMs();
+            state = State.OPEN;
+            session = granted;
+            timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+            all.attached(this);
+            packets.add(out -> first.writeAnswer(out, timeoutMs, granted, password));
+            all.flushSoon(this);
+            serve();
+        }
+    }
+
+    private void reply(Request request, Reply reply) {
+        packets.addReply(request.xid(), tree.tree().zxid(), reply);
+        socket.answered(request.bytes());
+        all.flushSoon(this);
+    }
+
+    /** Tells the client of a change that it watches, if it may read the node. */
+    void notifyOf(Outcome.Change change, long zxid) {
+        if (Acl.allows(change.acl(), Acl.READ, identities)) {
+            packets.addNotification(zxid, change);
+            all.flushSoon(this);
+        }
+    }
+
+    /** Like {@link #notifyOf}, for a change that happened while the client was disconnected. */
+    void notifyOfMissed(Outcome.Change change) {
+        notifyOf(change, -1);
+    }
+
+    /** Called when the leader has restarted the session's timeout, by a request that was sent at this time. */
+    void renewed(long sentNanos) {
+        renewedNanos = sentNanos;
+        serve();
+    }
+
+    /** Closes the connection if it has waited too long, so that its client tries another node in time. */
+    void checkTimeouts(long nowNanos) {
+        long ageNanos = nowNanos - renewedNanos;
+        if (state == State.ATTACHING) {
+            if (ageNanos > ATTACH_TIMEOUT_NANOS) {
+                closeBecause("this node did not receive the log entry for its session in time");
+            }
+        } else if (ageNanos > timeoutNanos) {
+            closeBecause("its session was not renewed for its whole timeout");
+        } else if (heardNanos - renewedNanos > 0 && ageNanos > timeoutNanos / 6) {
+            all.renewSoon(this);
+        }
+    }
+
+    /** Called when the leader could not be asked to renew the session. */
+    void notRenewed(String why) {
+        if (System.nanoTime() - renewedNanos > timeoutNanos / 2) {
+            closeBecause("the leader has not renewed its session (" + why + ")");
+        }
+    }
+
+    void flush() {
+        packets.flush();
+    }
+
+    void logRefusal(String why) {
+        all.traffic().refused(socket.address(), why);
+    }
+
+    void closeBecause(String why) {
+        if (state != State.CLOSED) {
+            logRefusal(why);
+            close();
+        }
+    }
+
+    /** Closes the connection after its last replies. Its session goes on. */
+    void close() {
+        if (state != State.CLOSED) {
+            state = State.CLOSED;
+            waiting.clear();
+            submitted.clear();
+            all.remove(this);
+            packets.flush();
+            socket.close();
+        }
+    }
+
+    /** Returns the connection's line in the answers to the four-letter words. */
+    String describe(boolean withSession) {
+        String details =
+                withSession ? ",sid=0x%x,to=%d".formatted(session, TimeUnit.NANOSECONDS.toMillis(timeoutNanos)) : "";
+        return " %s[1](queued=%d%s)".formatted(socket.address(), waiting.size() + submitted.size(), details);
+    }
+}

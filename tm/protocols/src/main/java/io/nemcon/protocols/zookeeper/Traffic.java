@@ -1,0 +1,53 @@
+package io.nemcon.protocols.zookeeper;
+
+import java.net.SocketAddress;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The counters that all connections of a port share, for its limits and its statistics. Thread-safe. */
+final class Traffic {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperPort.class);
+    private static final int WARNINGS_PER_MINUTE_MAX = 60;
+
+    final AtomicInteger connections = new AtomicInteger();
+    final AtomicInteger unanswered = new AtomicInteger();
+    final AtomicLong requestBytes = new AtomicLong();
+    final AtomicLong unsentBytes = new AtomicLong();
+    final AtomicLong received = new AtomicLong();
+    final AtomicLong sent = new AtomicLong();
+    final AtomicLong refusals = new AtomicLong();
+
+    /** This and the next field are guarded by this object's monitor. */
+    private long minuteBeganNanos = System.nanoTime();
+
+    private int warnings;
+
+    /** Counts a refusal. The protocol has no room for the reason, so it is logged, but not for each one of a flood. */
+    void refused(SocketAddress client, String why) {
+        refusals.incrementAndGet();
+        if (mayWarn()) {
+            LOG.warn("the ZooKeeper client at {} is refused or disconnected: {}", client, why);
+        } else {
+            LOG.debug("the ZooKeeper client at {} is refused or disconnected: {}", client, why);
+        }
+    }
+
+    private synchronized boolean mayWarn() {
+        if (System.nanoTime() - minuteBeganNanos >= TimeUnit.MINUTES.toNanos(1)) {
+            minuteBeganNanos = System.nanoTime();
+            warnings = 0;
+        }
+        if (++warnings == WARNINGS_PER_MINUTE_MAX + 1) {
+            LOG.warn("further refusals of ZooKeeper clients in this minute are logged at the level DEBUG");
+        }
+        return warnings <= WARNINGS_PER_MINUTE_MAX;
+    }
+
+    static String limit(String name, long value) {
+        return "limit " + name + " of " + value + " reached";
+    }
+}
