@@ -22,6 +22,7 @@ import picocli.CommandLine.HelpCommand;
             FailoverBenchmark.class,
             LocksBenchmark.class,
             RegistryBenchmark.class,
+            ZooKeeperBenchmark.class,
             MetricsBenchmark.class,
             ReportCommand.class,
             HelpCommand.class

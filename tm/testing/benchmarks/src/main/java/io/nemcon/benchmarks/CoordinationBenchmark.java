@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/** Base class of the benchmarks of locks and of the registry. */
+/** Base class of the benchmarks of locks, of the registry, and of the port for ZooKeeper's clients. */
 abstract class CoordinationBenchmark extends SpeedBenchmark {
 
     private static final int USUAL_WARMUP = 45;
@@ -43,9 +43,13 @@ abstract class CoordinationBenchmark extends SpeedBenchmark {
 
     @Override
     final BenchResult measure(Path scratch, Teardown teardown) throws Exception {
-        systems.forEach(system -> system.missing().ifPresent(this::say));
+        boolean forZooKeeperClients = subject == Subject.ZOOKEEPER;
+        List<CoordinationSystem> wanted = systems.stream()
+                .filter(system -> !forZooKeeperClients || system != CoordinationSystem.ETCD)
+                .toList();
+        wanted.forEach(system -> system.missing().ifPresent(this::say));
         List<CoordinationSystem> here =
-                systems.stream().filter(system -> system.missing().isEmpty()).toList();
+                wanted.stream().filter(system -> system.missing().isEmpty()).toList();
         if (here.isEmpty()) {
             throw new IOException("there is no system to measure");
         }
@@ -58,7 +62,8 @@ abstract class CoordinationBenchmark extends SpeedBenchmark {
             CoordinationSizes ofRound = i == 1 ? sizes : sizes.withoutHeld();
             round(i, here, scratch, (system, own) -> {
                 say(round + system);
-                try (ServerGroup group = system.start(own, jvm())) {
+                try (ServerGroup group =
+                        forZooKeeperClients ? system.startForZooKeeperClients(own, jvm()) : system.start(own, jvm())) {
                     CoordinationPlan plan = new CoordinationPlan(
                             subject, system, group.endpoints(), group.observer(), group.jvms(), own, options, ofRound);
                     Listener listener = new Listener(system, rows, memory);

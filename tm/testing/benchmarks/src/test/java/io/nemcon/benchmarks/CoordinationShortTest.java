@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.benchmarks.coordination.CoordinationSystem;
 import io.nemcon.benchmarks.result.BenchResult;
 import io.nemcon.benchmarks.result.Row;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,5 +34,19 @@ class CoordinationShortTest extends ShortBench {
             }
         }
         assertThat(result.memory()).isNotEmpty();
+    }
+
+    @Test
+    void theSameCuratorClientsRunAgainstZooKeeperAndNemcon() throws Exception {
+        BenchResult result = runShort("zookeeper");
+
+        for (String system : List.of("nemcon", "zookeeper")) {
+            assertThat(result.rows())
+                    .filteredOn(row -> row.system().equals(system))
+                    .extracting(Row::workload)
+                    .containsExactly(
+                            "tree-set", "tree-get", "tree-children", "lock-handover", "registry-watch", "tree-create");
+        }
+        assertThat(result.memory()).hasSize(2);
     }
 }

@@ -2,10 +2,14 @@ package io.nemcon.benchmarks.coordination;
 
 import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;
+import io.nemcon.harness.group.WireEndpoints;
 import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The systems that are compared, by the names they have in options and results. */
@@ -52,6 +56,22 @@ public enum CoordinationSystem {
             case ZOOKEEPER -> PeerGroup.start(folder, new ZooKeeperGroup(launch, 1));
             case ETCD -> PeerGroup.start(folder, new EtcdGroup());
         };
+    }
+
+    /** Starts three servers for ZooKeeper's clients. Not for etcd. */
+    public ServerGroup startForZooKeeperClients(Path folder, JvmLaunch launch)
+            throws IOException, InterruptedException {
+        if (this == ZOOKEEPER) {
+            return startZooKeeper(folder, launch);
+        }
+        List<WireEndpoint> ports = WireEndpoints.free(VOTERS);
+        TmGroup nodes = TmGroup.start(
+                folder,
+                GroupLaunch.of(VOTERS)
+                        .with(launch.with(JvmLaunch.COMPILERS_OF_A_NODE))
+                        .withSettings(node ->
+                                Map.of("zookeeper.listen", ports.get(node).toString())));
+        return new ServerGroup(WireEndpoints.join(ports), ports.get(0).toString(), nodes.pids(), nodes::close);
     }
 
     /** Starts three ZooKeeper servers that vote. Returns once they serve. */

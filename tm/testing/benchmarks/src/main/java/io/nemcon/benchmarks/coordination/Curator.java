@@ -8,7 +8,7 @@ import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.ExponentialBackoffRetry;
 
 /** Opens sessions with ZooKeeper as Curator's documentation does. */
-final class Curator {
+public final class Curator {
 
     private static final int CONNECT_SECONDS_MAX = 60;
     private static final int RETRY_MS = 1_000;
@@ -17,7 +17,7 @@ final class Curator {
     private Curator() {}
 
     /** Returns once it is connected. */
-    static CuratorFramework connect(String endpoints, Duration ttl) throws IOException, InterruptedException {
+    public static CuratorFramework connect(String endpoints, Duration ttl) throws IOException, InterruptedException {
         CuratorFramework client = CuratorFrameworkFactory.builder()
                 .connectString(endpoints)
                 .sessionTimeoutMs((int) ttl.toMillis())

@@ -3,7 +3,10 @@ package io.nemcon.benchmarks.coordination;
 /** The part of the product that is compared with others. */
 public enum Subject {
     LOCKS("locks"),
-    REGISTRY("instances");
+    REGISTRY("instances"),
+
+    /** ZooKeeper's protocol, which etcd does not speak. */
+    ZOOKEEPER("nodes");
 
     private final String held;
 

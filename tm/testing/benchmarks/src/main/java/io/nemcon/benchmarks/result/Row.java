@@ -149,6 +149,10 @@ public record Row(
             case "registry-register" -> "An instance is registered, and taken out again";
             case "registry-read" -> "All instances of a large service are read from an observer";
             case "registry-watch" -> "An instance is registered, to the moment when a watcher knows it";
+            case "tree-create" -> "A node with 100 bytes is created";
+            case "tree-set" -> "The 100 bytes of a node are replaced";
+            case "tree-get" -> "The 100 bytes of a node are read";
+            case "tree-children" -> "The names of 100 children are read";
             default -> workload.startsWith("pg") ? describeTransfers() : "Workload " + workload;
         };
     }

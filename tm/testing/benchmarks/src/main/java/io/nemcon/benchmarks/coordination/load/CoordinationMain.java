@@ -13,6 +13,7 @@ public final class CoordinationMain {
             switch (plan.subject()) {
                 case LOCKS -> new LockMeasures(plan).run();
                 case REGISTRY -> new RegistryMeasures(plan).run();
+                case ZOOKEEPER -> new TreeMeasures(plan).run();
             }
         });
     }

@@ -39,16 +39,21 @@ public record CoordinationPlan(
         return sizes.held() > 0 && !jvms.isEmpty();
     }
 
+    /** Returns the system whose client library is used. */
+    private CoordinationSystem client() {
+        return subject == Subject.ZOOKEEPER ? CoordinationSystem.ZOOKEEPER : system;
+    }
+
     LockSession openLocks() throws Exception {
-        return system.openLocks(endpoints, sizes.ttl());
+        return client().openLocks(endpoints, sizes.ttl());
     }
 
     RegistrySession openRegistry() throws Exception {
-        return system.openRegistry(endpoints, sizes.ttl());
+        return client().openRegistry(endpoints, sizes.ttl());
     }
 
     RegistrySession openRegistryOfObserver() throws Exception {
-        return system.openRegistry(observer, sizes.ttl());
+        return client().openRegistry(observer, sizes.ttl());
     }
 
     Measuring measuring() {

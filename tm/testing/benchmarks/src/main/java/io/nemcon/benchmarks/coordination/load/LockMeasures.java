@@ -38,7 +38,7 @@ record LockMeasures(CoordinationPlan plan) {
     }
 
     /** Each waiter has a session of its own, for in earnest each is another process. */
-    private void handOver() throws Exception {
+    void handOver() throws Exception {
         List<LockSession> sessions = new ArrayList<>();
         try {
             HandOver handOver = new HandOver();
