@@ -40,8 +40,8 @@ public final class GroupMembers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMembers.class);
     private static final int REQUESTS_WAITING_MAX = 100;
 
-    /** How long to wait for a connection to a node that joins. */
-    private static final long JOIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
+    /** How long to wait for a node that joins, or that is to become the leader. */
+    private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long LOOK_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -185,7 +185,7 @@ public final class GroupMembers implements AutoCloseable {
         MemberRules rules = rules();
         WireEndpoint node = asked.node();
         if (asked.verb() == MemberRequest.Verb.TRANSFER) {
-            return transfer(rules, asked);
+            return transfer(asked);
         } else if (node == null) {
             return CompletableFuture.completedFuture(false);
         }
@@ -212,9 +212,9 @@ public final class GroupMembers implements AutoCloseable {
     private void awaitLine(WireEndpoint node) {
         long sinceNs = host.nanoTime();
         while (!log.members().reaches(node)) {
-            if (host.nanoTime() - sinceNs > JOIN_TIMEOUT_NS) {
+            if (host.nanoTime() - sinceNs > ANSWER_TIMEOUT_NS) {
                 throw refused("no connection to " + node + " within "
-                        + Durations.exact(JOIN_TIMEOUT_NS / 1_000_000) + ": start it with group.join=true and"
+                        + Durations.exact(ANSWER_TIMEOUT_NS / 1_000_000) + ": start it with group.join=true and"
                         + " this group's name and secret, then add it");
             }
             pause(LOOK_AGAIN_NS);
@@ -233,8 +233,7 @@ public final class GroupMembers implements AutoCloseable {
         if (dryRun) {
             return done();
         } else if (node.equals(self)) {
-            handOver(rules.successor()
-                    .orElseThrow(() -> refused("no other voter answers, so leadership can't be transferred")));
+            handOver(awaitSuccessor(null));
             throw new NotLeaderException(""); // the client asks the next leader, which removes this node
         }
         return (found.get().voter() ? members.removeVoter(node) : members.removeObserver(node))
@@ -258,16 +257,12 @@ public final class GroupMembers implements AutoCloseable {
                         .thenCompose(CompletableFuture::failedFuture));
     }
 
-    private CompletableFuture<Boolean> transfer(MemberRules rules, MemberRequest asked) {
+    private CompletableFuture<Boolean> transfer(MemberRequest asked) {
         WireEndpoint to = asked.node();
         if (self.equals(to)) {
             return CompletableFuture.completedFuture(false);
         }
-        WireEndpoint next = to != null
-                ? to
-                : rules.successor()
-                        .orElseThrow(() -> refused("no other voter answers, so leadership can't be transferred"));
-        refuseIf(rules.refusalOfLeader(next));
+        WireEndpoint next = awaitSuccessor(to);
         if (asked.changes()) {
             noteFirst(asked, "begun, from " + self + " to " + next);
             try {
@@ -278,6 +273,27 @@ public final class GroupMembers implements AutoCloseable {
             }
         }
         return done();
+    }
+
+    /**
+     * Returns the voter that is to lead next, once it answers. A voter that runs does not count as answering for a
+     * moment after an election or a pause, so that is no reason to refuse yet.
+     *
+     * @param wanted null for any other voter
+     */
+    private WireEndpoint awaitSuccessor(@Nullable WireEndpoint wanted) {
+        long sinceNs = host.nanoTime();
+        MemberRules rules = rules();
+        while (rules.lacksAnswerOf(wanted) && host.nanoTime() - sinceNs < ANSWER_TIMEOUT_NS) {
+            pause(LOOK_AGAIN_NS);
+            rules = rules();
+        }
+        WireEndpoint next = wanted != null
+                ? wanted
+                : rules.successor()
+                        .orElseThrow(() -> refused("no other voter answers, so leadership can't be transferred"));
+        refuseIf(rules.refusalOfLeader(next));
+        return next;
     }
 
     /** Notes what this node can't note afterwards, because another one leads then. */

@@ -5,6 +5,7 @@ import io.nemcon.wire.WireEndpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Checks which changes are safe for a group with these members. Immutable. */
 record MemberRules(List<Member> members, WireEndpoint leader) {
@@ -57,6 +58,18 @@ record MemberRules(List<Member> members, WireEndpoint leader) {
             return node + " is not a voter, so it can't become the leader: the voters are " + names(votersBut(leader));
         }
         return found.get().answers() ? "" : node + " does not answer, so it can't become the leader";
+    }
+
+    /**
+     * Whether only an answer is missing for a transfer of leadership.
+     *
+     * @param wanted the next leader; null for any other voter
+     */
+    boolean lacksAnswerOf(@Nullable WireEndpoint wanted) {
+        List<Member> candidates = votersBut(leader).stream()
+                .filter(voter -> wanted == null || voter.node().equals(wanted))
+                .toList();
+        return !candidates.isEmpty() && candidates.stream().noneMatch(Member::answers);
     }
 
     /** Returns another voter that could lead. */

@@ -52,6 +52,18 @@ class MemberRulesTest {
     }
 
     @Test
+    void aTransferOfLeadershipWaitsOnlyForAVoterThatIsSilent() {
+        MemberRules rules = group(voter(1), voter(2), silent(3), observer(4, false));
+
+        assertThat(rules.lacksAnswerOf(tm(3))).isTrue();
+        assertThat(rules.lacksAnswerOf(tm(2))).isFalse();
+        assertThat(rules.lacksAnswerOf(tm(4))).isFalse();
+        assertThat(rules.lacksAnswerOf(null)).isFalse();
+        assertThat(group(voter(1), silent(2), silent(3)).lacksAnswerOf(null)).isTrue();
+        assertThat(group(voter(1)).lacksAnswerOf(null)).isFalse();
+    }
+
+    @Test
     void theOnlyVoterStaysAndAnyObserverGoes() {
         assertThat(removal(1, voter(1), observer(2, true))).contains("tm1:7650 is the only voter");
         assertThat(removal(2, voter(1), observer(2, false))).isEmpty();
