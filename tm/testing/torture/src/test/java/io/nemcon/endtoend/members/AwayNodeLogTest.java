@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.endtoend.EndToEnd;
 import io.nemcon.endtoend.NemconShell;
 import io.nemcon.harness.group.GroupLaunch;
+import io.nemcon.harness.group.Leaders;
 import io.nemcon.harness.group.TmGroup;
 import io.nemcon.harness.group.TmNodeProcess;
 import io.nemcon.harness.process.JvmLaunch;
@@ -39,7 +40,23 @@ class AwayNodeLogTest extends EndToEnd {
                 group.nodes().stream().filter(node -> node != follower).toList();
         String connected = "at " + follower.endpoint();
         eventually().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-            assertThat(lines(leader)).anyMatch(line -> line.endsWith(connected));
+            try (Leaders asked = new Leaders()) {
+                assertThat(asked.statuses(group.nodes().stream()
+                                        .map(TmNodeProcess::endpoint)
+                                        .toList())
+                                .values())
+                        .hasSize(3)
+                        .allMatch(status ->
+                                status.leader().equals(leader.endpoint().toString()));
+            }
+            // A connection is logged only if an attempt has failed before.
+            for (TmNodeProcess peer : group.nodes()) {
+                assertThat(lines(leader).stream()
+                                .filter(line -> line.contains("no connection to " + peer.endpoint())
+                                        || line.endsWith("at " + peer.endpoint()))
+                                .reduce("", (earlier, last) -> last))
+                        .doesNotContain("no connection");
+            }
             for (TmNodeProcess one : others) {
                 // What looks for the leader keeps trying a node that was not up yet, and may reach it seconds later.
                 assertThat(lines(one)).anyMatch(line -> line.contains("ServerSession - status ("));
@@ -52,7 +69,7 @@ class AwayNodeLogTest extends EndToEnd {
             Map<TmNodeProcess, Integer> before = new HashMap<>();
             for (TmNodeProcess one : others) {
                 // A follower that heard of the leader before it asked for votes has no connection to the other one.
-                if (lines(one).stream().anyMatch(line -> line.endsWith(connected))) {
+                if (one == leader || lines(one).stream().anyMatch(line -> line.endsWith(connected))) {
                     before.put(one, lines(one).size());
                 }
             }
