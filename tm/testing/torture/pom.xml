@@ -123,6 +123,18 @@
             <configuration>
               <systemPropertyVariables><postgres13.jar>${project.build.directory}/postgres13.jar</postgres13.jar></systemPropertyVariables>
             </configuration>
+            <!-- Two runs, because the time limit of a forked JVM covers all of its test classes. -->
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration><groups>long &amp; !torture</groups></configuration>
+              </execution>
+              <execution>
+                <id>torture</id>
+                <goals><goal>test</goal></goals>
+                <configuration><groups>long &amp; torture</groups></configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -14,6 +14,7 @@ import picocli.CommandLine;
 /** One cell of each kind beside the databases, and what the command says before it starts anything. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @Tag("long")
+@Tag("torture")
 class BesideShortTest {
 
     private final CommandRun torture = new CommandRun(() -> new CommandLine(new TortureCommand()));

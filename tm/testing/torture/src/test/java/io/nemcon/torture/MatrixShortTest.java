@@ -25,6 +25,7 @@ import picocli.CommandLine;
  */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @Tag("long")
+@Tag("torture")
 class MatrixShortTest {
 
     private static final int ONE_IN = 10;

@@ -32,6 +32,7 @@ import picocli.CommandLine;
  * them.
  */
 @Tag("long")
+@Tag("torture")
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 class PlantedFaultsTest {
 

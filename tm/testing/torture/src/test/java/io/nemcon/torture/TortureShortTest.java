@@ -17,6 +17,7 @@ import picocli.CommandLine;
  */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @Tag("long")
+@Tag("torture")
 class TortureShortTest {
 
     private final CommandRun torture = new CommandRun(() -> new CommandLine(new TortureCommand()));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * Everything loses power at once, with many branches in doubt, and comes back: nodes, agent, app and both databases.
  */
 @Tag("long")
+@Tag("torture")
 class PowerLossTest extends EndToEnd {
 
     /** Number of prepared branches, in both databases together. */
