@@ -200,6 +200,18 @@ public final class LedgerNode implements AutoCloseable {
         return answer;
     }
 
+    /**
+     * Like {@link #look}, but fails unless this node leads and has applied everything that earlier leaders committed.
+     */
+    public <T> CompletableFuture<T> lookAsLeader(Function<Ledger, T> reading) {
+        return atLeader(answer -> answer.complete(reading.apply(ledger)));
+    }
+
+    /** Proposes the update, which no client may do. It fails unless this node leads in that term. */
+    public CompletableFuture<Result> updateForeign(Command.UpdateForeign update, long term) {
+        return proposeOwn(update, term);
+    }
+
     /** Returns the events of a transaction that the leader remembers, the oldest first. */
     public CompletableFuture<List<TransactionEvent>> events(Gtrid gtrid) {
         return atLeader(answer -> answer.complete(recent.eventsOf(gtrid, ledger::nameOf)));

@@ -342,6 +342,7 @@ class LedgerNodeTest {
                     new Command.LeaderStarted(),
                     new Command.ForgetExpired(0),
                     new Command.RaiseVersion(2),
+                    new Command.UpdateForeign(Command.UpdateForeign.Source.ZOOKEEPER, List.of(), List.of()),
                     new Command.CompareHash(1, 1));
             for (Command command : refused) {
                 assertThatThrownBy(() -> get(channel.propose(command)))

@@ -23,6 +23,7 @@ import io.nemcon.server.raft.RaftLogConfig;
 import io.nemcon.server.raft.RaftTimings;
 import io.nemcon.server.raft.rpc.RaftTransport;
 import io.nemcon.server.raft.rpc.WirePeerLinks;
+import io.nemcon.server.tree.mirror.ServiceMirror;
 import io.nemcon.server.tree.service.TreeService;
 import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireLimits;
@@ -61,6 +62,7 @@ public final class TmServer implements AutoCloseable {
     private final WireClient toPeers;
     private final TreeService tree;
     private final LedgerNode node;
+    private final ServiceMirror mirror;
     private final GroupMembers members;
     private final NodeMachine machine;
     private final LedgerService ledgerService;
@@ -125,6 +127,8 @@ public final class TmServer implements AutoCloseable {
                 nodeConfig(config).withVersions(versions),
                 measured.of(tree.ledgerLog()),
                 stopped::completeExceptionally);
+        this.mirror = new ServiceMirror(host, node, tree);
+        tree.observe(mirror);
         this.own = node.channel(config.name());
         this.members = new GroupMembers(
                 host,
@@ -272,6 +276,7 @@ public final class TmServer implements AutoCloseable {
         wire.close();
         members.close();
         machine.close();
+        mirror.close();
         tree.close();
         node.close();
         toPeers.close();

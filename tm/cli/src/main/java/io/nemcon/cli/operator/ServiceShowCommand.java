@@ -8,6 +8,7 @@ import io.nemcon.cli.group.Listings;
 import io.nemcon.cli.group.Page;
 import io.nemcon.cli.group.ServiceView;
 import io.nemcon.core.id.ServiceName;
+import io.nemcon.core.protocol.Command.UpdateForeign;
 import io.nemcon.core.protocol.Instance;
 import io.nemcon.core.protocol.RegisteredInstance;
 import java.io.IOException;
@@ -58,12 +59,18 @@ final class ServiceShowCommand extends GroupTask {
                     String.valueOf(instance.weight()),
                     instance.zone().isEmpty() ? "-" : instance.zone(),
                     Text.lower(instance.life()),
-                    row.session().toString(),
+                    session(row),
                     Text.age(row.registeredMs(), nowMs),
                     Text.cut(instance.address(), ADDRESS_WIDTH),
                     row.key().id());
         }
         return table;
+    }
+
+    /** Returns the session of the instance, or the protocol through which it was registered without one. */
+    private static String session(RegisteredInstance row) {
+        UpdateForeign.Source source = UpdateForeign.Source.of(row.session());
+        return source == null ? row.session().toString() : Text.lower(source);
     }
 
     static String health(RegisteredInstance row) {

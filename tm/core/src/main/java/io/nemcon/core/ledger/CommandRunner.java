@@ -189,6 +189,11 @@ final class CommandRunner implements Command.Visitor<Result> {
         return new Expiry(ledger).run() ? new Result.Done() : new Result.NotApplicable();
     }
 
+    @Override
+    public Result updateForeign(Command.UpdateForeign command) {
+        return new ForeignInstances(ledger).update(command);
+    }
+
     /**
      * Opens an incident for a resource that nobody scans: all outcomes since its last scan would be kept for ever. The
      * next scan closes it. One for each command, because an incident's id is made of the command's position.

@@ -9,10 +9,13 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Change;
+import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Entry;
 import io.nemcon.core.protocol.EntryCodec;
+import io.nemcon.core.protocol.Instance;
+import io.nemcon.core.protocol.InstanceKey;
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
@@ -212,6 +215,16 @@ public final class Ledger {
         List<Change> state = new ArrayList<>(new RegistryQueries(this).stateOf(topics));
         state.addAll(new LockQueries(this).leadersOf(topics));
         return state;
+    }
+
+    /** Returns the foreign instances of this source, in the order of their keys. */
+    public List<Instance> foreignInstances(Command.UpdateForeign.Source source) {
+        return new ForeignInstances(this).of(source);
+    }
+
+    /** Whether the registry has an instance with this key that does not come from this source. */
+    public boolean isTaken(InstanceKey key, Command.UpdateForeign.Source source) {
+        return new ForeignInstances(this).isTaken(key, source);
     }
 
     /** Returns the ledger time at which the next instance may expire; {@link Long#MAX_VALUE} if none may. */

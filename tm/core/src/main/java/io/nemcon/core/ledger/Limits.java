@@ -52,6 +52,12 @@ public final class Limits {
     /** Service instances that one session registers. */
     public static final int INSTANCES_PER_SESSION_MAX = 10_000;
 
+    /** Service instances that are mirrored from ZooKeeper's clients. They count towards no other limit of instances. */
+    public static final int FOREIGN_INSTANCES_MAX = 10_000;
+
+    /** Bytes of these instances. Each counts 400, 100 for a tag or a metadata entry, and 2 for a character. */
+    public static final int FOREIGN_BYTES_MAX = 32 * 1024 * 1024;
+
     /** Service instances that expire with one log entry. Further ones expire with the next. */
     public static final int INSTANCES_EXPIRED_PER_ENTRY_MAX = 1_000;
 

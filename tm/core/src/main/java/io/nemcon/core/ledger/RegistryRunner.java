@@ -21,6 +21,8 @@ import io.nemcon.core.protocol.Result;
  * an older session, alive        register alone: a process that was started anew has not waited for its old session
  * a newer session, alive         none; register is refused with a message, because two processes use one id
  * </pre>
+ *
+ * <p>For these commands a {@linkplain ForeignInstances foreign instance} does not exist, so a registration replaces it.
  */
 final class RegistryRunner implements RegistryCommand.Visitor<Result> {
 
@@ -37,7 +39,7 @@ final class RegistryRunner implements RegistryCommand.Visitor<Result> {
     @Override
     public Result register(RegistryCommand.Register command) {
         Instance instance = command.instance();
-        ServiceTable.Member there = registry.find(instance.key());
+        ServiceTable.Member there = registry.findOfSession(instance.key());
         if (there == null) {
             return registry.isBelowFloor(sender, command.number())
                     ? new Result.NotApplicable()
@@ -63,6 +65,10 @@ final class RegistryRunner implements RegistryCommand.Visitor<Result> {
         if (!refusal.isEmpty()) {
             return new Result.Refused(refusal);
         }
+        ServiceTable.Member foreign = registry.find(instance.key());
+        if (foreign != null) {
+            registry.remove(foreign); // watchers see the replacement as one change
+        }
         ServiceTable.Member member = new ServiceTable.Member(instance, sender, number, ledger.timeMs);
         registry.add(member, true);
         registry.renew(member, ledger.timeMs);
@@ -72,10 +78,10 @@ final class RegistryRunner implements RegistryCommand.Visitor<Result> {
 
     private String refusalOf(Instance instance) {
         ServiceTable.Service service = registry.service(instance.key().service());
-        if (registry.size() >= Limits.INSTANCES_MAX) {
+        if (registry.sizeOfSessions() >= Limits.INSTANCES_MAX) {
             return "limit instancesMax of " + Limits.INSTANCES_MAX + " reached";
         }
-        if (service != null && service.members.size() >= Limits.INSTANCES_PER_SERVICE_MAX) {
+        if (service != null && service.sizeOfSessions() >= Limits.INSTANCES_PER_SERVICE_MAX) {
             return "limit instancesPerServiceMax of " + Limits.INSTANCES_PER_SERVICE_MAX + " reached for service "
                     + service.name;
         }
@@ -90,7 +96,7 @@ final class RegistryRunner implements RegistryCommand.Visitor<Result> {
 
     @Override
     public Result deregister(RegistryCommand.Deregister command) {
-        ServiceTable.Member there = registry.find(command.instance());
+        ServiceTable.Member there = registry.findOfSession(command.instance());
         if (there == null) {
             registry.raiseFloor(sender, command.number()); // the command may have overtaken the registration
             return new Result.Done();
@@ -105,7 +111,7 @@ final class RegistryRunner implements RegistryCommand.Visitor<Result> {
 
     @Override
     public Result setHealth(RegistryCommand.SetHealth command) {
-        ServiceTable.Member there = registry.find(command.instance());
+        ServiceTable.Member there = registry.findOfSession(command.instance());
         if (there == null) {
             return new Result.NotApplicable();
         }
@@ -117,7 +123,7 @@ final class RegistryRunner implements RegistryCommand.Visitor<Result> {
 
     @Override
     public Result renew(RegistryCommand.Renew command) {
-        ServiceTable.Member there = registry.find(command.instance());
+        ServiceTable.Member there = registry.findOfSession(command.instance());
         if (there == null) {
             return new Result.NotApplicable();
         }

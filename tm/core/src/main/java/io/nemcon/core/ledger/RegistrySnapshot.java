@@ -23,9 +23,13 @@ final class RegistrySnapshot {
 
     /** Reads it into a ledger that has its sessions already. */
     static void read(ByteReader in, Ledger ledger) {
-        for (int services = in.readCount(Limits.INSTANCES_MAX); services > 0; services--) {
+        for (int services = in.readCount(Limits.INSTANCES_MAX + Limits.FOREIGN_INSTANCES_MAX);
+                services > 0;
+                services--) {
             ServiceTable.Service service = null;
-            for (int members = in.readCount(Limits.INSTANCES_PER_SERVICE_MAX); members > 0; members--) {
+            for (int members = in.readCount(Limits.INSTANCES_PER_SERVICE_MAX + Limits.FOREIGN_INSTANCES_MAX);
+                    members > 0;
+                    members--) {
                 ServiceTable.Member member = readMember(in);
                 ledger.registry.add(member, ledger.isAlive(member.session));
                 service = ledger.registry.service(member.instance().key().service());

@@ -12,6 +12,8 @@ import io.nemcon.core.protocol.EndReason;
  *
  * <p>Locks are kept only for decided transactions that are not finished. Fencing tokens that were given out after the
  * backup are lower than any to come, and no session id is used again: see {@link IndexRanges}.
+ *
+ * <p>Foreign instances are dropped, because the backup may lack their source. The leader adds those that still exist.
  */
 public final class Restoration {
 
@@ -44,6 +46,7 @@ public final class Restoration {
             backup.locks.sessionEnded(session.id, EndReason.GROUP_RESTORED, backup.newId(), backup.timeMs);
             new Expiry(backup).sessionEnded(session, EndReason.GROUP_RESTORED);
         }
+        new ForeignInstances(backup).removeAll();
         return backup;
     }
 

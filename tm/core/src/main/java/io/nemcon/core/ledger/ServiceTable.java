@@ -2,6 +2,7 @@ package io.nemcon.core.ledger;
 
 import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.Instance;
 import io.nemcon.core.protocol.InstanceKey;
 import io.nemcon.core.protocol.Life;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Services and their instances. An instance belongs to the session that registered it. Once that has ended, it belongs
- * to the next session that sends a command about it.
+ * to the next session that sends a command about it. The exceptions are {@link ForeignInstances}.
  *
  * <p>The group makes no health checks of its own: an application knows best how it is, and a check that flaps would end
  * sessions and locks too.
@@ -62,6 +63,10 @@ final class ServiceTable {
         private void say(Instance now) {
             instance = now;
             instanceHash = hashOf(now);
+        }
+
+        boolean isForeign() {
+            return Command.UpdateForeign.Source.of(session) != null;
         }
 
         RegisteredInstance info() {
@@ -110,6 +115,7 @@ final class ServiceTable {
         int expired;
 
         int suspects;
+        private int foreign;
 
         /**
          * The newest entry that changed the service, or the snapshot that it was read from. It differs between nodes
@@ -121,11 +127,16 @@ final class ServiceTable {
             this.name = name;
         }
 
+        /** Returns the number of its instances that are not foreign. */
+        int sizeOfSessions() {
+            return members.size() - foreign;
+        }
+
         /** Counts one more instance that expires; returns false if too many did in this window. */
         boolean mayExpire(long nowMs) {
             if (windowSize == 0 || nowMs - windowMs >= WINDOW_MS) {
                 windowMs = nowMs;
-                windowSize = members.size();
+                windowSize = sizeOfSessions();
                 expired = 0;
             }
             if (expired >= Math.max(EXPIRED_LEAST, windowSize * (long) EXPIRED_PERCENT / 100)) {
@@ -182,6 +193,9 @@ final class ServiceTable {
     /** Services with suspects. */
     private final TreeMap<String, Service> suspected = new TreeMap<>();
 
+    private final TreeMap<InstanceKey, Member> foreign = new TreeMap<>();
+
+    private long foreignBytes;
     private int size;
 
     boolean isEmpty() {
@@ -191,6 +205,21 @@ final class ServiceTable {
     /** Returns the number of instances of all services. */
     int size() {
         return size;
+    }
+
+    /** Returns the number of instances that are not foreign. */
+    int sizeOfSessions() {
+        return size - foreign.size();
+    }
+
+    /** Returns the foreign instances, in the order of their keys. */
+    Collection<Member> foreign() {
+        return foreign.values();
+    }
+
+    /** Returns what counts towards {@link Limits#FOREIGN_BYTES_MAX}. */
+    long foreignBytes() {
+        return foreignBytes;
     }
 
     @Nullable
@@ -215,6 +244,13 @@ final class ServiceTable {
         return service == null ? null : service.members.get(key.id());
     }
 
+    /** Like {@link #find}, but returns null for a foreign instance. */
+    @Nullable
+    Member findOfSession(InstanceKey key) {
+        Member member = find(key);
+        return member == null || member.isForeign() ? null : member;
+    }
+
     int countOf(SessionId session) {
         TreeSet<InstanceKey> own = bySession.get(session.index());
         return own == null ? 0 : own.size();
@@ -226,6 +262,11 @@ final class ServiceTable {
         Service service = services.computeIfAbsent(key.service().value(), name -> new Service(key.service()));
         service.members.put(key.id(), member);
         size++;
+        if (member.isForeign()) {
+            foreign.put(key, member);
+            foreignBytes += ForeignInstances.bytesOf(member.instance);
+            service.foreign++;
+        }
         if (sessionAlive) {
             own(member);
         }
@@ -245,8 +286,15 @@ final class ServiceTable {
         Service service = serviceOf(member);
         service.members.remove(key.id());
         size--;
+        if (member.isForeign()) {
+            foreign.remove(key);
+            foreignBytes -= ForeignInstances.bytesOf(member.instance);
+            service.foreign--;
+        }
         if (service.members.isEmpty()) {
             services.remove(key.service().value());
+        } else if (service.sizeOfSessions() == 0) {
+            service.windowSize = 0; // without its foreign instances, the service would have ended with its window
         }
     }
 

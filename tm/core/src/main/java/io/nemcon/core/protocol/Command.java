@@ -3,6 +3,8 @@ package io.nemcon.core.protocol;
 import io.nemcon.core.id.FreeName;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.SessionId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A command in an entry of the log. Its time and term are those of the {@link Entry}. */
 public sealed interface Command {
@@ -173,6 +175,52 @@ public sealed interface Command {
         }
     }
 
+    /**
+     * Removes foreign instances, and then adds or replaces others. A foreign instance was registered through another
+     * protocol than Nemcon's own. It stays until the leader removes it with this command.
+     */
+    record UpdateForeign(Source source, List<Instance> put, List<InstanceKey> removed) implements Command {
+
+        /** Mirrored service instances that one command adds, changes or removes. */
+        public static final int CHANGES_MAX = 1_000;
+
+        /** The protocol through which an instance was registered. The order is part of the log and of snapshots. */
+        public enum Source {
+            ZOOKEEPER;
+
+            /**
+             * Returns the id that its instances have in place of a session's. No session gets it, because the first
+             * entry already gives out higher ones, and clients of every release can decode it.
+             */
+            public SessionId session() {
+                return new SessionId(ordinal() + 1L);
+            }
+
+            /** Returns the source that this id stands for; null if it is that of a real session. */
+            public static @Nullable Source of(SessionId session) {
+                Source[] all = values();
+                return session.index() <= all.length ? all[(int) session.index() - 1] : null;
+            }
+        }
+
+        public UpdateForeign {
+            put = List.copyOf(put);
+            removed = List.copyOf(removed);
+            if (put.size() + removed.size() > CHANGES_MAX) {
+                throw new IllegalArgumentException("an update of foreign instances has " + (put.size() + removed.size())
+                        + " changes, but the limit is " + CHANGES_MAX);
+            }
+            if (put.stream().anyMatch(instance -> instance.life() == Life.TTL)) {
+                throw new IllegalArgumentException("a foreign instance can't have a ttl: only its source removes it");
+            }
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.updateForeign(this);
+        }
+    }
+
     /** Puts a version of the ledger in force, see {@link LedgerVersions}. Void if it, or a later one, is in force. */
     record RaiseVersion(int version) implements Command {
         @Override
@@ -216,6 +264,8 @@ public sealed interface Command {
         R endLockDelays(EndLockDelays command);
 
         R expireInstances(ExpireInstances command);
+
+        R updateForeign(UpdateForeign command);
 
         R raiseVersion(RaiseVersion command);
 

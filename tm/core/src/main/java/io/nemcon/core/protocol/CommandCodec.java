@@ -51,6 +51,7 @@ public final class CommandCodec {
     private static final int SCANNED = 20;
     private static final int OPEN_INCIDENT = 21;
     private static final int EXPIRE_INSTANCES = 54; // 50 to 53 are in RegistryCodec, 32 to 35 and 44 in OperatorCodec
+    private static final int UPDATE_FOREIGN = 55;
     private static final int ACQUIRE = 40;
     private static final int RELEASE = 41;
     private static final int ASK_BACK = 42;
@@ -134,6 +135,7 @@ public final class CommandCodec {
                     DeciderCodec.KEEPS_LOCKS,
                     DeciderCodec.LOOKED_THROUGH -> new Command.FromSession(readHeader(in), DeciderCodec.read(tag, in));
             case EXPIRE_INSTANCES -> new Command.ExpireInstances();
+            case UPDATE_FOREIGN -> RegistryCodec.readForeign(in);
             case OperatorCodec.RESOLVE,
                     OperatorCodec.CLOSE_INCIDENT,
                     OperatorCodec.REMOVE_RESOURCE,
@@ -317,6 +319,11 @@ public final class CommandCodec {
         @Override
         public ByteWriter expireInstances(Command.ExpireInstances command) {
             return out.writeByte(EXPIRE_INSTANCES);
+        }
+
+        @Override
+        public ByteWriter updateForeign(Command.UpdateForeign command) {
+            return RegistryCodec.writeForeign(out.writeByte(UPDATE_FOREIGN), command);
         }
 
         @Override

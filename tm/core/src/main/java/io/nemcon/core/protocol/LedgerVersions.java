@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
  *     agents are asked for them ({@link DeciderCommand.Unreported}); positions in the
  *     write-ahead logs of databases ({@link DeciderCommand.Reached})
  * 8   the log may have entries for the tree of ZooKeeper's clients, and snapshots may have that tree
+ * 9   the registry may have instances that were registered through another protocol ({@link Command.UpdateForeign})
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -79,15 +80,18 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version a node knows the log entries that are not for the ledger, but for ZooKeeper's clients. */
     public static final int WITH_TREE = 8;
 
+    /** Since this version the registry may have instances that belong to no session. */
+    public static final int WITH_FOREIGN_INSTANCES = 9;
+
     /** The versions that this software knows. */
-    public static final LedgerVersions OURS = new LedgerVersions(WITH_TREE, LedgerVersions::broughtBy);
+    public static final LedgerVersions OURS = new LedgerVersions(WITH_FOREIGN_INSTANCES, LedgerVersions::broughtBy);
 
     private static int broughtBy(Command command) {
         if (command instanceof Command.FromOperator operator) {
             return operator.body() instanceof OperatorCommand.Note ? WITH_AUDIT : FIRST;
         }
         if (!(command instanceof Command.FromSession request)) {
-            return FIRST;
+            return command instanceof Command.UpdateForeign ? WITH_FOREIGN_INSTANCES : FIRST;
         }
         if (request.body() instanceof DeciderCommand.DecidesNoMore
                 || request.body() instanceof DeciderCommand.Admitted

@@ -52,6 +52,20 @@ public final class RegistryCodec {
         };
     }
 
+    static ByteWriter writeForeign(ByteWriter out, Command.UpdateForeign command) {
+        Enums.write(out, command.source());
+        AnswerCodec.writeList(out, command.put(), RegistryCodec::writeInstance);
+        AnswerCodec.writeList(out, command.removed(), RegistryCodec::writeKey);
+        return out;
+    }
+
+    static Command.UpdateForeign readForeign(ByteReader in) {
+        return new Command.UpdateForeign(
+                Enums.read(in, Command.UpdateForeign.Source.values()),
+                AnswerCodec.readList(in, RegistryCodec::readInstance),
+                AnswerCodec.readList(in, RegistryCodec::readKey));
+    }
+
     public static void writeInstance(ByteWriter out, Instance instance) {
         writeKey(out, instance.key()).writeString(instance.address()).writeVar(instance.weight());
         out.writeString(instance.zone());

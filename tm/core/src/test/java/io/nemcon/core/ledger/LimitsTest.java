@@ -64,7 +64,9 @@ class LimitsTest {
     }
 
     @Test
-    void instancesOfServices() {
+    void instancesOfServicesNotCountingForeignOnes() {
+        applyAll(Limits.FOREIGN_INSTANCES_MAX, LimitsTest::foreign);
+        assertThat(refusal(foreign(-1))).contains("foreignInstancesMax of 10000");
         applyAll(20, i -> open(i + 1));
         List<SessionId> apps =
                 ledger.aliveSessions().stream().map(Answer.SessionInfo::session).toList();
@@ -82,15 +84,25 @@ class LimitsTest {
             applyAll(Limits.INSTANCES_PER_SESSION_MAX, i -> register(session, service, i));
         }
         assertThat(refusal(register(app, "search", 1))).contains("instancesMax of 200000");
+        assertThat(restored().hash()).as("with every limit reached").isEqualTo(ledger.hash());
         assertThat(apply(register(apps.get(1), "cart", 7))).isEqualTo(new Result.Done());
         apply(new Command.EndSession(apps.get(1), EndReason.CLOSED, 1));
         assertThat(apply(register(app, "search", 1))).isEqualTo(new Result.Done());
         assertThat(restored().hash()).isEqualTo(ledger.hash());
     }
 
+    private static Command foreign(int id) {
+        return new Command.UpdateForeign(
+                Command.UpdateForeign.Source.ZOOKEEPER, List.of(instance("cart", "foreign" + id)), List.of());
+    }
+
     private static Command register(SessionId session, String service, int id) {
-        Instance instance = new Instance(
-                new InstanceKey(new ServiceName(service), "i" + id),
+        return request(session, 0, new RegistryCommand.Register(instance(service, "i" + id), 1));
+    }
+
+    private static Instance instance(String service, String id) {
+        return new Instance(
+                new InstanceKey(new ServiceName(service), id),
                 "host:1",
                 100,
                 "",
@@ -99,7 +111,6 @@ class LimitsTest {
                 Health.UP,
                 Life.SESSION,
                 0);
-        return request(session, 0, new RegistryCommand.Register(instance, 1));
     }
 
     @Test

@@ -423,6 +423,11 @@ final class NaiveLedger
     }
 
     @Override
+    public Result updateForeign(Command.UpdateForeign command) {
+        throw new AssertionError("the random log has no foreign instances");
+    }
+
+    @Override
     public Result raiseVersion(Command.RaiseVersion command) {
         throw new AssertionError("the random log raises no version");
     }

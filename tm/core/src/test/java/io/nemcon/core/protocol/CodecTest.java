@@ -37,7 +37,7 @@ class CodecTest {
             Function<byte[], T> decode) {}
 
     private static final List<Codec<?>> CODECS = List.of(
-            new Codec<>("command", 12, RandomMessages::command, CommandCodec::encode, CommandCodec::decode),
+            new Codec<>("command", 13, RandomMessages::command, CommandCodec::encode, CommandCodec::decode),
             new Codec<>("entry", 1, CodecTest::entry, EntryCodec::encode, EntryCodec::decode),
             new Codec<>("vote", 1, RandomMessages::vote, JoinedVote::toBytes, JoinedVote::fromBytes),
             new Codec<>("result", 18, RandomMessages::result, ResultCodec::encode, ResultCodec::decode),
@@ -240,7 +240,7 @@ class CodecTest {
         assertThat(tags)
                 .containsExactly(
                         1, 2, 3, 4, 5, 6, 7, 8, 16, 20, 21, 22, 24, 25, 26, 27, 28, 32, 33, 34, 35, 40, 41, 42, 43, 44,
-                        45, 46, 50, 51, 52, 53, 54, 60, 61, 62, 63, 66, 67, 68, 69, 70);
+                        45, 46, 50, 51, 52, 53, 54, 55, 60, 61, 62, 63, 66, 67, 68, 69, 70);
         assertThat(CommandCodec.encode(new Command.LeaderStarted())).containsExactly(2);
         assertThat(ResultCodec.encode(new Result.Decided(Outcome.FORGOTTEN, Reason.OPERATOR)))
                 .containsExactly(5, 3, 8);

@@ -64,6 +64,14 @@ class LedgerVersionsTest {
     }
 
     @Test
+    void foreignInstancesAreWrittenFromTheNinthVersionOn() {
+        Command update = new Command.UpdateForeign(Command.UpdateForeign.Source.ZOOKEEPER, List.of(), List.of());
+        assertThat(LedgerVersions.OURS.refusalOf(update, 8, Map.of("tm2", 8)))
+                .startsWith("UpdateForeign needs version 9 of the ledger, and version 8 is in force");
+        assertThat(LedgerVersions.OURS.refusalOf(update, 9, Map.of())).isEmpty();
+    }
+
+    @Test
     void whoKnowsLessThanIsInForceIsToldWhatToDo() {
         assertThat(THREE.refusalOf(3)).isEmpty();
         assertThat(THREE.refusalOf(4))

@@ -30,10 +30,17 @@ final class RandomMessages {
     }
 
     Command command() {
-        return switch (random.nextInt(19)) {
+        return switch (random.nextInt(20)) {
             case 9 -> new Command.EndLockDelays();
             case 10 -> new Command.ExpireInstances();
             case 11 -> new Command.RaiseVersion(random.nextInt(Integer.MAX_VALUE));
+            case 12 ->
+                new Command.UpdateForeign(
+                        any(Command.UpdateForeign.Source.values()),
+                        list(4, this::instance).stream()
+                                .filter(instance -> instance.life() != Life.TTL)
+                                .toList(),
+                        list(4, this::key));
             case 0 -> new Command.FormGroup(group(), random.nextInt());
             case 1 -> new Command.LeaderStarted();
             case 2 ->

@@ -82,6 +82,11 @@ public final class Node {
         return Collections.unmodifiableSet(children().keySet());
     }
 
+    /** Returns the child with this name; null if there is none. */
+    public @Nullable Node child(String name) {
+        return children().get(name);
+    }
+
     public NodeStat stat() {
         int count = children().size();
         return new NodeStat(

@@ -63,6 +63,7 @@ public final class TreeService implements AutoCloseable {
     private volatile long leadingTerm;
 
     private volatile TreeFigures figures = TreeFigures.UNUSED;
+    private volatile TreeObserver observer = TreeObserver.NONE;
 
     // The remaining fields belong to the tree's thread.
     private Tree tree = new Tree();
@@ -139,6 +140,12 @@ public final class TreeService implements AutoCloseable {
         return thread.call(() -> reading.apply(tree));
     }
 
+    /** Connects an observer. Called once, before the log is started. */
+    public void observe(TreeObserver only) {
+        observer = only;
+        thread.stopped().thenRun(only::invalidated);
+    }
+
     /** Connects the port. Called once. */
     public void serve(TreeListener port) {
         thread.stopped().thenRun(port::stopped);
@@ -204,6 +211,7 @@ public final class TreeService implements AutoCloseable {
         long timeMs = TreeEntry.timeMs(entry);
         for (TreeCommand command : TreeEntry.commands(entry)) {
             Outcome outcome = tree.apply(command, timeMs);
+            observer.applied(outcome);
             if (housekeeper != null) {
                 housekeeper.applied(command, outcome, tree);
             }
@@ -268,6 +276,7 @@ public final class TreeService implements AutoCloseable {
         public void pins(List<String> lockNames) {
             thread.feed(Long.BYTES * lockNames.size(), () -> {
                 Outcome outcome = tree.pin(lockNames);
+                observer.applied(outcome);
                 if (listener != null) {
                     listener.applied(null, outcome);
                 }
@@ -285,6 +294,7 @@ public final class TreeService implements AutoCloseable {
                     tree = TreeSnapshot.read(snapshot);
                 }
                 tree.pin(lockNames);
+                observer.invalidated();
             });
         }
 

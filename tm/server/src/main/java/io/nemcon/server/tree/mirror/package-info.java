@@ -1,0 +1,8 @@
+/**
+ * Mirrors the service instances that ZooKeeper's clients register below {@code /services} into the ledger's registry.
+ * It only reads the tree. Start reading at {@link io.nemcon.server.tree.mirror.ServiceMirror}.
+ */
+@NullMarked
+package io.nemcon.server.tree.mirror;
+
+import org.jspecify.annotations.NullMarked;
