@@ -96,10 +96,14 @@ final class BackupSaveCommand extends GroupTask {
     private void note(GroupClient client, Operator operator, BackupContents saved) throws InterruptedException {
         String path = saved.file().toAbsolutePath().normalize().toString();
         OperatorCommand note = OperatorCommand.Note.of("backup save", path, true, saved.origin());
+        String why;
         try {
-            client.refusalOf(operator.asks(note), false, "the audit log entry", "nemcon audit list");
+            why = client.refusalOf(operator.asks(note), false, "the audit log entry", "nemcon audit list");
         } catch (AskFailedException lost) {
-            say("the backup is saved, but was not recorded in the audit log: " + lost.getMessage());
+            why = String.valueOf(lost.getMessage());
+        }
+        if (!why.isEmpty()) {
+            say("the backup is saved, but was not recorded in the audit log: " + why);
         }
     }
 }

@@ -154,6 +154,16 @@ class LogLevelTest {
     }
 
     @Test
+    void anAgentAnswersAWrongMethodWithTheAllowedOnes() throws Exception {
+        try (LogLevelRoute route = new LogLevelRoute(new LogLevels(loggers))) {
+            HttpAnswer answer = route.answer(new HttpAsk("DELETE", LogLevelRoute.PATH, Map.of(), new byte[0], "ada"));
+
+            assertThat(answer.status()).isEqualTo(405);
+            assertThat(answer.headers()).containsEntry("Allow", "GET, POST");
+        }
+    }
+
+    @Test
     void whatIsAskedForCanDoNothingInTheLog() {
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();

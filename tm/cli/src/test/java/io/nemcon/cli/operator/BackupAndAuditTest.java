@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.cli.audit.AuditCommand;
 import io.nemcon.cli.backup.BackupCommand;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.protocol.Result;
+import io.nemcon.core.protocol.ResultCodec;
 import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.Reply;
 import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.WireStatus;
 import java.io.PrintWriter;
@@ -89,6 +92,20 @@ class BackupAndAuditTest {
                 .endsWith("daily");
         assertThat(audit("--long")).isZero();
         assertThat(out).contains("backup save " + file, "entry ", "from " + node.endpoint());
+    }
+
+    @Test
+    void aBackupWhoseAuditEntryIsRefusedIsSavedWithAWarning() {
+        node.trick(LedgerProtocol.PROPOSE, call -> {
+            call.reply(new Reply(0, ResultCodec.encode(new Result.Refused("upgrade tm3"))).toBytes());
+            return true;
+        });
+        Path file = folder.resolve("monday");
+
+        assertThat(save(file)).as(err).isZero();
+
+        assertThat(err).contains("the backup is saved, but was not recorded in the audit log: upgrade tm3");
+        assertThat(run(new BackupCommand(), "show", file)).isZero();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.nemcon.cli.http;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -37,5 +38,11 @@ public record HttpAnswer(int status, String type, Map<String, String> headers, l
 
     public static HttpAnswer json(int status, String json) {
         return of(status, "application/json", json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public HttpAnswer withHeader(String name, String value) {
+        Map<String, String> all = new HashMap<>(headers);
+        all.put(name, value);
+        return new HttpAnswer(status, type, all, length, body);
     }
 }

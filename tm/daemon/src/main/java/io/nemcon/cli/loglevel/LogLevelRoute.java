@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.nemcon.cli.group.ActionJson;
+import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.JsonText;
 import io.nemcon.cli.group.LevelRequest;
 import io.nemcon.cli.group.LevelRow;
@@ -41,18 +42,21 @@ public final class LogLevelRoute implements HttpRoute, AutoCloseable {
 
     @Override
     public HttpAnswer answer(HttpAsk ask) throws IOException {
+        boolean changes = ask.method().equals("POST");
+        if (!changes && !ask.method().equals("GET")) {
+            return error(405, "this path allows only GET and POST").withHeader("Allow", "GET, POST");
+        }
         try {
-            LevelRequest request =
-                    switch (ask.method()) {
-                        case "GET" -> LevelRequest.show();
-                        case "POST" -> request(fields(ask.body()), ask.person());
-                        default -> throw new IllegalArgumentException("this path allows only GET and POST");
-                    };
+            LevelRequest request = changes ? request(fields(ask.body()), ask.person()) : LevelRequest.show();
             List<LevelRow> rows = levels.answer(request);
             return HttpAnswer.json(200, JsonText.object(json -> LevelRow.write(json, rows)));
         } catch (IllegalArgumentException bad) {
-            return HttpAnswer.json(400, JsonText.of(new ActionJson.Error(String.valueOf(bad.getMessage()), 2)));
+            return error(400, String.valueOf(bad.getMessage()));
         }
+    }
+
+    private static HttpAnswer error(int status, String message) throws IOException {
+        return HttpAnswer.json(status, JsonText.of(new ActionJson.Error(message, ExitCodes.USAGE)));
     }
 
     private static LevelRequest request(Map<String, String> fields, String person) {
