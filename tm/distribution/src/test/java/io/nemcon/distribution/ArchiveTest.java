@@ -132,6 +132,7 @@ class ArchiveTest {
         Files.copy(home.resolve("node.pem"), conf.resolve("zookeeper.pem"));
         Files.copy(home.resolve("node.key"), conf.resolve("zookeeper.key"));
         Files.writeString(conf.resolve("zookeeper.login"), "shop:battery staple\n");
+        Files.writeString(conf.resolve("zookeeper.superuser"), "admin:paper lantern\n");
         Files.writeString(conf.resolve("orders.password"), "secret\n");
         Files.writeString(conf.resolve("http.password"), "correct horse\n");
         for (String[] one : new String[][] {{"server", "node"}, {"agent", "agent"}}) {

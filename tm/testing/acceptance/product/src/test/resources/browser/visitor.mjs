@@ -3,7 +3,7 @@
 /** Without these it looks for the hosts of its maker. */
 const QUIET = ["--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-first-run"];
 
-const PAGES = ["now", "incidents", "transactions", "locks", "databases", "services", "cluster", "audit"];
+const PAGES = ["now", "incidents", "transactions", "locks", "databases", "services", "cluster", "audit", "zookeeper"];
 const EVERY_MS = 3_000;
 const PATIENCE_MS = 15_000;
 

@@ -12,6 +12,7 @@ import io.nemcon.cli.group.Lookups;
 import io.nemcon.cli.group.Page;
 import io.nemcon.cli.group.TransactionJson;
 import io.nemcon.cli.group.TransactionView;
+import io.nemcon.cli.group.TreeView;
 import io.nemcon.cli.group.TxId;
 import io.nemcon.cli.http.HttpAnswer;
 import io.nemcon.core.id.LockName;
@@ -32,7 +33,7 @@ final class ApiOperations {
 
     private ApiOperations() {}
 
-    static List<ApiOperation> all(GroupStatus status) {
+    static List<ApiOperation> all(GroupStatus status, TreeView tree) {
         return List.of(
                 get(STATUS, (ask, client) -> json(status.ask(client).json())),
                 get(
@@ -116,6 +117,26 @@ final class ApiOperations {
                         "who",
                         "what",
                         "since",
+                        "after",
+                        "limit"),
+                get("/zookeeper", (ask, client) -> json(tree.status())),
+                get("/zookeeper/node", (ask, client) -> json(tree.node(ask.text("path"))), "path"),
+                get(
+                        "/zookeeper/children",
+                        (ask, client) -> json(
+                                tree.children(ask.text("path"), ask.text("prefix"), ask.text("after"), ask.limit())),
+                        "path",
+                        "prefix",
+                        "after",
+                        "limit"),
+                get(
+                        "/zookeeper/sessions",
+                        (ask, client) -> json(tree.sessions(ask.text("after"), ask.limit())),
+                        "after",
+                        "limit"),
+                get(
+                        "/zookeeper/sessions/{session}",
+                        (ask, client) -> json(tree.session(ask.name(), ask.text("after"), ask.limit())),
                         "after",
                         "limit"),
                 post("/transactions/{tx}/resolve", ApiActions::resolve, ActionJson.ResolveRequest.class),

@@ -11,6 +11,8 @@ import io.nemcon.cli.group.NodeJson;
 import io.nemcon.cli.group.ReportJson;
 import io.nemcon.cli.group.ServiceJson;
 import io.nemcon.cli.group.TransactionJson;
+import io.nemcon.cli.group.TreeJson;
+import io.nemcon.cli.group.TreeView;
 import io.nemcon.cli.http.HttpAnswer;
 import io.nemcon.cli.http.HttpAsk;
 import io.nemcon.cli.http.HttpRoute;
@@ -24,7 +26,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -65,6 +66,11 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
             ServiceJson.Instances.class,
             ReportJson.Resources.class,
             AuditPage.Audit.class,
+            TreeJson.TreeStatus.class,
+            TreeJson.ZnodeDetail.class,
+            TreeJson.Znodes.class,
+            TreeJson.ZooKeeperSessions.class,
+            TreeJson.ZooKeeperSessionDetail.class,
             ActionJson.Request.class,
             ActionJson.ResolveRequest.class,
             ActionJson.RemoveRequest.class,
@@ -98,6 +104,7 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
                         .toList(),
                 config.security(),
                 node.changes(),
+                new TreeView(node.tree(), node::isStarted, TIMEOUT),
                 TIMEOUT);
     }
 
@@ -106,6 +113,7 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
      * @param reading whether that node is still reading its log, and answers nothing else
      * @param nodes others that are shown while no leader says who the members are
      * @param changes in the ledger of this node
+     * @param tree this node's replica of the ZooKeeper tree
      * @param timeout how long to wait for the leader's answer
      */
     ApiRoute(
@@ -114,11 +122,12 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
             List<WireEndpoint> nodes,
             WireSecurity security,
             Changes changes,
+            TreeView tree,
             Duration timeout) {
         Host host = Host.real();
         this.group = new GroupAccess(host, self, security, timeout, IDLE);
         this.events = new EventStreams(host, changes);
-        this.operations = ApiOperations.all(new GroupStatus(self, reading, nodes));
+        this.operations = ApiOperations.all(new GroupStatus(self, reading, nodes), tree);
     }
 
     @Override
@@ -153,9 +162,8 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
             }
         }
         String allowed = there.stream().map(ApiOperation::method).collect(Collectors.joining(", "));
-        HttpAnswer refusal = error(NOT_ALLOWED, ExitCodes.USAGE, ask.path() + " allows only " + allowed);
-        return new HttpAnswer(
-                refusal.status(), refusal.type(), Map.of("Allow", allowed), refusal.length(), refusal.body());
+        return error(NOT_ALLOWED, ExitCodes.USAGE, ask.path() + " allows only " + allowed)
+                .withHeader("Allow", allowed);
     }
 
     private HttpAnswer answer(ApiOperation operation, ApiAsk ask)

@@ -18,8 +18,9 @@ import { lock, locks } from "./pages/locks.js";
 import { service, services } from "./pages/services.js";
 import { database, databases } from "./pages/databases.js";
 import { audit } from "./pages/audit.js";
+import { belowTree, tree } from "./pages/zookeeper.js";
 
-/** Pages in the order of the menu, each with the page of one of its rows. */
+/** Pages in the order of the menu, each with the page of one of its rows, or a function that chooses it by the id. */
 const PAGES = {
     now: [now],
     incidents: [incidents, incident],
@@ -29,6 +30,7 @@ const PAGES = {
     services: [services, service],
     cluster: [cluster],
     audit: [audit],
+    zookeeper: [tree, belowTree],
 };
 
 const THEMES = { auto: "light dark", light: "light", dark: "dark" };
@@ -78,7 +80,8 @@ function show() {
     }
     page?.close();
     notice = null;
-    page = new Page(PAGES[next.name][next.id === null ? 0 : 1], next, draw, signIn);
+    const chosen = PAGES[next.name][next.id === null ? 0 : 1];
+    page = new Page(typeof chosen === "function" ? chosen(next.id) : chosen, next, draw, signIn);
     scrollTo(0, 0);
     draw();
     root.querySelector("h1")?.focus({ preventScroll: true });

@@ -6,7 +6,7 @@ import { open } from "./dialog.js";
 const OFF = "nemcon.keys.off";
 
 const HELP = [
-    ["1 to 8", "opens a page of the menu"],
+    ["1 to 9", "opens a page of the menu"],
     ["/", "focuses the first filter"],
     ["j  k", "next and previous row"],
     ["Enter", "opens the row"],

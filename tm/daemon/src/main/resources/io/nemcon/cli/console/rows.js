@@ -22,6 +22,7 @@ const ROW_PX = { desk: 36, phone: 58 };
  *
  * @typedef {object} Listing
  * @property {string} path of the API
+ * @property {(path, query) => Promise<object>} [get] asks the API in a way of its own
  * @property {string} field of the answer that has the rows
  * @property {(row) => string} key
  * @property {(row) => string} [href] page of a row
@@ -78,7 +79,7 @@ export class Rows {
             page.stale = false;
             let answer;
             try {
-                answer = await get(listing.path, { ...listing.query(), after: page.after, limit: PAGE_ROWS });
+                answer = await (listing.get ?? get)(listing.path, { ...listing.query(), after: page.after, limit: PAGE_ROWS });
             } catch (failed) {
                 page.stale = true;
                 throw failed;

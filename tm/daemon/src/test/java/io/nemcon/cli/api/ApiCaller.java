@@ -52,7 +52,7 @@ final class ApiCaller {
         String text = body.toString(StandardCharsets.UTF_8);
         status = answer.status();
         String path = ask.path().substring(ApiRoute.PREFIX.length());
-        ApiOperations.all(new GroupStatus(null, () -> false, null)).stream()
+        ApiOperations.all(new GroupStatus(null, () -> false, null), null).stream()
                 .filter(one -> one.method().equals(ask.method()) && one.matches(path))
                 .findFirst()
                 .ifPresent(operation -> assertThat(

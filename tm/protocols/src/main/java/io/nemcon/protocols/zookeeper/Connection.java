@@ -14,7 +14,6 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.apache.zookeeper.proto.AuthPacket;
 import org.apache.zookeeper.proto.SyncRequest;
 import org.apache.zookeeper.proto.SyncResponse;
@@ -87,6 +86,13 @@ final class Connection {
         return identities;
     }
 
+    /** Returns the client's address and port. */
+    String address() {
+        String host = Logins.textOf(socket.address().getAddress());
+        return (host.contains(":") ? "[" + host + "]" : host) + ":"
+                + socket.address().getPort();
+    }
+
     void open(Handshake first) {
         handshake = first;
         state = State.ATTACHING;
@@ -117,17 +123,27 @@ final class Connection {
                 all.renewSoon(this);
             }
             Request next = waiting.element();
-            boolean isWrite = OpCode.isWrite(next.type()) && all.isLoggedIn(identities);
+            boolean isWrite = OpCode.isWrite(next.type()) && all.logins().admits(identities);
             if (ageNanos > timeoutNanos / 3 || !isWrite && !submitted.isEmpty()) {
                 return;
             }
             waiting.remove();
             if (isWrite) {
-                submit(next, new TreeCommand.Write(id, session, identities, Writes.operationsOf(next)));
+                submit(next, new TreeCommand.Write(id, session, callerOfWrite(), Writes.operationsOf(next)));
             } else {
                 carryOut(next);
             }
         }
+    }
+
+    private List<Identity> callerOfWrite() {
+        int version = tree.ledgerVersion();
+        List<Identity> caller = Logins.forLog(identities, version);
+        if (caller.size() < identities.size()) {
+            logRefusal("ACLs apply to the superuser's writes until ledger version " + Logins.SUPERUSER_LEDGER_VERSION
+                    + " is in force, and the group has version " + version + ": upgrade and start all nodes");
+        }
+        return caller;
     }
 
     private void submit(Request request, TreeCommand.FromClient command) {
@@ -150,7 +166,7 @@ final class Connection {
     }
 
     private boolean needsLogin(Request request) {
-        return request.type() != OpCode.PING && !all.isLoggedIn(identities);
+        return request.type() != OpCode.PING && !all.logins().admits(identities);
     }
 
     /** A client would not notice watches that could not be restored, so it has to connect again, maybe elsewhere. */
@@ -174,11 +190,11 @@ final class Connection {
         } else if (credentials.length > PortLimits.CREDENTIALS_BYTES_MAX) {
             refuseLogin(request, Traffic.limit("credentialsBytesMax", PortLimits.CREDENTIALS_BYTES_MAX));
         } else {
-            Identity digest = Logins.digest(new String(credentials, StandardCharsets.UTF_8));
-            identities = Stream.concat(identities.stream(), Stream.of(digest))
-                    .distinct()
-                    .toList();
-            if (identities.size() > 1 + PortLimits.IDENTITIES_MAX) {
+            identities = all.logins().add(identities, new String(credentials, StandardCharsets.UTF_8));
+            long logins = identities.stream()
+                    .filter(one -> one.scheme().equals(Identity.DIGEST))
+                    .count();
+            if (logins > PortLimits.IDENTITIES_MAX) {
                 refuseLogin(request, Traffic.limit("identitiesMax", PortLimits.IDENTITIES_MAX));
             } else {
                 reply(request, Reply.EMPTY);

@@ -1,7 +1,6 @@
 package io.nemcon.protocols.zookeeper;
 
 import io.nemcon.server.tree.Code;
-import io.nemcon.server.tree.Identity;
 import io.nemcon.server.tree.Outcome;
 import io.nemcon.server.tree.TreeCommand;
 import io.nemcon.server.tree.service.TreeListener;
@@ -21,7 +20,7 @@ final class Connections implements TreeListener {
 
     private final TreeService tree;
     private final Traffic traffic;
-    private final @Nullable Identity requiredLogin;
+    private final Logins logins;
     private final Runnable closePort;
     private final SecureRandom random = new SecureRandom();
     private final Watches watches = new Watches();
@@ -36,11 +35,10 @@ final class Connections implements TreeListener {
     private boolean renewalFailed;
     private volatile int watchCount;
 
-    /** @param requiredLogin null if clients need not log in */
-    Connections(TreeService tree, Traffic traffic, @Nullable Identity requiredLogin, Runnable closePort) {
+    Connections(TreeService tree, Traffic traffic, Logins logins, Runnable closePort) {
         this.tree = tree;
         this.traffic = traffic;
-        this.requiredLogin = requiredLogin;
+        this.logins = logins;
         this.closePort = closePort;
     }
 
@@ -62,8 +60,8 @@ final class Connections implements TreeListener {
         return bySession.values();
     }
 
-    boolean isLoggedIn(List<Identity> identities) {
-        return requiredLogin == null || identities.contains(requiredLogin);
+    Logins logins() {
+        return logins;
     }
 
     byte[] newPassword() {
@@ -137,6 +135,12 @@ final class Connections implements TreeListener {
     @Override
     public boolean isConnected(long connection) {
         return byId.containsKey(connection);
+    }
+
+    @Override
+    public @Nullable String clientAddress(long session) {
+        Connection connection = bySession.get(session);
+        return connection == null ? null : connection.address();
     }
 
     @Override

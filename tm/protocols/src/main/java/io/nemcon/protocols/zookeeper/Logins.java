@@ -6,11 +6,52 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Turns addresses and credentials into what the log and ACLs hold, which is never a password. */
+/**
+ * The logins of a port. It turns addresses and credentials into what the log and ACLs hold, which is never a password.
+ * Immutable.
+ *
+ * <p>Only the port that a client is connected to decides whether it is the superuser. Its writes then carry {@link
+ * Identity#SUPERUSER}, so every replica applies them alike, whatever its own configuration says.
+ */
 final class Logins {
 
-    private Logins() {}
+    /** The first ledger version in which every node knows the superuser. An older node would refuse its writes. */
+    static final int SUPERUSER_LEDGER_VERSION = 9;
+
+    private final @Nullable Identity required;
+    private final @Nullable Identity superuser;
+
+    /** Takes {@code user:password} of the login that every client needs, and of the superuser; null for none. */
+    Logins(@Nullable String required, @Nullable String superuser) {
+        this.required = required == null ? null : digest(required);
+        this.superuser = superuser == null ? null : digest(superuser);
+    }
+
+    /** Returns a client's identities after it has also logged in with {@code user:password}. */
+    List<Identity> add(List<Identity> before, String credentials) {
+        Identity digest = digest(credentials);
+        Stream<Identity> added = digest.equals(superuser) ? Stream.of(digest, Identity.SUPERUSER) : Stream.of(digest);
+        return Stream.concat(before.stream(), added).distinct().toList();
+    }
+
+    /** Whether a client with these identities may use the port. */
+    boolean admits(List<Identity> identities) {
+        return required == null || identities.contains(required) || identities.contains(Identity.SUPERUSER);
+    }
+
+    /** Returns the identities that a write may carry into the log while this ledger version is in force. */
+    static List<Identity> forLog(List<Identity> identities, int ledgerVersion) {
+        if (ledgerVersion >= SUPERUSER_LEDGER_VERSION || !identities.contains(Identity.SUPERUSER)) {
+            return identities;
+        }
+        return identities.stream()
+                .filter(one -> !one.equals(Identity.SUPERUSER))
+                .toList();
+    }
 
     /** Returns the numeric address without an IPv6 scope. */
     static String textOf(InetAddress address) {

@@ -66,7 +66,7 @@ public final class ZooKeeperPort implements AutoCloseable {
                 .toList();
         this.tls = tls;
         this.tree = tree;
-        this.connections = new Connections(tree, traffic, login == null ? null : Logins.digest(login), this::shutDown);
+        this.connections = new Connections(tree, traffic, new Logins(login, config.superuser()), this::shutDown);
         this.words = new FourLetterWords(tree, connections, listen.port(), login != null);
     }
 

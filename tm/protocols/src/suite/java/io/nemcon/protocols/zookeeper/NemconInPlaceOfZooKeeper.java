@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
+import io.nemcon.server.config.ZooKeeperConfig;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -49,12 +50,17 @@ public final class NemconInPlaceOfZooKeeper extends NIOServerCnxnFactory {
                             "zookeeper.listen=127.0.0.1:" + clientPort));
             node = new TmServer(config, "test");
             node.start();
-            port = new ZooKeeperPort(config.zooKeeper(), null, node.tree());
+            port = new ZooKeeperPort(withSuperuser(config.zooKeeper()), null, node.tree());
         } catch (Exception failed) {
             throw new IOException(failed);
         }
-        await().pollInterval(Duration.ofMillis(5)).until(node.tree()::isAvailable);
+        await().pollInterval(Duration.ofMillis(5)).until(() -> node.tree().isAvailable() && node.tree().ledgerVersion() >= Logins.SUPERUSER_LEDGER_VERSION);
         port.start();
+    }
+
+    /** The password of the tests' superuser is too short for {@code zookeeper.superuserFile}. */
+    private static ZooKeeperConfig withSuperuser(ZooKeeperConfig config) {
+        return new ZooKeeperConfig(config.listen(), List.of(), null, null, null, "super:test", config.cleanUpInterval());
     }
 
     @Override

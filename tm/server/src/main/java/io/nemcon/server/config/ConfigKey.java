@@ -53,6 +53,8 @@ public enum ConfigKey implements Setting {
     ZOOKEEPER_PRIVATE_KEY("zookeeper.privateKey", "", "PEM file of the private key for zookeeper.certificate"),
     ZOOKEEPER_LOGIN_FILE(
             "zookeeper.loginFile", "", "file with the user:password that every ZooKeeper client has to log in with"),
+    ZOOKEEPER_SUPERUSER_FILE(
+            "zookeeper.superuserFile", "", "file with the user:password of a ZooKeeper client that passes every ACL"),
     ZOOKEEPER_CLEAN_UP_INTERVAL(
             "zookeeper.cleanUpInterval", "1m", "how often empty containers and expired TTL nodes are removed"),
     RAFT_ELECTION_TIMEOUT(

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param certificate file of its certificate chain; null for no TLS
  * @param privateKey file of that certificate's key; null for no TLS
  * @param login {@code user:password}, with which every client has to authenticate; null if none has to
+ * @param superuser {@code user:password} of a client that passes every ACL; null if there is none
  * @param cleanUpInterval how often the leader removes empty containers and expired TTL nodes
  */
 public record ZooKeeperConfig(
@@ -29,11 +30,12 @@ public record ZooKeeperConfig(
         @Nullable Path certificate,
         @Nullable Path privateKey,
         @Nullable String login,
+        @Nullable String superuser,
         Duration cleanUpInterval) {
 
     /** No port. */
     public static final ZooKeeperConfig OFF =
-            new ZooKeeperConfig(null, List.of(), null, null, null, Duration.ofMinutes(1));
+            new ZooKeeperConfig(null, List.of(), null, null, null, null, Duration.ofMinutes(1));
 
     public ZooKeeperConfig {
         allow = List.copyOf(allow);
@@ -50,7 +52,13 @@ public record ZooKeeperConfig(
             values.fault("zookeeper.certificate and zookeeper.privateKey go together: set both, or neither");
         }
         List<String> allow = networks(values, read);
-        String login = login(values, read, group);
+        String login = login(ConfigKey.ZOOKEEPER_LOGIN_FILE, values, read, group);
+        String superuser = login(ConfigKey.ZOOKEEPER_SUPERUSER_FILE, values, read, group);
+        if (login != null && superuser != null && passwordOf(login).equals(passwordOf(superuser))) {
+            values.fault(
+                    ConfigKey.ZOOKEEPER_SUPERUSER_FILE,
+                    "the password must differ from that of zookeeper.loginFile, which every client knows");
+        }
         if (listen != null && allow.isEmpty() && (certificate == null || login == null) && !isLoopback(listen)) {
             values.fault(
                     ConfigKey.ZOOKEEPER_LISTEN,
@@ -59,7 +67,13 @@ public record ZooKeeperConfig(
                             + " zookeeper.privateKey and zookeeper.loginFile");
         }
         return new ZooKeeperConfig(
-                listen, allow, certificate, privateKey, login, read.duration(ConfigKey.ZOOKEEPER_CLEAN_UP_INTERVAL));
+                listen,
+                allow,
+                certificate,
+                privateKey,
+                login,
+                superuser,
+                read.duration(ConfigKey.ZOOKEEPER_CLEAN_UP_INTERVAL));
     }
 
     private static List<String> networks(ConfigValues values, ConfigReader read) {
@@ -78,23 +92,25 @@ public record ZooKeeperConfig(
         return networks;
     }
 
-    private static @Nullable String login(ConfigValues values, ConfigReader read, WireSecurity group) {
-        String login = read.secret(ConfigKey.ZOOKEEPER_LOGIN_FILE);
+    private static @Nullable String login(ConfigKey key, ConfigValues values, ConfigReader read, WireSecurity group) {
+        String login = read.secret(key);
         if (login == null) {
             return null;
         }
-        String password = login.substring(login.indexOf(':') + 1);
+        String password = passwordOf(login);
         if (login.indexOf(':') < 1 || password.length() < WireSecurity.SECRET_CHARACTERS_MIN) {
             values.fault(
-                    ConfigKey.ZOOKEEPER_LOGIN_FILE,
+                    key,
                     "its first line must be user:password, with a password of at least "
                             + WireSecurity.SECRET_CHARACTERS_MIN + " characters");
         } else if (password.equals(group.secret())) {
-            values.fault(
-                    ConfigKey.ZOOKEEPER_LOGIN_FILE,
-                    "the password must differ from the group's secret, which gives all rights in the group");
+            values.fault(key, "the password must differ from the group's secret, which gives all rights in the group");
         }
         return login;
+    }
+
+    private static String passwordOf(String login) {
+        return login.substring(login.indexOf(':') + 1);
     }
 
     private static boolean isLoopback(WireEndpoint endpoint) {
@@ -108,6 +124,6 @@ public record ZooKeeperConfig(
     @Override
     public String toString() {
         return "ZooKeeperConfig[listen=" + listen + ", allow=" + allow + ", certificate=" + certificate + ", login="
-                + (login == null ? "none" : "***") + "]";
+                + (login == null ? "none" : "***") + ", superuser=" + (superuser == null ? "none" : "***") + "]";
     }
 }

@@ -25,14 +25,14 @@ public record Acl(int permissions, Identity identity) {
     /** The scheme that stands for every identity with which the caller has logged in. */
     private static final String CALLER = "auth";
 
-    /** Whether the list gives the caller at least one of these permissions. */
+    /** Whether the list gives the caller at least one of these permissions, or the caller is the superuser. */
     public static boolean allows(List<Acl> list, int permissions, List<Identity> caller) {
         for (Acl entry : list) {
             if ((entry.permissions & permissions) != 0 && entry.appliesTo(caller)) {
                 return true;
             }
         }
-        return false;
+        return caller.contains(Identity.SUPERUSER);
     }
 
     private boolean appliesTo(List<Identity> caller) {

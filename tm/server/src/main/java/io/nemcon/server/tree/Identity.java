@@ -11,4 +11,7 @@ public record Identity(String scheme, String id) {
     public static final String IP = "ip";
 
     public static final Identity ANYONE = new Identity("world", "anyone");
+
+    /** A caller with this identity passes every ACL. No ACL can name it, and only the port adds it to a caller. */
+    public static final Identity SUPERUSER = new Identity("super", "");
 }

@@ -51,6 +51,23 @@ class ZooKeeperConfigTest {
     }
 
     @Test
+    void theSuperuserNeedsAPasswordOfItsOwnWhichIsNeverPrinted() throws Exception {
+        String superuser = "zookeeper.superuserFile=" + file("superuser", "admin:a long password");
+        String login = "zookeeper.loginFile=" + file("login", "shop:a long password");
+
+        assertThat(read(superuser).zooKeeper().superuser()).isEqualTo("admin:a long password");
+        assertThat(read(superuser).toString()).doesNotContain("a long password");
+        assertThatThrownBy(() -> read(superuser, login))
+                .hasMessageContaining("must differ from that of zookeeper.loginFile")
+                .hasMessageNotContaining("a long password");
+        assertThatThrownBy(() -> read(superuser, "security.secret=a long password"))
+                .hasMessageContainingAll("zookeeper.superuserFile", "must differ from the group's secret");
+        assertThatThrownBy(() -> read("zookeeper.superuserFile=" + file("short", "admin:abc")))
+                .hasMessageContainingAll("zookeeper.superuserFile", "at least 8 characters")
+                .hasMessageNotContaining("admin:abc");
+    }
+
+    @Test
     void aHostNameIsNoNetwork() {
         assertThatThrownBy(() -> read("zookeeper.allow=app1.internal")).hasMessageContaining("not a numeric address");
     }

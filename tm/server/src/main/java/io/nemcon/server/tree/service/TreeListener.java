@@ -20,6 +20,11 @@ public interface TreeListener {
     /** Whether this connection is open. The commands of a closed one are not sent any more. */
     boolean isConnected(long connection);
 
+    /** Returns the address of a session's client; null unless it is connected to this port. */
+    default @Nullable String clientAddress(long session) {
+        return null;
+    }
+
     /** It is unknown whether commands of this connection will be applied. It has to be closed before this returns. */
     void lost(long connection, String why);
 

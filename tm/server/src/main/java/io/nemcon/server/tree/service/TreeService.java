@@ -134,6 +134,21 @@ public final class TreeService implements AutoCloseable {
         return !log.state().leader().isEmpty() && ledger.get().ledgerVersion() >= LedgerVersions.WITH_TREE;
     }
 
+    /** Returns the ledger version that is in force here. */
+    public int ledgerVersion() {
+        return ledger.get().ledgerVersion();
+    }
+
+    /** Whether nothing has needed the tree's thread yet, so that the tree is still a new one. */
+    public boolean isIdle() {
+        return !thread.isStarted();
+    }
+
+    /** Returns the address of a session's client; null unless it is connected here. Only for the tree's thread. */
+    public @Nullable String clientAddress(long session) {
+        return listener == null ? null : listener.clientAddress(session);
+    }
+
     /** Reads from the tree on its thread. The function must not keep anything of the tree. */
     public <T> CompletableFuture<T> look(Function<Tree, T> reading) {
         return thread.call(() -> reading.apply(tree));

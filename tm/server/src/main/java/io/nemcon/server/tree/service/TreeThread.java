@@ -47,6 +47,10 @@ final class TreeThread {
         return stopped;
     }
 
+    boolean isStarted() {
+        return started.get();
+    }
+
     /** Runs the task after those before it, unless the thread stops first. Callers limit how many they have waiting. */
     void execute(Runnable task) {
         if (stopped.isDone()) {

@@ -18,11 +18,14 @@ import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.database.PlainSql;
 import io.nemcon.harness.group.TmNodeProcess;
 import io.nemcon.xa.NemconDataSource;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -43,8 +46,8 @@ class ConsoleTest {
     /** Whatever may have a free name has this one, which would open a dialog if it were taken for markup. */
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
 
-    private static final List<String> PAGES =
-            List.of("now", "incidents", "transactions", "locks", "databases", "services", "cluster", "audit");
+    private static final List<String> PAGES = List.of(
+            "now", "incidents", "transactions", "locks", "databases", "services", "cluster", "audit", "zookeeper");
 
     private static final int LOCKS = 3_008;
 
@@ -144,6 +147,44 @@ class ConsoleTest {
         browser.click("link", MARKUP);
         browser.see("no zone: 1 of 1 instance up");
         assertThat(browser.count("img")).isZero();
+    }
+
+    @Test
+    void theZooKeeperTreeIsBrowsedFromItsRootToASession() throws Exception {
+        TmNodeProcess node = group.leader();
+        String page = group.console(node) + "#/zookeeper";
+        browser.size(390, 800, "dark");
+        browser.open(page);
+        browser.see("No ZooKeeper client has used this group.");
+        try (ZooKeeperSession client = await().atMost(Duration.ofSeconds(60))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> new ZooKeeperSession(group.zooKeeper(node)), Objects::nonNull)) {
+            client.create("/config", MARKUP.getBytes(StandardCharsets.UTF_8), false);
+            client.create("/config/" + MARKUP, new byte[] {0, 'h', 'i'}, true);
+
+            browser.click("link", "config");
+            browser.see("read, write, create, delete, admin", "Children (1)");
+            browser.click("link", MARKUP);
+            browser.see("0000 00 68 69 .hi");
+            browser.click("link", "0x");
+            browser.see(client.address(), "40 s", "/config/" + MARKUP);
+            browser.click("link", "Sessions");
+            browser.see("ZooKeeper sessions", client.address());
+        }
+        browser.open(page + "/%2Fconfig");
+        browser.see("read, write, create, delete, admin", MARKUP);
+        assertThat(browser.count("img")).isZero();
+        assertThat(browser.barriers()).isEmpty();
+        assertThat(browser.overflow()).isZero();
+        browser.open(page + "/%2Fnone");
+        browser.see("The ZooKeeper tree has no node /none.");
+        browser.pretend("zookeeper", "{\"state\":\"FAILED\"}");
+        try {
+            browser.open(page);
+            browser.see("The tree has failed on this node");
+        } finally {
+            browser.pretend("zookeeper", "");
+        }
     }
 
     @Test

@@ -10,19 +10,26 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Three nodes, each a process with an HTTP port. */
-record WatchedGroup(TmGroup nodes, List<WireEndpoint> http) implements AutoCloseable {
+/** Three nodes, each a process with an HTTP port and a ZooKeeper port. */
+record WatchedGroup(TmGroup nodes, List<WireEndpoint> http, List<WireEndpoint> zooKeeper) implements AutoCloseable {
 
     private static final int SIZE = 3;
 
     static WatchedGroup start(Path folder) throws IOException, InterruptedException {
-        List<WireEndpoint> http = WireEndpoints.free(SIZE);
+        List<WireEndpoint> ports = WireEndpoints.free(2 * SIZE);
+        List<WireEndpoint> http = ports.subList(0, SIZE);
+        List<WireEndpoint> zooKeeper = ports.subList(SIZE, 2 * SIZE);
         GroupLaunch launch = GroupLaunch.of(SIZE)
                 .withSettings(node -> Map.of(
-                        "http.listen", http.get(node).toString(),
-                        "raft.electionTimeout", "1s",
-                        "raft.maxElectionDelay", "500ms"));
-        return new WatchedGroup(TmGroup.start(folder, launch), http);
+                        "http.listen",
+                        http.get(node).toString(),
+                        "zookeeper.listen",
+                        zooKeeper.get(node).toString(),
+                        "raft.electionTimeout",
+                        "1s",
+                        "raft.maxElectionDelay",
+                        "500ms"));
+        return new WatchedGroup(TmGroup.start(folder, launch), http, zooKeeper);
     }
 
     /** Starts the nodes that do not run. */
@@ -43,6 +50,10 @@ record WatchedGroup(TmGroup nodes, List<WireEndpoint> http) implements AutoClose
     /** Returns the address of a node's console. */
     String console(TmNodeProcess node) {
         return "http://" + http.get(nodes.nodes().indexOf(node)) + "/";
+    }
+
+    WireEndpoint zooKeeper(TmNodeProcess node) {
+        return zooKeeper.get(nodes.nodes().indexOf(node));
     }
 
     @Override
