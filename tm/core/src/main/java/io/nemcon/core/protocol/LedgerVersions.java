@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
  *     agents are asked for them ({@link DeciderCommand.Unreported}); positions in the
  *     write-ahead logs of databases ({@link DeciderCommand.Reached})
  * 8   the log may have entries for the tree of ZooKeeper's clients, and snapshots may have that tree
- * 9   the registry may have instances that were registered through another protocol ({@link Command.UpdateForeign})
+ * 9   the registry may have instances that were registered through another protocol ({@link Command.UpdateForeign});
+ *     a write to the tree may come from a superuser
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -82,6 +83,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
 
     /** Since this version the registry may have instances that belong to no session. */
     public static final int WITH_FOREIGN_INSTANCES = 9;
+
+    /** Since this version a node lets the writes of a superuser pass the tree's ACLs. An older one would refuse them. */
+    public static final int WITH_SUPERUSER = 9;
 
     /** The versions that this software knows. */
     public static final LedgerVersions OURS = new LedgerVersions(WITH_FOREIGN_INSTANCES, LedgerVersions::broughtBy);

@@ -2,6 +2,7 @@ package io.nemcon.protocols.zookeeper;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.server.tree.Acl;
 import io.nemcon.server.tree.Code;
 import io.nemcon.server.tree.Identity;
@@ -140,7 +141,7 @@ final class Connection {
         int version = tree.ledgerVersion();
         List<Identity> caller = Logins.forLog(identities, version);
         if (caller.size() < identities.size()) {
-            logRefusal("ACLs apply to the superuser's writes until ledger version " + Logins.SUPERUSER_LEDGER_VERSION
+            logRefusal("ACLs apply to the superuser's writes until ledger version " + LedgerVersions.WITH_SUPERUSER
                     + " is in force, and the group has version " + version + ": upgrade and start all nodes");
         }
         return caller;

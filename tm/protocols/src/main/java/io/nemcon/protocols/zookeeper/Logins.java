@@ -1,5 +1,6 @@
 package io.nemcon.protocols.zookeeper;
 
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.server.tree.Identity;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -18,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * Identity#SUPERUSER}, so every replica applies them alike, whatever its own configuration says.
  */
 final class Logins {
-
-    /** The first ledger version in which every node knows the superuser. An older node would refuse its writes. */
-    static final int SUPERUSER_LEDGER_VERSION = 9;
 
     private final @Nullable Identity required;
     private final @Nullable Identity superuser;
@@ -45,7 +43,7 @@ final class Logins {
 
     /** Returns the identities that a write may carry into the log while this ledger version is in force. */
     static List<Identity> forLog(List<Identity> identities, int ledgerVersion) {
-        if (ledgerVersion >= SUPERUSER_LEDGER_VERSION || !identities.contains(Identity.SUPERUSER)) {
+        if (ledgerVersion >= LedgerVersions.WITH_SUPERUSER || !identities.contains(Identity.SUPERUSER)) {
             return identities;
         }
         return identities.stream()

@@ -1,5 +1,6 @@
 package io.nemcon.protocols.zookeeper;
 
+import io.nemcon.core.protocol.LedgerVersions;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.server.TmServer;
@@ -54,7 +55,7 @@ public final class NemconInPlaceOfZooKeeper extends NIOServerCnxnFactory {
         } catch (Exception failed) {
             throw new IOException(failed);
         }
-        await().pollInterval(Duration.ofMillis(5)).until(() -> node.tree().isAvailable() && node.tree().ledgerVersion() >= Logins.SUPERUSER_LEDGER_VERSION);
+        await().pollInterval(Duration.ofMillis(5)).until(() -> node.tree().isAvailable() && node.tree().ledgerVersion() >= LedgerVersions.WITH_SUPERUSER);
         port.start();
     }
 

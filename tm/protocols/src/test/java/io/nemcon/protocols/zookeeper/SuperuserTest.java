@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.core.protocol.LedgerVersions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -33,7 +34,7 @@ class SuperuserTest {
             configured.start();
             group.awaitAvailable();
             await().atMost(TIMEOUT)
-                    .until(() -> configured.node().tree().ledgerVersion() >= Logins.SUPERUSER_LEDGER_VERSION);
+                    .until(() -> configured.node().tree().ledgerVersion() >= LedgerVersions.WITH_SUPERUSER);
             Client ordinary = loggedIn(group, plain);
             Client superuser = loggedIn(group, configured);
             byte[] data = "kept".getBytes(UTF_8);
