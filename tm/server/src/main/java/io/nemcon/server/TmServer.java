@@ -23,6 +23,7 @@ import io.nemcon.server.raft.RaftLogConfig;
 import io.nemcon.server.raft.RaftTimings;
 import io.nemcon.server.raft.rpc.RaftTransport;
 import io.nemcon.server.raft.rpc.WirePeerLinks;
+import io.nemcon.server.tree.service.LeaderConnector;
 import io.nemcon.server.tree.service.TreeService;
 import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireLimits;
@@ -119,7 +120,7 @@ public final class TmServer implements AutoCloseable {
         RaftTransport transport = new RaftTransport(host, measured.of(new WirePeerLinks(toPeers)), versions.newest());
         RaftLog log = measured.log(raftConfig(config), transport);
         log.failure().thenAccept(stopped::completeExceptionally);
-        this.tree = new TreeService(treeConfig(config, transport), log, this::ledgerNode);
+        this.tree = new TreeService(Host.real(), treeConfig(config, transport), log, this::ledgerNode);
         this.node = new LedgerNode(
                 host,
                 nodeConfig(config).withVersions(versions),
@@ -157,7 +158,8 @@ public final class TmServer implements AutoCloseable {
     private static TreeService.Config treeConfig(NodeConfig config, RaftTransport transport) {
         return new TreeService.Config(
                 config.address(),
-                new WireClientConfig("tree of " + config.name(), "", config.security(), WireLimits.defaults()),
+                LeaderConnector.overSockets(
+                        new WireClientConfig("tree of " + config.name(), "", config.security(), WireLimits.defaults())),
                 config.zooKeeper().cleanUpInterval(),
                 transport::hurry);
     }

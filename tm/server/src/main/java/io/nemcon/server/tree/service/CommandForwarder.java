@@ -1,6 +1,7 @@
 package io.nemcon.server.tree.service;
 
 import io.nemcon.core.codec.ByteWriter;
+import io.nemcon.node.host.Host;
 import io.nemcon.server.tree.TreeCodec;
 import io.nemcon.server.tree.TreeCommand;
 import io.nemcon.wire.WireException;
@@ -30,6 +31,7 @@ final class CommandForwarder {
 
     private record Batch(byte[] commands, Set<Long> connections, long sinceNanos) {}
 
+    private final Host host;
     private final Function<byte[], CompletableFuture<Void>> leader;
     private final Executor treeThread;
     private final TreeListener listener;
@@ -37,7 +39,9 @@ final class CommandForwarder {
     private @Nullable Batch toRetry;
     private boolean busy;
 
-    CommandForwarder(Function<byte[], CompletableFuture<Void>> leader, Executor treeThread, TreeListener listener) {
+    CommandForwarder(
+            Host host, Function<byte[], CompletableFuture<Void>> leader, Executor treeThread, TreeListener listener) {
+        this.host = host;
         this.leader = leader;
         this.treeThread = treeThread;
         this.listener = listener;
@@ -63,7 +67,7 @@ final class CommandForwarder {
         }
         if (!connections.isEmpty()) {
             busy = true;
-            send(new Batch(out.toByteArray(), connections, System.nanoTime()));
+            send(new Batch(out.toByteArray(), connections, host.nanoTime()));
         }
     }
 
@@ -83,7 +87,7 @@ final class CommandForwarder {
     private void answered(Batch batch, @Nullable Throwable failure) {
         if (failure != null) {
             WireException cause = TreeLeader.causeOf(failure);
-            if (cause.status() != WireStatus.UNKNOWN_OUTCOME && System.nanoTime() - batch.sinceNanos() < RETRY_NANOS) {
+            if (cause.status() != WireStatus.UNKNOWN_OUTCOME && host.nanoTime() - batch.sinceNanos() < RETRY_NANOS) {
                 toRetry = batch;
                 return;
             }

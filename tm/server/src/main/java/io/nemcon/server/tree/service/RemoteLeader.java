@@ -5,8 +5,6 @@ import io.nemcon.wire.WireConnection;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireStatus;
-import io.nemcon.wire.client.WireClient;
-import io.nemcon.wire.client.WireClientConfig;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -20,15 +18,14 @@ final class RemoteLeader implements TreeLeader, AutoCloseable {
     private static final Duration PROPOSE_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RENEW_TIMEOUT = Duration.ofSeconds(1);
 
-    private final WireClientConfig config;
+    private final LeaderConnector connector;
     private final Supplier<String> leader;
-    private @Nullable WireClient client;
     private @Nullable WireConnection connection;
     private boolean closed;
 
     /** @param leader returns the leader's address; empty if there is none */
-    RemoteLeader(WireClientConfig config, Supplier<String> leader) {
-        this.config = config;
+    RemoteLeader(LeaderConnector connector, Supplier<String> leader) {
+        this.connector = connector;
         this.leader = leader;
     }
 
@@ -65,10 +62,7 @@ final class RemoteLeader implements TreeLeader, AutoCloseable {
             if (connection != null) {
                 connection.close();
             }
-            if (client == null) {
-                client = new WireClient(config);
-            }
-            connection = client.connect(endpoint);
+            connection = connector.connect(endpoint);
         }
         return connection;
     }
@@ -76,8 +70,6 @@ final class RemoteLeader implements TreeLeader, AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        if (client != null) {
-            client.close();
-        }
+        connector.close();
     }
 }

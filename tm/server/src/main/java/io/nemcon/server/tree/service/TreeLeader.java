@@ -73,12 +73,16 @@ interface TreeLeader {
         public void handle(WireCall call) {
             answer(call).whenComplete((answer, failure) -> {
                 if (failure == null) {
-                    call.reply(answer);
+                    reply(call, answer);
                 } else {
                     WireException cause = causeOf(failure);
                     call.fail(cause.status(), String.valueOf(cause.getMessage()), "");
                 }
             });
+        }
+
+        private void reply(WireCall call, byte[] answer) {
+            call.reply(answer);
         }
 
         private CompletableFuture<byte[]> answer(WireCall call) {

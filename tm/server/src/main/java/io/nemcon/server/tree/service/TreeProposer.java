@@ -92,8 +92,12 @@ final class TreeProposer {
         }
         byte[] entry = TreeEntry.encode(
                 timeMs.getAsLong(), batches.stream().map(Batch::commands).toList());
-        log.propose(entry, batches.get(0).term(), new Sent(batches));
+        append(entry, batches.get(0).term(), new Sent(batches));
         return true;
+    }
+
+    private void append(byte[] entry, long term, Sent callback) {
+        log.propose(entry, term, callback);
     }
 
     private synchronized List<Batch> takeForEntry() {

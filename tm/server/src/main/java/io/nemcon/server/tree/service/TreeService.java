@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.node.LedgerNode;
+import io.nemcon.node.host.Host;
 import io.nemcon.node.log.ReplicatedLog;
 import io.nemcon.node.log.Role;
 import io.nemcon.server.tree.Outcome;
@@ -17,7 +18,6 @@ import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireService;
 import io.nemcon.wire.WireStatus;
-import io.nemcon.wire.client.WireClientConfig;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -48,12 +48,13 @@ public final class TreeService implements AutoCloseable {
      * @param hurry asks the leader's log not to delay the entries for a node, because clients wait there
      */
     public record Config(
-            WireEndpoint self, WireClientConfig toLeader, Duration cleanUpInterval, Consumer<WireEndpoint> hurry) {}
+            WireEndpoint self, LeaderConnector toLeader, Duration cleanUpInterval, Consumer<WireEndpoint> hurry) {}
 
+    private final Host host;
     private final Config config;
     private final ReplicatedLog log;
     private final Supplier<LedgerNode> ledger;
-    private final TreeThread thread = new TreeThread(this::tick, this::flush);
+    private final TreeThread thread;
     private final TreeLog treeLog;
     private final TreeProposer proposer;
     private final TreeLeader local = new LocalLeader();
@@ -71,8 +72,13 @@ public final class TreeService implements AutoCloseable {
     private @Nullable Housekeeper housekeeper;
     private long housekeeperTerm;
 
-    /** @param ledger the ledger that runs on {@link #ledgerLog}; not asked for before the log is started */
-    public TreeService(Config config, ReplicatedLog log, Supplier<LedgerNode> ledger) {
+    /**
+     * @param host its clock has to be the one that the port uses
+     * @param ledger the ledger that runs on {@link #ledgerLog}; not asked for before the log is started
+     */
+    public TreeService(Host host, Config config, ReplicatedLog log, Supplier<LedgerNode> ledger) {
+        this.host = host;
+        this.thread = new TreeThread(host, this::tick, this::flush);
         this.config = config;
         this.log = log;
         this.ledger = ledger;
@@ -144,7 +150,7 @@ public final class TreeService implements AutoCloseable {
         thread.stopped().thenRun(port::stopped);
         thread.execute(() -> {
             listener = port;
-            forwarder = new CommandForwarder(this::forward, thread::execute, port);
+            forwarder = new CommandForwarder(host, this::forward, thread::execute, port);
         });
     }
 
@@ -218,13 +224,13 @@ public final class TreeService implements AutoCloseable {
         long term = leadingTerm;
         if (term != housekeeperTerm) {
             housekeeperTerm = term;
-            housekeeper = term == 0 ? null : new Housekeeper(config.cleanUpInterval(), System.nanoTime());
+            housekeeper = term == 0 ? null : new Housekeeper(config.cleanUpInterval(), host.nanoTime());
         }
         return housekeeper;
     }
 
     private void tick() {
-        long nowNanos = System.nanoTime();
+        long nowNanos = host.nanoTime();
         Housekeeper leader = housekeeper();
         if (leader != null) {
             List<TreeCommand> due = leader.tick(tree, nowNanos, ledger.get().entryTimeMs());

@@ -1,13 +1,15 @@
 package io.nemcon.server.tree.service;
 
-import io.nemcon.server.raft.rpc.DaemonThreads;
+import io.nemcon.node.host.Host;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,13 +33,19 @@ final class TreeThread {
 
     private final Runnable tick;
     private final Runnable flush;
-    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
-    private final Set<CompletableFuture<?>> awaited = ConcurrentHashMap.newKeySet();
+    private final Host.Timer timer;
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+
+    /** Ordered, so that they fail in the same order in each run of a simulation. */
+    private final Set<CompletableFuture<?>> awaited = Collections.synchronizedSet(new LinkedHashSet<>());
+
     private final CompletableFuture<Throwable> stopped = new CompletableFuture<>();
     private final AtomicBoolean started = new AtomicBoolean();
+    private final AtomicBoolean woken = new AtomicBoolean();
     private final AtomicLong backlogBytes = new AtomicLong();
 
-    TreeThread(Runnable tick, Runnable flush) {
+    TreeThread(Host host, Runnable tick, Runnable flush) {
+        this.timer = host.timer("nemcon-tree");
         this.tick = tick;
         this.flush = flush;
     }
@@ -54,7 +62,22 @@ final class TreeThread {
         }
         tasks.add(task);
         if (!started.get() && started.compareAndSet(false, true)) {
-            new DaemonThreads("nemcon-tree").newThread(this::loop).start();
+            timer.repeat(() -> runTasksAnd(tick), TICK_NANOS);
+        }
+        wake();
+    }
+
+    private void wake() {
+        if (!woken.get() && woken.compareAndSet(false, true)) {
+            timer.schedule(this::runWoken, 0);
+        }
+    }
+
+    private void runWoken() {
+        runTasksAnd(() -> {});
+        woken.set(false);
+        if (!tasks.isEmpty() && !stopped.isDone()) {
+            wake();
         }
     }
 
@@ -93,34 +116,29 @@ final class TreeThread {
         return backlogBytes.get() > BACKLOG_BYTES_MAX / 2 && !stopped.isDone();
     }
 
-    private void loop() {
+    private void runTasksAnd(Runnable last) {
         try {
-            long nextTick = System.nanoTime();
-            while (!stopped.isDone()) {
-                runTasks(nextTick - System.nanoTime());
-                if (System.nanoTime() - nextTick >= 0) {
-                    nextTick = System.nanoTime() + TICK_NANOS;
-                    tick.run();
+            for (int count = 0; count < TASKS_PER_FLUSH_MAX && !stopped.isDone(); count++) {
+                Runnable task = tasks.poll();
+                if (task == null) {
+                    break;
                 }
+                task.run();
+            }
+            if (!stopped.isDone()) {
+                last.run();
                 flush.run();
             }
-        } catch (InterruptedException | RuntimeException | Error failure) { // the outer edge: the ledger has to go on
+        } catch (RuntimeException | Error failure) { // the outer edge: the ledger has to go on
             stop(failure);
-        }
-    }
-
-    private void runTasks(long timeoutNanos) throws InterruptedException {
-        Runnable task = tasks.poll(timeoutNanos, TimeUnit.NANOSECONDS);
-        for (int count = 1; task != null; count++) {
-            task.run();
-            task = count < TASKS_PER_FLUSH_MAX ? tasks.poll() : null;
         }
     }
 
     private void stop(Throwable cause) {
         if (stopped.complete(cause)) {
             tasks.clear();
-            awaited.forEach(result -> result.completeExceptionally(cause));
+            new ArrayList<>(awaited).forEach(result -> result.completeExceptionally(cause));
+            timer.close();
         }
     }
 

@@ -18,6 +18,7 @@ import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.ReadAnswer;
 import io.nemcon.node.ReadLevel;
+import io.nemcon.server.tree.TreeEntry;
 import io.nemcon.simulation.check.Fates.Fate;
 import io.nemcon.simulation.check.Fates.Known;
 import io.nemcon.simulation.check.Fates.Transaction;
@@ -61,6 +62,8 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
     private final UndoRules undone = new UndoRules(fates, this::violated);
     private final DeciderRules elsewhere = new DeciderRules(fates, this::violated);
 
+    private final TreeRules tree;
+
     /** Branches that a person ended by hand. */
     private final Map<BranchId, Known> endedByHand = new LinkedHashMap<>();
 
@@ -80,6 +83,12 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
         this.embedded = embedded;
         this.leases = new LeaseRules(graceNs);
         this.answers = new AnswerRules(scheduler, decisions, leases, this::isFinishedEverywhere, this::violated);
+        this.tree = new TreeRules(scheduler, this::isFinishedEverywhere, this::violated);
+    }
+
+    /** Returns the rules of the tree, for worlds that have one. */
+    public TreeRules tree() {
+        return tree;
     }
 
     /** Whether no branch is left. Branches that were ended by hand, or lost with their database, don't count. */
@@ -115,7 +124,8 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
 
     /** Called when an entry has become durable on a majority. */
     public void committed(LogEntry entry) {
-        decisions.observe(entry.index(), entry.term(), entry.bytes(), scheduler.nowNs());
+        byte[] bytes = TreeEntry.isForTree(entry.bytes()) ? TreeEntry.forLedger(entry.bytes()) : entry.bytes();
+        decisions.observe(entry.index(), entry.term(), bytes, scheduler.nowNs());
         violatedIf(
                 Rule.CLOCK, times.wrongTime(entry.term(), entry.proposedNs(), decisions.entryTimeMs(), entry.wallMs()));
         checkpoints.read();
@@ -254,6 +264,7 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
                     process + " commits " + Gids.message(branch) + " in " + database + ", and the log says "
                             + decisions.outcome(branch.gtrid()));
         }
+        tree.branchCommitted(branch);
         told.branchCommitted(transaction, branch, process + " commits " + Gids.message(branch) + " in " + database);
         checkWhole(transaction);
     }

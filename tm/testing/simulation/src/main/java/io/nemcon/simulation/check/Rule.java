@@ -32,6 +32,15 @@ public enum Rule {
     P13("no money is made or lost"),
     P15("when all is quiet nothing is left prepared, locked, undecided or unfinished"),
     P16("replicas at the same index have the same state"),
+    TREE_REPLICAS("trees at the same index, or at the same zxid, are equal"),
+    TREE_WRITES("a write to the tree is applied at most once, and one that was acknowledged is never lost"),
+    TREE_ORDER(
+            "the writes of a session are applied in the order in which it sent them, and a connection's without a gap"),
+    TREE_READS("a client's reads of the tree never go back, and after a sync they show every acknowledged write"),
+    TREE_SESSIONS("a session of the tree lives for its timeout after each renewal, and ends when its client is gone"),
+    TREE_EPHEMERALS("an ephemeral node exists while its session lives, and ends with that session or with its pin"),
+    TREE_LOCK("at most one client holds a lock in the tree"),
+    TREE_PIN("a pinned node stays until its transaction has ended in every database"),
     SOUND("nothing fails that has no reason to: no thread dies, no replica stops, no transaction's end breaks");
 
     private final String message;

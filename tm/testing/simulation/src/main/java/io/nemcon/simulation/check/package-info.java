@@ -3,7 +3,7 @@
  * entries of the log, the messages, and what really happened in the databases.
  *
  * <p>May import: {@code simulation.machine}, {@code simulation.network}, {@code simulation.log},
- * {@code simulation.database}, {@code core}, {@code node}. Start reading at
+ * {@code simulation.database}, {@code core}, {@code node}, {@code server.tree}. Start reading at
  * {@link io.nemcon.simulation.check.Invariants}.
  */
 @NullMarked

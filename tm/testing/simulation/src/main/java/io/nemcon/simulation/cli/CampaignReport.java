@@ -6,6 +6,7 @@ import io.nemcon.simulation.fault.Fault;
 import io.nemcon.simulation.fault.FaultKind;
 import io.nemcon.simulation.run.Campaign;
 import io.nemcon.simulation.run.SeedRun;
+import io.nemcon.simulation.world.Scenario;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -41,7 +42,8 @@ final class CampaignReport {
         for (Fault fault : run.schedule().faults()) {
             out.println("  needs " + fault);
         }
-        out.println("  again: ./nemcon simulate --seed " + run.seed() + " --trace");
+        String tree = run.scenario() == Scenario.TREE ? " --tree" : "";
+        out.println("  again: ./nemcon simulate" + tree + " --seed " + run.seed() + " --trace");
     }
 
     void summary(PrintWriter out) {

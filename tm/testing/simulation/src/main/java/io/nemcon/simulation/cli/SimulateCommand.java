@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import io.nemcon.simulation.run.Campaign;
 import io.nemcon.simulation.run.SeedRun;
 import io.nemcon.simulation.run.Shrinker;
+import io.nemcon.simulation.world.Scenario;
 import java.io.PrintWriter;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -55,6 +56,11 @@ public final class SimulateCommand implements Callable<Integer> {
 
     @Option(names = "--trace", description = "With --seed: print one line per event.")
     private boolean trace;
+
+    @Option(
+            names = "--tree",
+            description = "Run worlds in which applications also use the tree of ZooKeeper's clients.")
+    private boolean tree;
 
     @Option(
             names = "--planted",
@@ -112,14 +118,20 @@ public final class SimulateCommand implements Callable<Integer> {
         return manySeeds(out, talk);
     }
 
+    private Scenario scenario() {
+        return tree ? Scenario.TREE : Scenario.TRANSACTIONS;
+    }
+
     private int oneSeed(long number, PrintWriter out) {
-        Campaign campaign = new Campaign();
+        Campaign campaign = new Campaign(scenario());
         SeedRun run = campaign.run(number);
         if (run.violation() != null) {
             run = new Shrinker(campaign.crew()).shrink(run);
         }
         if (trace) {
-            SeedRun.of(number, run.schedule(), campaign.crew(), true).trace().forEach(out::println);
+            SeedRun.of(run.scenario(), number, run.schedule(), campaign.crew(), true)
+                    .trace()
+                    .forEach(out::println);
         }
         new CampaignReport(campaign).tell(run, out);
         if (json) {
@@ -133,7 +145,7 @@ public final class SimulateCommand implements Callable<Integer> {
         Double forMinutes = minutes;
         long most = seeds != null ? seeds : forMinutes == null ? DEFAULT_SEEDS : Long.MAX_VALUE;
         double untilSeconds = forMinutes == null ? Double.MAX_VALUE : forMinutes * TimeUnit.MINUTES.toSeconds(1);
-        Campaign campaign = new Campaign();
+        Campaign campaign = new Campaign(scenario());
         CampaignReport report = new CampaignReport(campaign);
         Progress progress = new Progress(campaign, talk, most);
         for (long number = firstSeed;

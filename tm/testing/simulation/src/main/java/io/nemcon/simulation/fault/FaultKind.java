@@ -66,5 +66,11 @@ public enum FaultKind {
     PERSON_COMMITS,
     PERSON_ROLLS_BACK,
     /** Moves the wall clock of a node by {@code amount} seconds. */
-    WALL_CLOCK
+    WALL_CLOCK,
+
+    /**
+     * Makes the tree of a node throw at one of its next changes. If {@code amount} is even, the node is restarted after
+     * the fault's time; otherwise only when all transactions are resolved.
+     */
+    TREE_FAILS
 }

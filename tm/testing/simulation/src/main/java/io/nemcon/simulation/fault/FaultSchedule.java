@@ -14,6 +14,34 @@ public record FaultSchedule(List<Fault> faults) {
 
     private static final int FAULTS_MAX = 14;
 
+    /**
+     * The kinds in worlds with the tree. Messages are never repeated there: the tree relies on TCP for that, and never
+     * sends a write again whose outcome is unknown.
+     */
+    private static final List<FaultKind> WITH_TREE = List.of(
+            FaultKind.KILL_NODE,
+            FaultKind.KILL_APP,
+            FaultKind.KILL_NODE_AT_STEP,
+            FaultKind.KILL_APP_AT_STEP,
+            FaultKind.FAIL_NODE_AT_POINT,
+            FaultKind.FAIL_APP_AT_POINT,
+            FaultKind.PAUSE_NODE,
+            FaultKind.PAUSE_APP,
+            FaultKind.BLOCK_ONE_WAY,
+            FaultKind.ISOLATE_NODE,
+            FaultKind.ISOLATE_APP,
+            FaultKind.ISOLATE_DATABASE,
+            FaultKind.LOSE,
+            FaultKind.REORDER,
+            FaultKind.SLOW_NETWORK,
+            FaultKind.DEPOSE,
+            FaultKind.STALE_LEADER,
+            FaultKind.SNAPSHOT,
+            FaultKind.DATABASE_CRASH_AT_COMMAND,
+            FaultKind.DATABASE_LATE,
+            FaultKind.WALL_CLOCK,
+            FaultKind.TREE_FAILS);
+
     public FaultSchedule {
         faults = List.copyOf(faults);
     }
@@ -25,7 +53,15 @@ public record FaultSchedule(List<Fault> faults) {
 
     /** Returns the schedule of a seed. Every fault is over by {@code untilNs}. */
     public static FaultSchedule of(SplittableRandom random, long untilNs) {
-        List<FaultKind> kinds = kinds(random);
+        return of(kinds(random), random, untilNs);
+    }
+
+    /** Like {@link #of(SplittableRandom, long)}, for a world with the tree. */
+    public static FaultSchedule withTree(SplittableRandom random, long untilNs) {
+        return of(someOf(WITH_TREE, random), random, untilNs);
+    }
+
+    private static FaultSchedule of(List<FaultKind> kinds, SplittableRandom random, long untilNs) {
         int count = 1 + random.nextInt(FAULTS_MAX);
         List<Fault> faults = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -41,10 +77,15 @@ public record FaultSchedule(List<Fault> faults) {
      */
     private static List<FaultKind> kinds(SplittableRandom random) {
         List<FaultKind> all = new ArrayList<>(List.of(FaultKind.values()));
+        all.remove(FaultKind.TREE_FAILS);
         if (random.nextInt(5) != 0) {
             all.removeAll(List.of(FaultKind.DATABASE_RESTORED, FaultKind.PERSON_COMMITS, FaultKind.PERSON_ROLLS_BACK));
         }
         all.add(FaultKind.DATABASE_CRASH_AT_COMMAND); // twice as likely: it reveals the most
+        return someOf(all, random);
+    }
+
+    private static List<FaultKind> someOf(List<FaultKind> all, SplittableRandom random) {
         List<FaultKind> chosen = new ArrayList<>();
         int count = 2 + random.nextInt(7);
         for (int i = 0; i < count; i++) {

@@ -30,8 +30,11 @@ public final class SimGroup {
         /** A node is told that it leads. */
         void leads(String node, long term);
 
-        /** The state of a node's replica after {@code applied} entries. */
+        /** The state of a node's ledger after {@code applied} entries. */
         void state(String node, int applied, byte[] snapshot);
+
+        /** The whole snapshot of a node that has a tree, after {@code applied} entries. */
+        void snapshot(String node, int applied, byte[] snapshot);
     }
 
     private static final long MILLI = 1_000_000;

@@ -5,6 +5,7 @@ import io.nemcon.node.log.LogListener;
 import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.ReplicatedLog;
 import io.nemcon.node.log.Role;
+import io.nemcon.server.raft.DeferredSnapshots;
 import io.nemcon.simulation.machine.Machine;
 import io.nemcon.simulation.network.SimNetwork;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The log as one incarnation of one node sees it. */
@@ -41,6 +43,10 @@ public final class SimLog implements ReplicatedLog {
     private final Map<ReadCallback, Integer> reads = new LinkedHashMap<>();
 
     private @Nullable LogListener listener;
+
+    /** The ledger's own listener, if a tree stands between it and this log. */
+    private @Nullable LogListener ledger;
+
     private LogState state = new LogState(Role.CANDIDATE, 0, "");
     private boolean started;
     private boolean closed;
@@ -97,6 +103,20 @@ public final class SimLog implements ReplicatedLog {
         return now;
     }
 
+    /**
+     * Returns the log to give to a ledger that has a tree beside it. This log can then look at the ledger even if the
+     * tree has failed.
+     *
+     * @param behindTree this log as the tree passes it on
+     */
+    public ReplicatedLog forLedger(ReplicatedLog behindTree) {
+        return new ListenerTap(behindTree, started -> ledger = started);
+    }
+
+    private byte[] ledgerState() {
+        return (ledger == null ? listener() : ledger).takeSnapshot();
+    }
+
     // ---- entries
 
     @Override
@@ -142,7 +162,7 @@ public final class SimLog implements ReplicatedLog {
             applied++;
             List<Result> results = listener().onCommitted(entry.index(), entry.term(), entry.bytes());
             if (applied % STATE_EVERY == 0) {
-                group.observer().state(name(), applied, listener().takeSnapshot());
+                showState();
             }
             PendingEntry mine = own.remove(position);
             if (mine != null && open.remove(mine)) {
@@ -150,6 +170,13 @@ public final class SimLog implements ReplicatedLog {
             }
         }
         answerReads();
+    }
+
+    private void showState() {
+        group.observer().state(name(), applied, ledgerState());
+        if (ledger != null) {
+            takeSnapshot(saved -> group.observer().snapshot(name(), saved.entries(), saved.bytes()));
+        }
     }
 
     // ---- snapshots
@@ -161,23 +188,35 @@ public final class SimLog implements ReplicatedLog {
 
     void saveSnapshot() {
         if (!closed && started && applied > 0) {
-            disk.snapshot = saved();
+            takeSnapshot(saved -> {
+                if (disk.snapshot == null || disk.snapshot.entries() <= saved.entries()) {
+                    disk.snapshot = saved;
+                }
+            });
         }
     }
 
-    private Disk.Saved saved() {
-        LogEntry last = group.entry(applied - 1);
-        return new Disk.Saved(applied, last.index(), last.term(), listener().takeSnapshot());
+    /** Passes on a snapshot of the present state. With a tree that happens later, and never if the tree has failed. */
+    private void takeSnapshot(Consumer<Disk.Saved> taken) {
+        int entries = applied;
+        LogEntry last = group.entry(entries - 1);
+        Consumer<byte[]> encoded = bytes -> taken.accept(new Disk.Saved(entries, last.index(), last.term(), bytes));
+        if (listener() instanceof DeferredSnapshots deferred) {
+            deferred.beginSnapshot().thenAccept(bytes -> machine.after(0, () -> encoded.accept(bytes)));
+        } else {
+            encoded.accept(listener().takeSnapshot());
+        }
     }
 
     /** Returns the state of this replica if it leads and has applied all committed entries; otherwise null. */
     public byte @Nullable [] stateWhenCaughtUp() {
-        return isStarted() && state.role() == Role.LEADER && applied == group.size()
-                ? listener().takeSnapshot()
-                : null;
+        return isStarted() && state.role() == Role.LEADER && applied == group.size() ? ledgerState() : null;
     }
 
     private void install(Disk.Saved saved) {
+        if (!isUp() || saved.entries() <= applied) {
+            return; // it took a while to encode
+        }
         machine.trace(() -> "is sent the snapshot at index " + saved.index());
         disk.snapshot = saved;
         disk.held = Math.max(disk.held, saved.entries());
@@ -240,7 +279,7 @@ public final class SimLog implements ReplicatedLog {
                 && group.random().nextInt(3) == 0
                 && from.isStarted()
                 && from.applied > applied) {
-            install(from.saved());
+            from.takeSnapshot(this::install);
         } else {
             hold(committed);
         }

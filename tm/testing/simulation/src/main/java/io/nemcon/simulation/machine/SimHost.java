@@ -6,14 +6,22 @@ import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 
 /** A machine as its process sees it. Timers run on the driving thread, since a timed task never waits. */
 public final class SimHost implements Host {
 
     private final Machine machine;
+    private final LongSupplier latenessNs;
 
     public SimHost(Machine machine) {
+        this(machine, () -> 0);
+    }
+
+    /** @param latenessNs tells for each timed task how much later than its time it runs, as on a busy machine */
+    public SimHost(Machine machine, LongSupplier latenessNs) {
         this.machine = machine;
+        this.latenessNs = latenessNs;
     }
 
     @Override
@@ -83,7 +91,7 @@ public final class SimHost implements Host {
             if (closed) {
                 return false;
             }
-            machine.afterOwn(delayNanos, () -> {
+            machine.afterOwn(delayNanos + latenessNs.getAsLong(), () -> {
                 if (!closed) {
                     task.run();
                 }
@@ -93,7 +101,7 @@ public final class SimHost implements Host {
 
         @Override
         public void repeat(Runnable task, long intervalNanos) {
-            machine.afterOwn(intervalNanos, () -> {
+            machine.afterOwn(intervalNanos + latenessNs.getAsLong(), () -> {
                 if (!closed) {
                     task.run();
                     repeat(task, intervalNanos);

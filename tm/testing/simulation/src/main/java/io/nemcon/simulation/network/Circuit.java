@@ -4,6 +4,7 @@ import io.nemcon.simulation.machine.Machine;
 import io.nemcon.wire.WireService;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 
 /**
  * One connection, from its handshake to its end. Messages arrive in order, unless the weather says otherwise; those for
@@ -37,7 +38,7 @@ final class Circuit {
     private final SimConnection connection;
     private final End client;
     private final End server;
-    private final WireService service;
+    private final List<WireService> services;
     private final SimPeer peer;
     private final Runnable clientDied = this::clientDied;
     private final Runnable serverDied = this::serverDied;
@@ -51,7 +52,7 @@ final class Circuit {
         long nowNs = network.scheduler().nowNs();
         this.client = new End(connection.machine(), nowNs);
         this.server = new End(listening.machine(), nowNs);
-        this.service = listening.service();
+        this.services = listening.services();
         this.peer = new SimPeer(this, connection.machine().name());
         client.machine.onDeath(clientDied);
         server.machine.onDeath(serverDied);
@@ -69,8 +70,11 @@ final class Circuit {
         return server.machine;
     }
 
-    WireService service() {
-        return service;
+    WireService service(int number) {
+        return services.stream()
+                .filter(service -> service.number() == number)
+                .findFirst()
+                .orElseThrow();
     }
 
     SimPeer peer() {
@@ -95,7 +99,7 @@ final class Circuit {
             if (!shaken) {
                 shaken = true;
                 server.open = true;
-                service.peerOpened(peer);
+                services.forEach(service -> service.peerOpened(peer));
                 send(server, client, () -> connection.up(this));
             }
         });
@@ -220,7 +224,7 @@ final class Circuit {
             tell(server, client, why);
             peer.gone();
             network.tap().closed(server.machine, this);
-            service.peerClosed(peer);
+            services.forEach(service -> service.peerClosed(peer));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.nemcon.simulation.network;
 
+import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.Reply;
 import io.nemcon.wire.WireCall;
 import io.nemcon.wire.WireException;
@@ -11,15 +12,17 @@ final class SimCall implements WireCall {
 
     private final Circuit circuit;
     private final long number;
+    private final int service;
     private final int method;
     private final byte[] payload;
     private final long deadlineNs;
     private final long receivedNs;
     private boolean answered;
 
-    SimCall(Circuit circuit, long number, int method, byte[] payload, long deadlineNs) {
+    SimCall(Circuit circuit, long number, int service, int method, byte[] payload, long deadlineNs) {
         this.circuit = circuit;
         this.number = number;
+        this.service = service;
         this.method = method;
         this.payload = payload;
         this.deadlineNs = deadlineNs;
@@ -31,7 +34,7 @@ final class SimCall implements WireCall {
         if (circuit.serverMachine().failsAt("take a request")) {
             fail(WireStatus.UNAVAILABLE, "failed before it was taken", "");
         } else {
-            circuit.service().handle(this);
+            circuit.service(service).handle(this);
         }
     }
 
@@ -58,8 +61,10 @@ final class SimCall implements WireCall {
     @Override
     public void reply(byte[] reply) {
         answer();
-        byte[] body = Reply.fromBytes(reply).body();
-        circuit.network().tap().answered(circuit.serverMachine(), circuit, receivedNs, method, payload, body);
+        if (service == LedgerProtocol.SERVICE) {
+            byte[] body = Reply.fromBytes(reply).body();
+            circuit.network().tap().answered(circuit.serverMachine(), circuit, receivedNs, method, payload, body);
+        }
         if (circuit.serverOpen()) {
             circuit.toClient(() -> circuit.connection().replied(number, reply));
         }

@@ -1,6 +1,6 @@
 package io.nemcon.simulation.network;
 
-import io.nemcon.node.Reply;
+import io.nemcon.node.LedgerProtocol;
 import io.nemcon.simulation.machine.Event;
 import io.nemcon.simulation.machine.Machine;
 import io.nemcon.wire.PushListener;
@@ -25,7 +25,7 @@ final class SimConnection implements WireConnection {
     private static final long PAUSE_LEAST_NS = 20_000_000L;
     private static final long PAUSE_MOST_NS = 500_000_000L;
 
-    private record Pending(int method, CompletableFuture<byte[]> answer, Event timeIsUp) {}
+    private record Pending(int service, int method, CompletableFuture<byte[]> answer, Event timeIsUp) {}
 
     private final SimNetwork network;
     private final Machine machine;
@@ -133,12 +133,14 @@ final class SimConnection implements WireConnection {
         }
         long number = ++calls;
         byte[] sent = payload.clone();
-        machine.trace(() -> "-> " + endpoint.host() + "  " + TraceFormat.ofRequest(method, sent));
-        network.tap().sent(machine, method, sent);
+        machine.trace(() -> "-> " + endpoint.host() + "  " + TraceFormat.ofRequest(service, method, sent));
+        if (service == LedgerProtocol.SERVICE) {
+            network.tap().sent(machine, method, sent);
+        }
         long deadlineNs = network.scheduler().nowNs() + deadline.toNanos();
-        now.toServer(() -> new SimCall(now, number, method, sent, deadlineNs).arrive());
+        now.toServer(() -> new SimCall(now, number, service, method, sent, deadlineNs).arrive());
         Event timeIsUp = machine.after(deadline.toNanos(), () -> timeIsUp(number));
-        inFlight.put(number, new Pending(method, answer, timeIsUp));
+        inFlight.put(number, new Pending(service, method, answer, timeIsUp));
         return answer;
     }
 
@@ -150,9 +152,8 @@ final class SimConnection implements WireConnection {
         Pending pending = inFlight.remove(number);
         if (pending != null) {
             pending.timeIsUp().cancel();
-            machine.trace(() -> "<- " + endpoint.host() + "  "
-                    + TraceFormat.ofReply(
-                            pending.method(), Reply.fromBytes(reply).body()));
+            machine.trace(() ->
+                    "<- " + endpoint.host() + "  " + TraceFormat.ofReply(pending.service(), pending.method(), reply));
             pending.answer().complete(reply);
         }
     }
@@ -167,8 +168,9 @@ final class SimConnection implements WireConnection {
         Pending pending = inFlight.remove(number);
         if (pending != null) {
             pending.timeIsUp().cancel();
-            machine.trace(() -> "<- " + endpoint.host() + "  " + TraceFormat.ofMethod(pending.method()) + " failed: "
-                    + failure.status() + ", " + failure.getMessage());
+            machine.trace(
+                    () -> "<- " + endpoint.host() + "  " + TraceFormat.ofMethod(pending.service(), pending.method())
+                            + " failed: " + failure.status() + ", " + failure.getMessage());
             pending.answer().completeExceptionally(failure);
         }
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimNetwork {
 
     /** A process that accepts connections. */
-    record Listening(Machine machine, WireService service) {}
+    record Listening(Machine machine, List<WireService> services) {}
 
     private final Scheduler scheduler;
     private final Weather weather;
@@ -37,8 +37,8 @@ public final class SimNetwork {
         return new WireEndpoint(process, 7650);
     }
 
-    public void listen(Machine machine, WireService service) {
-        listeners.put(endpointOf(machine.name()), new Listening(machine, service));
+    public void listen(Machine machine, WireService... services) {
+        listeners.put(endpointOf(machine.name()), new Listening(machine, List.of(services)));
     }
 
     /** Connects a client to a node, for the incarnation of the client's process. */
@@ -57,6 +57,11 @@ public final class SimNetwork {
         if (weather.isOpen(from.name(), to.name()) && !weather.loses()) {
             to.after(weather.delayNs(), delivery);
         }
+    }
+
+    /** Opens one direction of a connection that has no protocol of its own. */
+    public OrderedStream stream(Machine from, Machine to) {
+        return new OrderedStream(weather, from, to);
     }
 
     /** Breaks every connection between the two. Both sides notice it. */

@@ -11,6 +11,7 @@ import io.nemcon.core.protocol.QueryCodec;
 import io.nemcon.core.protocol.ResultCodec;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.Reply;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -58,7 +59,21 @@ public final class TraceFormat {
         return body.toString();
     }
 
-    static String ofMethod(int method) {
+    static String ofMethod(int service, int method) {
+        return service == LedgerProtocol.SERVICE ? ofMethod(method) : "method " + method + " of service " + service;
+    }
+
+    static String ofRequest(int service, int method, byte[] payload) {
+        return service == LedgerProtocol.SERVICE ? ofRequest(method, payload) : ofMethod(service, method);
+    }
+
+    static String ofReply(int service, int method, byte[] reply) {
+        return service == LedgerProtocol.SERVICE
+                ? ofReply(method, Reply.fromBytes(reply).body())
+                : ofMethod(service, method) + " done";
+    }
+
+    private static String ofMethod(int method) {
         return switch (method) {
             case LedgerProtocol.PROPOSE -> "PROPOSE";
             case LedgerProtocol.QUERY -> "QUERY";
@@ -72,7 +87,7 @@ public final class TraceFormat {
         };
     }
 
-    static String ofRequest(int method, byte[] payload) {
+    private static String ofRequest(int method, byte[] payload) {
         return switch (method) {
             case LedgerProtocol.PROPOSE -> of(CommandCodec.decode(payload));
             case LedgerProtocol.QUERY -> of(QueryCodec.decode(payload));
@@ -85,7 +100,7 @@ public final class TraceFormat {
         };
     }
 
-    static String ofReply(int method, byte[] reply) {
+    private static String ofReply(int method, byte[] reply) {
         return switch (method) {
             case LedgerProtocol.PROPOSE, LedgerProtocol.COMMIT_JOINED ->
                 ResultCodec.decode(reply).toString();

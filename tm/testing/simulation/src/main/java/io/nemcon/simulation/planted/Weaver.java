@@ -36,6 +36,7 @@ final class Weaver extends ClassLoader {
         plantings.addAll(UndoBugs.plantings());
         plantings.addAll(DeciderBugs.plantings());
         plantings.addAll(RegistryBugs.plantings());
+        plantings.addAll(TreeBugs.plantings());
     }
 
     /**

@@ -3,6 +3,7 @@ package io.nemcon.simulation.run;
 import io.nemcon.simulation.fault.Fault;
 import io.nemcon.simulation.fault.FaultKind;
 import io.nemcon.simulation.machine.Crew;
+import io.nemcon.simulation.world.Scenario;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -13,6 +14,7 @@ public final class Campaign {
 
     private static final double NANOS_A_SECOND = 1e9;
 
+    private final Scenario scenario;
     private final Crew crew = new Crew();
     private final long startNanos = System.nanoTime();
     private final Map<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);
@@ -22,9 +24,17 @@ public final class Campaign {
     private long committed;
     private long events;
 
+    public Campaign() {
+        this(Scenario.TRANSACTIONS);
+    }
+
+    public Campaign(Scenario scenario) {
+        this.scenario = scenario;
+    }
+
     /** Runs one more world. */
     public SeedRun run(long seed) {
-        SeedRun run = SeedRun.of(seed, crew);
+        SeedRun run = SeedRun.of(scenario, seed, null, crew, false);
         seeds++;
         simulatedNs += run.simulatedNs();
         committed += run.committed();

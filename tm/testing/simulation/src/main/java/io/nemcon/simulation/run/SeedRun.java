@@ -3,6 +3,7 @@ package io.nemcon.simulation.run;
 import io.nemcon.simulation.fault.FaultSchedule;
 import io.nemcon.simulation.machine.Crew;
 import io.nemcon.simulation.machine.Trace;
+import io.nemcon.simulation.world.Scenario;
 import io.nemcon.simulation.world.World;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param trace one line for each event, if it was wanted
  */
 public record SeedRun(
+        Scenario scenario,
         long seed,
         FaultSchedule schedule,
         @Nullable Throwable violation,
@@ -31,10 +33,16 @@ public record SeedRun(
 
     /** @param faults replace those of the seed; null to keep them */
     public static SeedRun of(long seed, @Nullable FaultSchedule faults, Crew crew, boolean traced) {
+        return of(Scenario.TRANSACTIONS, seed, faults, crew, traced);
+    }
+
+    /** Like {@link #of(long, FaultSchedule, Crew, boolean)}, for any scenario. */
+    public static SeedRun of(Scenario scenario, long seed, @Nullable FaultSchedule faults, Crew crew, boolean traced) {
         Trace trace = new Trace(traced);
-        World world = new World(seed, faults, crew, trace);
+        World world = new World(scenario, seed, faults, crew, trace);
         Throwable violation = world.run();
         return new SeedRun(
+                scenario,
                 seed,
                 world.schedule(),
                 violation,

@@ -46,7 +46,7 @@ public final class Shrinker {
                 }
             }
             FaultSchedule fewer = failing.schedule().keep(kept);
-            SeedRun run = SeedRun.of(failing.seed(), fewer, crew, false);
+            SeedRun run = SeedRun.of(failing.scenario(), failing.seed(), fewer, crew, false);
             if (run.violation() != null) {
                 return run;
             }

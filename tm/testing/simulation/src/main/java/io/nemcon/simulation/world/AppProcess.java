@@ -135,6 +135,10 @@ final class AppProcess extends SimProcess {
             Transfers transfers = new Transfers(world(), incarnation, host, client, random.split());
             host.start("teller-" + i, transfers::run);
         }
+        if (world().hasTree()) {
+            host.start("tree-writer", new TreeWriter(world(), incarnation, host, random.split())::run);
+            host.start("tree-locker", new TreeLocker(world(), incarnation, host, client, random.split())::run);
+        }
         if (world().plan().joinedPercent() > 0) {
             service = new Service(world(), incarnation, host, client, random.split());
         }

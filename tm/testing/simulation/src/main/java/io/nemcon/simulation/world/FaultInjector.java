@@ -115,11 +115,21 @@ final class FaultInjector {
             }
             case PERSON_COMMITS -> database(fault).person().ends(true);
             case PERSON_ROLLS_BACK -> database(fault).person().ends(false);
+            case TREE_FAILS -> failTree(fault);
             case WALL_CLOCK -> {
                 Machine incarnation = World.incarnationOf(node(fault));
                 if (incarnation != null) {
                     incarnation.shiftWallClock(fault.amount() * MILLIS_A_SECOND);
                 }
+            }
+        }
+    }
+
+    private void failTree(Fault fault) {
+        if (node(fault) instanceof NodeProcess node) {
+            node.failTree();
+            if (fault.amount() % 2 == 0) {
+                atEnd(fault, node::restartIfTreeFailed);
             }
         }
     }

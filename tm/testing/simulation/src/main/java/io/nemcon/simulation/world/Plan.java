@@ -82,6 +82,33 @@ public record Plan(
                 random.nextInt(4) == 0);
     }
 
+    /** Returns the plan of a world with the tree. It has few other transactions, so that more seeds can be run. */
+    static Plan withTree(SplittableRandom random) {
+        return new Plan(
+                random.nextInt(6) == 0 ? 5 : 3,
+                2 + random.nextInt(2),
+                2,
+                random.nextInt(3) == 0 ? 1 : 0,
+                1,
+                20,
+                2_000 * MILLI,
+                (10_000 + random.nextInt(8_000)) * MILLI,
+                1 + random.nextInt(4),
+                1_500 + random.nextInt(4_000),
+                1_000 + random.nextInt(6_000),
+                3_000,
+                false,
+                0,
+                0,
+                0,
+                false,
+                false,
+                false,
+                random.nextInt(3) == 0 ? 1 : 0,
+                random.nextInt(2) == 0,
+                false);
+    }
+
     /** Returns how the database with this number, from 1, is used. */
     Resource.Access accessOf(int number) {
         if (number <= xaDatabases) {

@@ -77,7 +77,18 @@ final class Transfers {
         }
     }
 
+    /** What a transaction does before its first statement. */
+    interface Guard {
+
+        /** Returns false if the transaction has to be rolled back. */
+        boolean protect(Gtrid gtrid) throws InterruptedException;
+    }
+
     private void transfer() {
+        transfer(gtrid -> true);
+    }
+
+    void transfer(Guard guard) {
         UserTransaction transaction = client.userTransaction();
         try {
             transaction.setTransactionTimeout(1 + random.nextInt(5));
@@ -88,7 +99,7 @@ final class Transfers {
         Gtrid gtrid =
                 (Gtrid) Objects.requireNonNull(client.synchronizationRegistry().getTransactionKey());
         fault = null;
-        Told told = end(transaction);
+        Told told = end(transaction, gtrid, guard);
         machine.step();
         if (fault != null) {
             world.invariants().broken(machine.name(), gtrid, fault);
@@ -97,8 +108,11 @@ final class Transfers {
         accounts.close();
     }
 
-    private Told end(UserTransaction transaction) {
+    private Told end(UserTransaction transaction, Gtrid gtrid, Guard guard) {
         try {
+            if (!guard.protect(gtrid)) {
+                return rollback(transaction);
+            }
             Set<Integer> locks = new TreeSet<>();
             own.forEach((number, lock) -> {
                 if (lock.isHeldByCurrentThread()) {

@@ -39,6 +39,7 @@ public final class World {
     private static final long BALANCE = 1_000;
 
     private final SplittableRandom random;
+    private final Scenario scenario;
     private final Plan plan;
     private final Scheduler scheduler;
     private final Weather weather;
@@ -52,11 +53,12 @@ public final class World {
     private final FaultSchedule schedule;
     private boolean open = true;
 
-    public World(long seed, @Nullable FaultSchedule faults, Crew crew, Trace trace) {
+    public World(Scenario scenario, long seed, @Nullable FaultSchedule faults, Crew crew, Trace trace) {
         this.random = new SplittableRandom(seed);
-        this.plan = Plan.of(random.split());
+        this.scenario = scenario;
+        this.plan = scenario.plan(random.split());
         SplittableRandom ofFaults = random.split();
-        this.schedule = faults == null ? FaultSchedule.of(ofFaults, plan.businessNs()) : faults;
+        this.schedule = faults == null ? scenario.faults(ofFaults, plan.businessNs()) : faults;
         this.scheduler = new Scheduler(crew, trace);
         this.weather = new Weather(random.split());
         this.invariants = new Invariants(scheduler, GRACE.toNanos(), plan.embedded());
@@ -100,6 +102,11 @@ public final class World {
         public void state(String node, int applied, byte[] snapshot) {
             invariants.state(node, applied, snapshot);
         }
+
+        @Override
+        public void snapshot(String node, int applied, byte[] snapshot) {
+            invariants.tree().snapshot(node, applied, snapshot);
+        }
     }
 
     /** Runs the world to its end. Returns what was violated; null if nothing was. */
@@ -115,6 +122,9 @@ public final class World {
             injector.endAll();
             open = false;
             awaitQuiet();
+            if (hasTree()) {
+                awaitQuietTree();
+            }
         }
         Throwable failure = scheduler.failure();
         end();
@@ -137,6 +147,18 @@ public final class World {
         } else {
             invariants.noLeader();
         }
+    }
+
+    /** Failed trees are repaired only now, because the transactions have to be resolved without them. */
+    private void awaitQuietTree() {
+        nodes.forEach(NodeProcess::restartIfTreeFailed);
+        long untilNs = scheduler.nowNs() + BOUND_NS;
+        while (scheduler.nowNs() < untilNs && scheduler.runUntil(scheduler.nowNs() + LOOK_NS)) {
+            if (invariants.tree().isQuiet(nodes.stream().map(NodeProcess::zxid).toList())) {
+                return;
+            }
+        }
+        invariants.tree().neverQuiet();
     }
 
     private String unrest() {
@@ -184,6 +206,10 @@ public final class World {
             operator.kill();
         }
         scheduler.windUp();
+    }
+
+    boolean hasTree() {
+        return scenario == Scenario.TREE;
     }
 
     Plan plan() {
