@@ -73,16 +73,12 @@ interface TreeLeader {
         public void handle(WireCall call) {
             answer(call).whenComplete((answer, failure) -> {
                 if (failure == null) {
-                    reply(call, answer);
+                    call.reply(answer);
                 } else {
                     WireException cause = causeOf(failure);
                     call.fail(cause.status(), String.valueOf(cause.getMessage()), "");
                 }
             });
-        }
-
-        private void reply(WireCall call, byte[] answer) {
-            call.reply(answer);
         }
 
         private CompletableFuture<byte[]> answer(WireCall call) {

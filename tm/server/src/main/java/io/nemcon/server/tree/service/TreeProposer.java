@@ -92,12 +92,8 @@ final class TreeProposer {
         }
         byte[] entry = TreeEntry.encode(
                 timeMs.getAsLong(), batches.stream().map(Batch::commands).toList());
-        append(entry, batches.get(0).term(), new Sent(batches));
+        log.propose(entry, batches.get(0).term(), new Sent(batches));
         return true;
-    }
-
-    private void append(byte[] entry, long term, Sent callback) {
-        log.propose(entry, term, callback);
     }
 
     private synchronized List<Batch> takeForEntry() {
