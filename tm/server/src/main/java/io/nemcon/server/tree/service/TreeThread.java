@@ -82,6 +82,7 @@ final class TreeThread {
     }
 
     /** Like {@link #execute}. The future fails if the thread stops first. */
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity, as intended
     <T> CompletableFuture<T> call(Supplier<T> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
         awaited.add(result);
@@ -142,7 +143,7 @@ final class TreeThread {
         }
     }
 
-    /** Stops the thread after its present task. Does not wait for that. */
+    /** Interrupts the thread, and stops it after its present task. Does not wait for that. */
     void close() {
         stop(new CancellationException("the node is closing"));
     }

@@ -1,12 +1,16 @@
 package io.nemcon.simulation.check;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nemcon.server.tree.Code;
 import io.nemcon.server.tree.Node;
 import io.nemcon.server.tree.Operation;
 import io.nemcon.server.tree.Outcome;
 import io.nemcon.server.tree.Tree;
 import io.nemcon.server.tree.TreeCommand;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -77,8 +81,22 @@ final class ExpectedNodes {
         }
     }
 
-    /** Returns how many nodes a tree has beyond the expected and the built-in ones. They wait for their pins. */
-    int surplusOf(Tree tree) {
-        return tree.nodes().count() - new Tree().nodes().count() - nodes.size();
+    /** Returns the nodes of a tree that are neither expected nor built in. They have to be waiting for their pins. */
+    List<String> surplusOf(Tree tree) {
+        List<String> surplus = new ArrayList<>();
+        addSurplus("", tree, surplus);
+        return surplus;
+    }
+
+    private void addSurplus(String parent, Tree tree, List<String> surplus) {
+        for (String name : requireNonNull(tree.nodes().find(parent.isEmpty() ? "/" : parent))
+                .childNames()) {
+            String path = parent + "/" + name;
+            if (nodes.containsKey(path)) {
+                addSurplus(path, tree, surplus);
+            } else if (!path.equals("/zookeeper")) {
+                surplus.add(path);
+            }
+        }
     }
 }

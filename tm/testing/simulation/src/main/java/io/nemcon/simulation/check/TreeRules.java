@@ -6,6 +6,7 @@ import io.nemcon.server.tree.Code;
 import io.nemcon.server.tree.GroupState;
 import io.nemcon.server.tree.Operation;
 import io.nemcon.server.tree.Outcome;
+import io.nemcon.server.tree.Pins;
 import io.nemcon.server.tree.Tree;
 import io.nemcon.server.tree.TreeCommand;
 import io.nemcon.server.tree.TreeSnapshot;
@@ -52,7 +53,7 @@ public final class TreeRules {
     private long zxid;
     private long acknowledgedZxid;
     private int sessions;
-    private int waitingForPins;
+    private List<String> waitingForPins = List.of();
 
     TreeRules(Scheduler scheduler, Predicate<Gtrid> isFinishedEverywhere, BiConsumer<Rule, String> violated) {
         this.scheduler = scheduler;
@@ -203,17 +204,27 @@ public final class TreeRules {
 
     // ---- when all clients are gone
 
-    /** Whether no session and no ephemeral node is left, and replicas at these zxids have applied everything. */
-    public boolean isQuiet(List<Long> replicas) {
-        return sessions == 0 && waitingForPins == 0 && replicas.stream().allMatch(replica -> replica == zxid);
+    /**
+     * Whether no session and no ephemeral node is left, and replicas at these zxids have applied everything.
+     *
+     * @param pins the locks that the ledger still keeps, as it does for a transaction with an open incident
+     */
+    public boolean isQuiet(List<Long> replicas, List<String> pins) {
+        return sessions == 0 && leftWithout(pins).isEmpty() && replicas.stream().allMatch(replica -> replica == zxid);
+    }
+
+    private List<String> leftWithout(List<String> pins) {
+        return waitingForPins.stream()
+                .filter(node -> !pins.contains(Pins.lockOf(node)))
+                .toList();
     }
 
     /** Reports why {@link #isQuiet} did not become true in time. */
-    public void neverQuiet() {
+    public void neverQuiet(List<String> pins) {
         if (sessions > 0) {
             violated.accept(Rule.TREE_SESSIONS, sessions + " sessions are left, long after their clients");
-        } else if (waitingForPins != 0) {
-            violated.accept(Rule.TREE_EPHEMERALS, waitingForPins + " nodes are left, long after their pins");
+        } else if (!leftWithout(pins).isEmpty()) {
+            violated.accept(Rule.TREE_EPHEMERALS, "left without a session or a pin: " + leftWithout(pins));
         } else {
             violated.accept(Rule.TREE_REPLICAS, "a replica never reaches zxid " + zxid);
         }

@@ -3,8 +3,8 @@
  * list of committed entries, which only grows. Nodes see it late, lose their proposals, or believe that they lead when
  * they do not.
  *
- * <p>May import: {@code simulation.machine}, {@code simulation.network}, {@code node.log}, {@code server.raft}. Start reading at
- * {@link io.nemcon.simulation.log.SimGroup}.
+ * <p>May import: {@code simulation.machine}, {@code simulation.network}, {@code node.log}, {@code server.raft}. Start
+ * reading at {@link io.nemcon.simulation.log.SimGroup}.
  */
 @NullMarked
 package io.nemcon.simulation.log;

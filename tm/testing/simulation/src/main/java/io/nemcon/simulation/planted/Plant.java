@@ -126,7 +126,7 @@ public enum Plant {
     FORMER_CONNECTION_COUNTS(Scenario.TREE, "a session takes commands of a connection that it has left"),
     SYNC_ASKS_NOBODY(Scenario.TREE, "a sync is answered without a read index"),
     ATTACH_RENEWS_NOTHING(Scenario.TREE, "the timeout of a session goes on when it attaches again"),
-    EXPIRING_SESSION_IS_RENEWED(Scenario.TREE, "a renewal is acknowledged although the expiry is proposed already"),
+    RENEWAL_WITHOUT_MAJORITY(Scenario.TREE, "a leader acknowledges renewals without confirming that it leads"),
     EPHEMERALS_OUTLIVE_THEIR_SESSION(Scenario.TREE, "the end of a session leaves its ephemeral nodes"),
     SEQUENCE_COUNTS_CHILDREN(Scenario.TREE, "a sequential node gets the number of its siblings, so numbers come again"),
     PINNED_NODE_IS_REMOVED(Scenario.TREE, "a delete or an expiry does not look at the pins"),

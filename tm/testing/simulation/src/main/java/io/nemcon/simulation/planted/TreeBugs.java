@@ -1,5 +1,6 @@
 package io.nemcon.simulation.planted;
 
+import io.nemcon.node.log.Role;
 import io.nemcon.server.tree.Code;
 import io.nemcon.server.tree.TreeCommand;
 import io.nemcon.server.tree.TreeSnapshot;
@@ -28,7 +29,7 @@ final class TreeBugs {
                 new Planting(TREE + "Tree", "check", 2, OnCheck.class),
                 new Planting(SERVICE + "TreeService", "sync", 0, OnSync.class),
                 new Planting(SERVICE + "Housekeeper", "applied", 3, OnApplied.class),
-                new Planting(SERVICE + "Housekeeper", "renew", 2, OnRenew.class),
+                new Planting(SERVICE + "TreeService$LocalLeader", "renew", 1, OnRenew.class),
                 new Planting(TREE + "Nodes", "ephemeralOf", 1, OnEphemeralOf.class),
                 new Planting(TREE + "Node", "removeChild", 1, OnRemoveChild.class),
                 new Planting(TREE + "Tree", "edit", 0, OnEdit.class),
@@ -80,8 +81,12 @@ final class TreeBugs {
 
     static final class OnRenew {
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) List<Long> tooLate) {
-            tooLate = Plant.EXPIRING_SESSION_IS_RENEWED.grows() ? List.of() : tooLate;
+        static void exit(
+                @Advice.FieldValue("this$0") TreeService service,
+                @Advice.Return(readOnly = false) CompletableFuture<List<Long>> tooLate) {
+            if (Plant.RENEWAL_WITHOUT_MAJORITY.grows() && service.role() == Role.LEADER) {
+                tooLate = CompletableFuture.completedFuture(List.of());
+            }
         }
     }
 
@@ -109,6 +114,7 @@ final class TreeBugs {
         }
 
         @Advice.OnMethodExit
+        @SuppressWarnings("UnusedVariable") // the assignment writes the tree's field
         static void exit(
                 @Advice.Enter Set<String> real, @Advice.FieldValue(value = "pins", readOnly = false) Set<String> pins) {
             pins = real;

@@ -79,6 +79,14 @@ public final class TreeClient {
         }
     }
 
+    /** Attaches the session at any node at once. The former node is not told, and may still forward earlier writes. */
+    public void move() {
+        if (connection != null) {
+            connection.lost();
+        }
+        connect(anyPort.get());
+    }
+
     /** Sends a write, without waiting for earlier ones. */
     public CompletableFuture<Optional<Outcome>> write(Operation... operations) {
         Connection open = connection;

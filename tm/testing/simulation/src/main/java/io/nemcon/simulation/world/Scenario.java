@@ -8,7 +8,7 @@ public enum Scenario {
     /** Applications use everything but the tree. */
     TRANSACTIONS,
 
-    /** Nodes also run the tree of ZooKeeper's clients. Applications write to it, and guard transactions with its locks. */
+    /** Nodes also run the tree of ZooKeeper's clients. Applications write to it, and its locks guard their commits. */
     TREE;
 
     Plan plan(SplittableRandom random) {

@@ -34,7 +34,12 @@ final class TreeWriter extends TreeUser {
         switch (random.nextInt(50)) {
             case 0 -> goOffline();
             case 1 -> tree.closeSession();
-            case 2, 3, 4, 5 -> tree.disconnect(0);
+            case 2, 3 -> tree.disconnect(0);
+            case 4, 5, 6, 7, 8, 9 -> {
+                tree.move();
+                host.sleep(random.nextLong(10 * MILLI));
+                tree.write(operation(members));
+            }
             default -> {}
         }
     }

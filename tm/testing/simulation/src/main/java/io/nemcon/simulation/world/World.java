@@ -3,6 +3,7 @@ package io.nemcon.simulation.world;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.ledger.LedgerSnapshot;
+import io.nemcon.server.tree.Pins;
 import io.nemcon.simulation.check.Invariants;
 import io.nemcon.simulation.database.SimDatabase;
 import io.nemcon.simulation.fault.FaultSchedule;
@@ -154,11 +155,16 @@ public final class World {
         nodes.forEach(NodeProcess::restartIfTreeFailed);
         long untilNs = scheduler.nowNs() + BOUND_NS;
         while (scheduler.nowNs() < untilNs && scheduler.runUntil(scheduler.nowNs() + LOOK_NS)) {
-            if (invariants.tree().isQuiet(nodes.stream().map(NodeProcess::zxid).toList())) {
+            if (invariants.tree().isQuiet(nodes.stream().map(NodeProcess::zxid).toList(), pins())) {
                 return;
             }
         }
-        invariants.tree().neverQuiet();
+        invariants.tree().neverQuiet(pins());
+    }
+
+    private List<String> pins() {
+        Ledger ledger = ledger();
+        return ledger == null ? List.of() : ledger.lockNames(Pins.PREFIX);
     }
 
     private String unrest() {

@@ -43,7 +43,8 @@ class PlantedBugsTest {
                 "NAMES_THE_OWNERS_BRANCHES",
                 "INSTANCES_OUTLIVE_THEIR_SESSION",
                 "AGENT_SEES_NO_BRANCH",
-                "READ_ONLY_LEAK"
+                "READ_ONLY_LEAK",
+                "PINNED_NODE_IS_REMOVED"
             })
     void aPlantedBugIsFound(Plant plant) {
         isFound(plant);
@@ -69,6 +70,7 @@ class PlantedBugsTest {
             case LOCKS_ARE_NOT_LOOKED_AT -> 135;
             case SESSION_READS_GO_BACK -> 95;
             case LOCK_PASSES_BEFORE_THE_UNDO -> 40;
+            case FORMER_CONNECTION_COUNTS -> 85;
             default -> 1;
         };
     }
