@@ -9,7 +9,10 @@ public class TryDatabases {
         EmbeddedPostgres server = EmbeddedPostgres.builder()
                 .setPort(5441)
                 .setServerConfig("listen_addresses", "127.0.0.1")
+                .setServerConfig("max_connections", "100")
                 .setServerConfig("max_prepared_transactions", "100")
+                .setServerConfig("fsync", "on")
+                .setServerConfig("synchronous_commit", "on")
                 .start();
         JdbcTemplate admin = new JdbcTemplate(server.getPostgresDatabase());
         admin.execute("CREATE ROLE bank LOGIN");

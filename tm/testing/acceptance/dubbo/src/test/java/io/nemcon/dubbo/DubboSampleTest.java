@@ -112,7 +112,8 @@ class DubboSampleTest {
 
         // The consumer is running already, so it has to learn of this provider from a watch.
         int second = awaitStarted(startProvider());
-        assertThat(registeredPorts()).containsExactlyInAnyOrder(first, second);
+        await("both providers are registered")
+                .untilAsserted(() -> assertThat(registeredPorts()).containsExactlyInAnyOrder(first, second));
         await("the consumer calls the second provider").until(() -> commitTransfer(1) == second);
 
         int survivor = killProviderDuringTransfer(20) == first ? second : first;
@@ -225,10 +226,13 @@ class DubboSampleTest {
         return folder.resolve("spring-" + port + ".log");
     }
 
-    private int awaitStarted(int port) {
+    private int awaitStarted(int port) throws IOException {
         await("the application on port " + port + " has started")
                 .until(() -> Files.exists(log(port))
                         && Files.readString(log(port)).matches("(?s).*Started (Provider|Consumer) in .*"));
+        assertThat(Files.readAllLines(log(port)))
+                .as("the log of a normal start")
+                .noneMatch(line -> line.contains(NullPointerException.class.getName()));
         return port;
     }
 
