@@ -3,7 +3,7 @@ package com.example;
 import java.io.IOException;
 import java.nio.file.Files;
 
-/** Keeps Dubbo on this machine, with the settings that it takes only as system properties. Delete this in production. */
+/** Keeps Dubbo on this machine, with settings that it takes only as system properties. Delete it in production. */
 public final class LocalDubbo {
     private LocalDubbo() {}
 
