@@ -48,6 +48,7 @@
       io/nemcon/client/lock/LockLostException.java,
       io/nemcon/client/lock/LockingTransaction.java,
       io/nemcon/client/lock/Locks.java,
+      io/nemcon/client/lock/TimedLock.java,
       io/nemcon/client/metrics/package-info.java,
       io/nemcon/client/metrics/Answered.java,
       io/nemcon/client/metrics/ClientState.java,

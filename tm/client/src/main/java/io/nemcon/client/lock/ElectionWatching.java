@@ -25,10 +25,10 @@ final class ElectionWatching implements AutoCloseable {
     private final Host.Timer timer;
     private final Host.Workforce threads;
 
-    ElectionWatching(Host host, String name, GroupChannel group) {
+    ElectionWatching(Host host, String name, GroupChannel group, Host.Timer timer) {
         this.host = host;
         this.group = group;
-        this.timer = host.timer("nemcon-election-" + name);
+        this.timer = timer;
         this.threads = host.workforce("nemcon-election-listener-" + name, 2, LISTENERS_MAX);
     }
 
@@ -105,7 +105,6 @@ final class ElectionWatching implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.close();
         threads.close();
     }
 }

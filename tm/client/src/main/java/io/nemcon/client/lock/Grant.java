@@ -15,7 +15,7 @@ final class Grant {
     /** Guarded by the lock, like the next one. */
     private boolean owned = true;
 
-    private int transactions;
+    private int retainers;
 
     Grant(LockClaim claim) {
         this.claim = claim;
@@ -25,20 +25,20 @@ final class Grant {
         return claim;
     }
 
-    /** Keeps the claim for a transaction until {@link #transactionEnded}. */
-    void neededByTransaction() {
+    /** Keeps the claim, for a transaction or a minimum time, until {@link #releaseRetained}. */
+    void retain() {
         lock.lock();
         try {
-            transactions++;
+            retainers++;
         } finally {
             lock.unlock();
         }
     }
 
-    void transactionEnded() {
+    void releaseRetained() {
         lock.lock();
         try {
-            transactions--;
+            retainers--;
         } finally {
             lock.unlock();
         }
@@ -64,7 +64,7 @@ final class Grant {
     boolean takeBack() {
         lock.lock();
         try {
-            if (owned || transactions == 0 || !claim.isHeld()) {
+            if (owned || retainers == 0 || !claim.isHeld()) {
                 return false;
             }
             owned = true;
@@ -78,7 +78,7 @@ final class Grant {
         boolean unneeded;
         lock.lock();
         try {
-            unneeded = !owned && transactions == 0;
+            unneeded = !owned && retainers == 0;
         } finally {
             lock.unlock();
         }

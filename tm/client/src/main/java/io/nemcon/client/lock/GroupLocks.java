@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The {@link Locks} of one client. Thread-safe. */
 public final class GroupLocks implements Locks, AutoCloseable {
@@ -21,6 +22,7 @@ public final class GroupLocks implements Locks, AutoCloseable {
     private final Claiming claiming;
     private final ThreadHolds holds;
     private final Sessions sessions;
+    private final Host.Timer timer;
     private final ElectionWatching watching;
 
     /** @param name of the client, for the names of threads */
@@ -28,7 +30,8 @@ public final class GroupLocks implements Locks, AutoCloseable {
         this.claiming = new Claiming(host, sessions);
         this.sessions = sessions;
         this.holds = holds;
-        this.watching = new ElectionWatching(host, name, group);
+        this.timer = host.timer("nemcon-election-" + name);
+        this.watching = new ElectionWatching(host, name, group, timer);
     }
 
     @Override
@@ -39,6 +42,11 @@ public final class GroupLocks implements Locks, AutoCloseable {
     @Override
     public DistributedLock lock(String name, Duration delayAfterDeath, String note) {
         return new ThreadLock(claiming, holds, List.of(LockWant.exclusive(named(name))), delayAfterDeath, note);
+    }
+
+    @Override
+    public @Nullable TimedLock tryLockFor(String name, Duration atLeast, Duration atMost) throws InterruptedException {
+        return TimedHold.tryLock(claiming, holds, timer, LockWant.exclusive(named(name)), atLeast, atMost);
     }
 
     @Override
@@ -91,6 +99,7 @@ public final class GroupLocks implements Locks, AutoCloseable {
     /** Ends the watches. Locks that are held end with the session. */
     @Override
     public void close() {
+        timer.close();
         watching.close();
     }
 

@@ -27,7 +27,7 @@ final class KeptGrants {
         if (before.contains(grant)) {
             return before;
         }
-        grant.neededByTransaction();
+        grant.retain();
         List<Grant> all = new ArrayList<>(before);
         all.add(grant);
         return List.copyOf(all);
@@ -36,7 +36,7 @@ final class KeptGrants {
     private void over(Gtrid transaction) {
         List<Grant> all = kept.remove(transaction);
         if (all != null) {
-            all.forEach(Grant::transactionEnded);
+            all.forEach(Grant::releaseRetained);
         }
     }
 

@@ -3,6 +3,7 @@ package io.nemcon.client.lock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReadWriteLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Locks, semaphores and elections of the whole group. Waiting requests are served in their order, and each grant has a
@@ -41,6 +42,20 @@ public interface Locks {
      * @param note what others are shown of the holder, up to 1,000 characters
      */
     DistributedLock lock(String name, Duration delayAfterDeath, String note);
+
+    /**
+     * Takes the exclusive lock of this name if it is free now, for a job that several processes start at about the same
+     * time. It is not reentrant. Every commit of the calling thread depends on it until it is closed.
+     *
+     * @param atLeast the lock stays taken for this long even if it is closed earlier, unless the client is closed. If
+     *     the process dies, nobody gets the lock for this long, but for an hour at most
+     * @param atMost after this time the lock is lost
+     * @return null if the lock is taken, or if the group does not answer within 10 seconds
+     * @throws LockException if the group refuses the lock, or if there is no session with the group
+     */
+    default @Nullable TimedLock tryLockFor(String name, Duration atLeast, Duration atMost) throws InterruptedException {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement tryLockFor");
+    }
 
     /**
      * Returns several exclusive locks as one. All are granted at once or none, so that nobody holds one while waiting

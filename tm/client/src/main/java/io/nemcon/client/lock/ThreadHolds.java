@@ -23,9 +23,18 @@ public final class ThreadHolds {
     static final class Hold {
         final Grant grant;
         final LockClaim claim;
+
+        /** Whether it belongs to a {@link TimedLock}. */
+        final boolean timed;
+
         int count = 1;
 
         Hold(Grant grant) {
+            this(grant, false);
+        }
+
+        Hold(Grant grant, boolean timed) {
+            this.timed = timed;
             this.grant = grant;
             this.claim = grant.claim();
         }
