@@ -18,6 +18,8 @@
     <api>
       io/nemcon/spring/boot/package-info.java,
       io/nemcon/spring/boot/NemconAutoConfiguration.java,
+      io/nemcon/spring/boot/lock/package-info.java,
+      io/nemcon/spring/boot/lock/TransactionLock.java,
       io/nemcon/spring/boot/test/package-info.java,
       io/nemcon/spring/boot/test/ThrowAwayDatabases.java
     </api>
@@ -34,6 +36,8 @@
     <feign.version>13.17</feign.version>
     <grpc.version>1.85.1</grpc.version>
     <spring-grpc.version>1.1.2</spring-grpc.version>
+    <shedlock.version>6.6.1</shedlock.version>
+    <spring-integration.version>6.5.10</spring-integration.version>
     <derby.version>10.16.1.1</derby.version>
   </properties>
 
@@ -79,6 +83,22 @@
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-api</artifactId><version>${grpc.version}</version><optional>true</optional></dependency>
     <dependency>
       <groupId>org.springframework.grpc</groupId><artifactId>spring-grpc-core</artifactId><version>${spring-grpc.version}</version><optional>true</optional>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-core</artifactId><version>${shedlock.version}</version><optional>true</optional>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.integration</groupId><artifactId>spring-integration-core</artifactId><version>${spring-integration.version}</version><optional>true</optional>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-spring</artifactId><version>${shedlock.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-test-support</artifactId><version>${shedlock.version}</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId><version>${spring-boot.version}</version><scope>test</scope></dependency>

@@ -13,6 +13,7 @@ open module io.nemcon.spring.boot {
     requires spring.boot.autoconfigure;
     requires spring.context;
     requires spring.core;
+    requires spring.expression;
     requires spring.jdbc;
     requires spring.tx;
 
@@ -29,10 +30,12 @@ open module io.nemcon.spring.boot {
     requires static jakarta.servlet;
     requires static liquibase.core;
     requires static micrometer.core;
+    requires static net.javacrumbs.shedlock.core;
     requires static pooled.jms;
     requires static spring.boot.actuator;
     requires static spring.boot.health;
     requires static spring.grpc.core;
+    requires static spring.integration.core;
     requires static spring.jms;
     requires static spring.orm;
     requires static spring.test;
@@ -40,6 +43,7 @@ open module io.nemcon.spring.boot {
     requires static spring.webflux;
 
     exports io.nemcon.spring.boot;
+    exports io.nemcon.spring.boot.lock;
     exports io.nemcon.spring.boot.test;
 
     uses io.nemcon.agent.outbox.TargetProvider;

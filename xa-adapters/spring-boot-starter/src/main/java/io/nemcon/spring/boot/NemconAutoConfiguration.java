@@ -3,6 +3,7 @@ package io.nemcon.spring.boot;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.metrics.MetricSink;
+import io.nemcon.spring.boot.locking.TransactionLockPostProcessor;
 import io.nemcon.spring.boot.transaction.JdbcManagerAdapter;
 import io.nemcon.spring.boot.transaction.SpringTransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -129,6 +131,11 @@ public class NemconAutoConfiguration {
     @Bean
     static OtherTransactionManagers nemconOtherTransactionManagers(ListableBeanFactory beans) {
         return new OtherTransactionManagers(beans);
+    }
+
+    @Bean
+    static TransactionLockPostProcessor nemconTransactionLocks(BeanFactory beans, Environment environment) {
+        return new TransactionLockPostProcessor(beans, environment);
     }
 
     @Bean

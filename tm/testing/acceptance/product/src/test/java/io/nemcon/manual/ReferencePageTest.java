@@ -86,6 +86,7 @@ class ReferencePageTest {
                         fields("nemcon.datasource.NAME.", database.substring(0, liquibase)),
                         fields("nemcon.datasource.NAME.liquibase.", database.substring(liquibase)),
                         fields("nemcon.services.", source(STARTER, "spring.boot.services.ServicesProperties")),
+                        fields("nemcon.locks.", source(STARTER, "spring.boot.locking.LockProperties")),
                         find(entry, metadata).map(one -> row(one.group(1), one.group(3), one.group(2))))
                 .flatMap(part -> part);
         return table("property | default | description", rows);

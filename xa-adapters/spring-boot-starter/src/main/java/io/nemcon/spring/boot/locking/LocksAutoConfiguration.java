@@ -1,0 +1,53 @@
+package io.nemcon.spring.boot.locking;
+
+import io.nemcon.client.Nemcon;
+import net.javacrumbs.shedlock.core.LockProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
+import org.springframework.integration.support.locks.LockRegistry;
+
+/**
+ * Offers locks to ShedLock and Spring Integration, unless the application or another starter has its own.
+ * The beans are lazy, so that an application which has the library but needs no locks starts without a group.
+ */
+@AutoConfiguration
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
+@ConditionalOnProperty(prefix = "nemcon", name = "enabled", matchIfMissing = true)
+@EnableConfigurationProperties(LockProperties.class)
+public class LocksAutoConfiguration {
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "net.javacrumbs.shedlock.core.LockProvider")
+    static class ShedLock {
+
+        @Bean
+        @Lazy
+        @ConditionalOnMissingBean
+        LockProvider nemconLockProvider(Nemcon nemcon, Environment environment) {
+            GroupRequirement.check(environment, "ShedLock");
+            return new ShedLockProvider(nemcon.locks());
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.integration.support.locks.LockRegistry")
+    static class Integration {
+
+        @Bean
+        @Lazy
+        @ConditionalOnMissingBean
+        LockRegistry nemconLockRegistry(Nemcon nemcon, Environment environment) {
+            GroupRequirement.check(environment, "Spring Integration's LockRegistry");
+            return new IntegrationLockRegistry(nemcon.locks());
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Offers Nemcon's locks through {@link io.nemcon.spring.boot.lock.TransactionLock}, ShedLock and Spring Integration.
+ * Start reading at {@link io.nemcon.spring.boot.locking.TransactionLockPostProcessor}.
+ */
+@NullMarked
+package io.nemcon.spring.boot.locking;
+
+import org.jspecify.annotations.NullMarked;
