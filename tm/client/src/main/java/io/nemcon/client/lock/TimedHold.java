@@ -27,7 +27,6 @@ final class TimedHold implements TimedLock, HeldClaim {
     private final ThreadHolds holds;
     private final Host.Timer timer;
     private final Hold hold;
-    private final long thread = Thread.currentThread().getId();
     private final long grantedNanos;
     private final long atLeastNanos;
     private final long atMostNanos;
@@ -70,6 +69,7 @@ final class TimedHold implements TimedLock, HeldClaim {
             return null;
         }
         if (before != null) { // it has expired; a transaction that was open under it still depends on it
+            before.count = 0;
             holds.giveBack(before.grant);
         }
         Hold hold = new Hold(new Grant(claim), true);
@@ -121,14 +121,14 @@ final class TimedHold implements TimedLock, HeldClaim {
     @Override
     public void close() {
         List<LockWant> wants = hold.claim.acquire().wants();
-        if (Thread.currentThread().getId() != thread) {
+        if (holds.find(wants) == hold) {
+            hold.count = 0;
+            holds.remove(wants);
+            holds.giveBack(hold.grant);
+        } else if (hold.count > 0) {
             throw new IllegalMonitorStateException(
                     Claiming.names(wants) + " has to be closed by the thread that took it, whose commits depend on it");
         }
         closed = true;
-        if (holds.find(wants) == hold) {
-            holds.remove(wants);
-            holds.giveBack(hold.grant);
-        }
     }
 }
