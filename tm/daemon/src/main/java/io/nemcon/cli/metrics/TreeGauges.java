@@ -34,6 +34,10 @@ final class TreeGauges {
                     "zookeeper.refusals",
                     "Refused or disconnected ZooKeeper clients; the log says why",
                     port::refusals);
+            meters.counted(
+                    "zookeeper.throttled",
+                    "Waits of ZooKeeper clients, of up to 100 ms each, in favour of transactions",
+                    port::throttled);
         }
     }
 }

@@ -109,7 +109,7 @@ final class Connection {
         }
     }
 
-    /** Begins as many of the waiting requests as the order, the session's renewal and the client's reading allow. */
+    /** Begins as many of the waiting requests as their order, the renewal, the throttle and the client's reading allow. */
     void serve() {
         while (state == State.OPEN && !waiting.isEmpty() && socket.isWritable()) {
             long ageNanos = System.nanoTime() - renewedNanos;
@@ -118,7 +118,7 @@ final class Connection {
             }
             Request next = waiting.element();
             boolean isWrite = OpCode.isWrite(next.type()) && all.isLoggedIn(identities);
-            if (ageNanos > timeoutNanos / 3 || !isWrite && !submitted.isEmpty()) {
+            if (ageNanos > timeoutNanos / 3 || !isWrite && !submitted.isEmpty() || !passesThrottle(next)) {
                 return;
             }
             waiting.remove();
@@ -128,6 +128,24 @@ final class Connection {
                 carryOut(next);
             }
         }
+    }
+
+    /** Charges the request if it may begin. Pings are free, so that many idle sessions do not use up the limit. */
+    private boolean passesThrottle(Request request) {
+        if (request.type() == OpCode.PING) {
+            return true;
+        }
+        if (!all.throttle().admits(this, TimeUnit.NANOSECONDS.toMillis(timeoutNanos))) {
+            return false;
+        }
+        boolean asksLeader = OpCode.isWrite(request.type()) || request.type() == OpCode.SYNC;
+        all.throttle().charge(this, asksLeader ? Throttle.WRITE_COST : 1, request.bytes());
+        return true;
+    }
+
+    /** Called when the client checks a pin. Its transaction waits for its requests, so they should not be throttled. */
+    void guardsTransaction() {
+        all.throttle().forget(this);
     }
 
     private void submit(Request request, TreeCommand.FromClient command) {
@@ -250,7 +268,10 @@ final class Connection {
     }
 
     private void reply(Request request, Reply reply) {
-        packets.addReply(request.xid(), tree.tree().zxid(), reply);
+        int bytes = packets.addReply(request.xid(), tree.tree().zxid(), reply);
+        if (bytes >= Throttle.BYTES_PER_COST) {
+            all.throttle().charge(this, 0, bytes);
+        }
         socket.answered(request.bytes());
         all.flushSoon(this);
     }

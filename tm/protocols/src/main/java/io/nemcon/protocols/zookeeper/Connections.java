@@ -25,6 +25,8 @@ final class Connections implements TreeListener {
     private final Runnable closePort;
     private final SecureRandom random = new SecureRandom();
     private final Watches watches = new Watches();
+    private final Throttle<Connection> throttle = new Throttle<>(
+            PortLimits.THROTTLED_REQUESTS_PER_PROCESSOR_MAX * Runtime.getRuntime().availableProcessors());
     private final Map<Long, Connection> byId = new HashMap<>();
     private final Map<Long, Connection> bySession = new HashMap<>();
     private final Set<Connection> toFlush = new LinkedHashSet<>();
@@ -46,6 +48,10 @@ final class Connections implements TreeListener {
 
     Watches watches() {
         return watches;
+    }
+
+    Throttle<Connection> throttle() {
+        return throttle;
     }
 
     Traffic traffic() {
@@ -88,6 +94,7 @@ final class Connections implements TreeListener {
         bySession.remove(connection.session(), connection);
         toRenew.remove(connection);
         watches.removeAll(connection);
+        throttle.forget(connection);
     }
 
     void flushSoon(Connection connection) {
@@ -152,6 +159,9 @@ final class Connections implements TreeListener {
         renewalFailed = false;
         watchCount = watches.count();
         List.copyOf(byId.values()).forEach(connection -> connection.checkTimeouts(nowNanos));
+        List<Connection> throttled = throttle.tick(tree.transactionChanges());
+        traffic.throttled.addAndGet(throttled.size());
+        throttled.forEach(Connection::serve);
     }
 
     @Override

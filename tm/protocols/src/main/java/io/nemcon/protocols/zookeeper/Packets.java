@@ -31,8 +31,9 @@ final class Packets {
         this.traffic = traffic;
     }
 
-    void addReply(int xid, long zxid, Reply reply) {
-        add(out -> {
+    /** Returns the size of the packet. */
+    int addReply(int xid, long zxid, Reply reply) {
+        return add(out -> {
             out.writeInt(xid).writeLong(zxid).writeInt(reply.code().number());
             if (!reply.body().isEmpty()) {
                 OutputArchive archive = new BinaryOutputArchive(new ByteBufOutputStream(out));
@@ -52,19 +53,21 @@ final class Packets {
         addReply(NOTIFICATION_XID, zxid, Reply.of(new WatcherEvent(type, SYNC_CONNECTED, change.path())));
     }
 
-    /** Adds a packet with the content that the function writes. */
-    void add(Consumer<ByteBuf> content) {
+    /** Adds a packet with the content that the function writes, and returns its size. */
+    int add(Consumer<ByteBuf> content) {
         if (pending == null) {
             pending = Unpooled.buffer();
         }
         ByteBuf out = pending;
         int start = out.writerIndex();
         content.accept(out.writeInt(0));
-        out.setInt(start, out.writerIndex() - start - Integer.BYTES);
+        int length = out.writerIndex() - start - Integer.BYTES;
+        out.setInt(start, length);
         traffic.sent.incrementAndGet();
         if (out.readableBytes() >= FLUSH_BYTES) {
             flush();
         }
+        return length;
     }
 
     void flush() {

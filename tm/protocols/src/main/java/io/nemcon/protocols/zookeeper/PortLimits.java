@@ -25,6 +25,9 @@ final class PortLimits {
     /** The backlog that a connection may have while a total is exceeded, so that a flood does not close the others. */
     static final int SMALL_BACKLOG_BYTES = 8 * 1024;
 
+    /** Requests a second for each processor while the group has transactions, weighted as {@link Throttle} says. */
+    static final int THROTTLED_REQUESTS_PER_PROCESSOR_MAX = 2_000;
+
     /** Memory of all watches. */
     static final long WATCH_BYTES_MAX = 64L * 1024 * 1024;
 

@@ -142,6 +142,7 @@ final class Reads {
     /** Unlike the other reads, this one also watches a node that does not exist. */
     private Reply exists(String path, boolean watch) throws RefusedException {
         if (path.endsWith(Pins.PROOF) && tree.isPinned(NodePaths.parentOf(path))) {
+            client.guardsTransaction();
             return exists(NodePaths.parentOf(path), false);
         }
         if (watch && nodes.find(path) == null) {

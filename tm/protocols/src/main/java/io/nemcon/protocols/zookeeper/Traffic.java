@@ -20,6 +20,7 @@ final class Traffic {
     final AtomicLong received = new AtomicLong();
     final AtomicLong sent = new AtomicLong();
     final AtomicLong refusals = new AtomicLong();
+    final AtomicLong throttled = new AtomicLong();
 
     /** This and the next field are guarded by this object's monitor. */
     private long minuteBeganNanos = System.nanoTime();

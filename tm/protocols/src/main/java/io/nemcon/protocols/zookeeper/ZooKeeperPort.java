@@ -152,6 +152,11 @@ public final class ZooKeeperPort implements AutoCloseable {
         return traffic.refusals.get();
     }
 
+    /** Returns how often a connection has waited for the next tick of the {@link Throttle}. */
+    public long throttled() {
+        return traffic.throttled.get();
+    }
+
     /** Closes the sockets first, because a busy event loop can end without closing them. */
     private void shutDown() {
         if (closing.compareAndSet(false, true)) {

@@ -128,7 +128,7 @@ class TransactionalMutexTest {
         holder.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
-    private static XAResource resource(Runnable onCommit) {
+    static XAResource resource(Runnable onCommit) {
         return (XAResource) Proxy.newProxyInstance(
                 XAResource.class.getClassLoader(), new Class<?>[] {XAResource.class}, (self, method, with) -> {
                     if (method.getName().equals("commit")) {

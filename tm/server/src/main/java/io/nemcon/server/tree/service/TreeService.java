@@ -6,6 +6,7 @@ import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.node.LedgerNode;
 import io.nemcon.node.log.ReplicatedLog;
 import io.nemcon.node.log.Role;
+import io.nemcon.node.recent.Changes;
 import io.nemcon.server.tree.Outcome;
 import io.nemcon.server.tree.Pins;
 import io.nemcon.server.tree.Tree;
@@ -132,6 +133,11 @@ public final class TreeService implements AutoCloseable {
     /** Whether a leader is known, and the group's ledger version allows the tree. */
     public boolean isAvailable() {
         return !log.state().leader().isEmpty() && ledger.get().ledgerVersion() >= LedgerVersions.WITH_TREE;
+    }
+
+    /** Returns a number that grows whenever this node applies a log entry that concerns transactions. */
+    public long transactionChanges() {
+        return ledger.get().changes().count(Changes.Topic.TRANSACTIONS);
     }
 
     /** Reads from the tree on its thread. The function must not keep anything of the tree. */
