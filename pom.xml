@@ -427,6 +427,7 @@
       <id>long</id>
       <modules>
         <module>tm/testing/acceptance/services-boot-4</module>
+        <module>tm/testing/acceptance/zookeeper</module>
       </modules>
       <properties>
         <groups>long</groups>

@@ -15,7 +15,8 @@ class TestEquipmentTest {
 
     /** By artifact: the poms that may name it as a dependency. */
     private static final Map<String, Set<String>> USERS = Map.of(
-            "nemcon-harness", Set.of("samples/pom.xml", "tm/distribution/pom.xml"),
+            "nemcon-harness",
+                    Set.of("samples/pom.xml", "tm/distribution/pom.xml", "tm/testing/acceptance/zookeeper/pom.xml"),
             "nemcon-samples",
                     Set.of(
                             "tm/testing/acceptance/product/pom.xml",

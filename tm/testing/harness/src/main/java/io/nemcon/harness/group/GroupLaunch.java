@@ -9,9 +9,15 @@ import java.util.function.IntFunction;
  *
  * @param main name of a class that takes {@code server --config FILE}
  * @param settings more settings of each node; nodes are numbered from 0
+ * @param zooKeeperPorts whether each node gets a free port for ZooKeeper's clients
  */
 public record GroupLaunch(
-        int voters, int observers, JvmLaunch jvm, String main, IntFunction<Map<String, String>> settings) {
+        int voters,
+        int observers,
+        JvmLaunch jvm,
+        String main,
+        IntFunction<Map<String, String>> settings,
+        boolean zooKeeperPorts) {
 
     /**
      * A name and not a class: the command line depends on the demo, and packages depend on each other in one direction
@@ -21,23 +27,27 @@ public record GroupLaunch(
 
     /** Returns the launch of small JVMs. */
     public static GroupLaunch of(int voters) {
-        return new GroupLaunch(voters, 0, JvmLaunch.SMALL, COMMAND_LINE, node -> Map.of());
+        return new GroupLaunch(voters, 0, JvmLaunch.SMALL, COMMAND_LINE, node -> Map.of(), false);
     }
 
     public GroupLaunch withObservers(int count) {
-        return new GroupLaunch(voters, count, jvm, main, settings);
+        return new GroupLaunch(voters, count, jvm, main, settings, zooKeeperPorts);
     }
 
     public GroupLaunch with(JvmLaunch other) {
-        return new GroupLaunch(voters, observers, other, main, settings);
+        return new GroupLaunch(voters, observers, other, main, settings, zooKeeperPorts);
     }
 
     public GroupLaunch withMain(Class<?> other) {
-        return new GroupLaunch(voters, observers, jvm, other.getName(), settings);
+        return new GroupLaunch(voters, observers, jvm, other.getName(), settings, zooKeeperPorts);
     }
 
     public GroupLaunch withSettings(IntFunction<Map<String, String>> ofNode) {
-        return new GroupLaunch(voters, observers, jvm, main, ofNode);
+        return new GroupLaunch(voters, observers, jvm, main, ofNode, zooKeeperPorts);
+    }
+
+    public GroupLaunch withZooKeeperPorts() {
+        return new GroupLaunch(voters, observers, jvm, main, settings, true);
     }
 
     int nodes() {

@@ -120,6 +120,12 @@ public final class TmGroup implements AutoCloseable {
         return join(nodes.subList(voters, nodes.size()));
     }
 
+    /** Returns the connect string for ZooKeeper's clients, see {@link GroupLaunch#withZooKeeperPorts}. */
+    public String zooKeeperEndpoints() {
+        return String.join(
+                ",", nodes.stream().map(TmNodeProcess::zooKeeperEndpoint).toList());
+    }
+
     private static String join(List<TmNodeProcess> some) {
         return WireEndpoints.join(some.stream().map(TmNodeProcess::endpoint).toList());
     }
