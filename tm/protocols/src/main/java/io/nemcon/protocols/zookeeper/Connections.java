@@ -25,8 +25,8 @@ final class Connections implements TreeListener {
     private final Runnable closePort;
     private final SecureRandom random = new SecureRandom();
     private final Watches watches = new Watches();
-    private final Throttle<Connection> throttle = new Throttle<>(
-            PortLimits.THROTTLED_REQUESTS_PER_PROCESSOR_MAX * Runtime.getRuntime().availableProcessors());
+    private final Throttle<Connection> throttle = new Throttle<>(PortLimits.THROTTLED_REQUESTS_PER_PROCESSOR_MAX
+            * Runtime.getRuntime().availableProcessors());
     private final Map<Long, Connection> byId = new HashMap<>();
     private final Map<Long, Connection> bySession = new HashMap<>();
     private final Set<Connection> toFlush = new LinkedHashSet<>();

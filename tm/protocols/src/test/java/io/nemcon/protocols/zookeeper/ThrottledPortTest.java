@@ -65,7 +65,10 @@ class ThrottledPortTest {
         List<Integer> answered = new CopyOnWriteArrayList<>();
         for (int number : numbers) {
             client.zk.getData(
-                    "/large", false, (code, path, context, data, stat) -> answered.add(code == 0 ? number : code), null);
+                    "/large",
+                    false,
+                    (code, path, context, data, stat) -> answered.add(code == 0 ? number : code),
+                    null);
         }
         await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(10)).until(() -> answered.size() == numbers.size());
         assertThat(answered).isEqualTo(numbers);

@@ -42,7 +42,7 @@ abstract class CoordinationBenchmark extends SpeedBenchmark {
     }
 
     @Override
-    final BenchResult measure(Path scratch, Teardown teardown) throws Exception {
+    BenchResult measure(Path scratch, Teardown teardown) throws Exception {
         boolean forZooKeeperClients = subject == Subject.ZOOKEEPER;
         List<CoordinationSystem> wanted = systems.stream()
                 .filter(system -> !forZooKeeperClients || system != CoordinationSystem.ETCD)

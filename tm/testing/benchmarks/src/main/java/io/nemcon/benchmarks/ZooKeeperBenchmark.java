@@ -1,7 +1,14 @@
 package io.nemcon.benchmarks;
 
 import io.nemcon.benchmarks.coordination.Subject;
+import io.nemcon.benchmarks.flood.FloodRun;
+import io.nemcon.benchmarks.result.BenchResult;
+import io.nemcon.benchmarks.result.Row;
+import io.nemcon.harness.Teardown;
+import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code nemcon bench zookeeper}. */
 @Command(
@@ -16,7 +23,27 @@ import picocli.CommandLine.Command;
         })
 final class ZooKeeperBenchmark extends CoordinationBenchmark {
 
+    @Option(
+            names = "--flood",
+            description =
+                    "Instead, measure transfers between two PostgreSQL databases beside clients that flood the tree,"
+                            + " and without them, in turns of one second. Uses 8 threads, and takes under three minutes.")
+    private boolean flood;
+
     ZooKeeperBenchmark() {
         super(Subject.ZOOKEEPER);
+    }
+
+    @Override
+    BenchResult measure(Path scratch, Teardown teardown) throws Exception {
+        if (!flood) {
+            return super.measure(scratch, teardown);
+        }
+        List<Row> turns = new FloodRun(options(), jvm(), this::say).measure(scratch, teardown);
+        return BenchResult.ofRounds(
+                turns,
+                null,
+                MachineFacts.of(scratch, MachineFacts.GUARDED),
+                options().inWords());
     }
 }

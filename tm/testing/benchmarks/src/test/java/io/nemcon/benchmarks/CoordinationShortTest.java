@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.benchmarks.coordination.CoordinationSystem;
 import io.nemcon.benchmarks.result.BenchResult;
+import io.nemcon.benchmarks.result.Figure;
 import io.nemcon.benchmarks.result.Row;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -48,5 +49,17 @@ class CoordinationShortTest extends ShortBench {
                             "tree-set", "tree-get", "tree-children", "lock-handover", "registry-watch", "tree-create");
         }
         assertThat(result.memory()).hasSize(2);
+    }
+
+    @Test
+    void transfersAreMeasuredBesideFloodsOfTheTreeAndWithoutThem() throws Exception {
+        BenchResult result = runShort("zookeeper", "--flood");
+
+        assertThat(result.rows()).extracting(Row::workload).containsOnly("flood-none", "flood-reads", "flood-writes");
+        assertThat(result.rows())
+                .filteredOn(row -> !row.workload().equals("flood-none"))
+                .hasSize(4)
+                .allSatisfy(
+                        row -> assertThat(row.figures().get(Figure.toNoFlood)).isPositive());
     }
 }

@@ -2,14 +2,10 @@ package io.nemcon.benchmarks.coordination;
 
 import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.group.WireEndpoints;
 import io.nemcon.harness.process.JvmLaunch;
-import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The systems that are compared, by the names they have in options and results. */
@@ -64,14 +60,13 @@ public enum CoordinationSystem {
         if (this == ZOOKEEPER) {
             return startZooKeeper(folder, launch);
         }
-        List<WireEndpoint> ports = WireEndpoints.free(VOTERS);
         TmGroup nodes = TmGroup.start(
                 folder,
                 GroupLaunch.of(VOTERS)
                         .with(launch.with(JvmLaunch.COMPILERS_OF_A_NODE))
-                        .withSettings(node ->
-                                Map.of("zookeeper.listen", ports.get(node).toString())));
-        return new ServerGroup(WireEndpoints.join(ports), ports.get(0).toString(), nodes.pids(), nodes::close);
+                        .withZooKeeperPorts());
+        return new ServerGroup(
+                nodes.zooKeeperEndpoints(), nodes.nodes().get(0).zooKeeperEndpoint(), nodes.pids(), nodes::close);
     }
 
     /** Starts three ZooKeeper servers that vote. Returns once they serve. */

@@ -39,7 +39,7 @@ public final class LoadCrew {
     }
 
     /** Measures what ends from now on, for so many seconds; after that everybody stops. */
-    LoadFigures measure(String workload, int seconds, List<Long> servers) throws InterruptedException {
+    public LoadFigures measure(String workload, int seconds, List<Long> servers) throws InterruptedException {
         long beganMs = System.currentTimeMillis();
         long cpuBefore = cpuNs(servers);
         phase = Phase.MEASURING;

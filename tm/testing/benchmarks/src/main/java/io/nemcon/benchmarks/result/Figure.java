@@ -9,6 +9,8 @@ public enum Figure {
     toFastestPeer("x peer", "%.2f"),
     toByHand("x by-hand", "%.2f"),
     toLocal("x local", "%.2f"),
+    toNoFlood("x no flood", "%.2f"),
+    floodPerSec("flood a second", "%,.0f"),
     p50Ms("p50 ms", "%,.3f"),
     p99Ms("p99 ms", "%,.3f"),
     cpuMsPerTx("cpu ms/tx", "%.4f"),

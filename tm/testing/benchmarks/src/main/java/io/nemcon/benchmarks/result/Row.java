@@ -153,6 +153,9 @@ public record Row(
             case "tree-set" -> "The 100 bytes of a node are replaced";
             case "tree-get" -> "The 100 bytes of a node are read";
             case "tree-children" -> "The names of 100 children are read";
+            case "flood-none" -> "Two PostgreSQL databases, without a flood";
+            case "flood-reads" -> "Two PostgreSQL databases, beside a flood of reads from the tree";
+            case "flood-writes" -> "Two PostgreSQL databases, beside a flood of small and large writes to the tree";
             default -> workload.startsWith("pg") ? describeTransfers() : "Workload " + workload;
         };
     }
