@@ -64,6 +64,7 @@ public final class TreeService implements AutoCloseable {
     private volatile long leadingTerm;
 
     private volatile TreeFigures figures = TreeFigures.UNUSED;
+    private volatile TreeObserver observer = TreeObserver.NONE;
 
     // The remaining fields belong to the tree's thread.
     private Tree tree = new Tree();
@@ -140,9 +141,30 @@ public final class TreeService implements AutoCloseable {
         return ledger.get().changes().count(Changes.Topic.TRANSACTIONS);
     }
 
+    /** Returns the ledger version that is in force here. */
+    public int ledgerVersion() {
+        return ledger.get().ledgerVersion();
+    }
+
+    /** Whether nothing has needed the tree's thread yet, so that the tree is still a new one. */
+    public boolean isIdle() {
+        return !thread.isStarted();
+    }
+
+    /** Returns the address of a session's client; null unless it is connected here. Only for the tree's thread. */
+    public @Nullable String clientAddress(long session) {
+        return listener == null ? null : listener.clientAddress(session);
+    }
+
     /** Reads from the tree on its thread. The function must not keep anything of the tree. */
     public <T> CompletableFuture<T> look(Function<Tree, T> reading) {
         return thread.call(() -> reading.apply(tree));
+    }
+
+    /** Connects an observer. Called once, before the log is started. */
+    public void observe(TreeObserver only) {
+        observer = only;
+        thread.stopped().thenRun(only::invalidated);
     }
 
     /** Connects the port. Called once. */
@@ -210,6 +232,7 @@ public final class TreeService implements AutoCloseable {
         long timeMs = TreeEntry.timeMs(entry);
         for (TreeCommand command : TreeEntry.commands(entry)) {
             Outcome outcome = tree.apply(command, timeMs);
+            observer.applied(outcome);
             if (housekeeper != null) {
                 housekeeper.applied(command, outcome, tree);
             }
@@ -274,6 +297,7 @@ public final class TreeService implements AutoCloseable {
         public void pins(List<String> lockNames) {
             thread.feed(Long.BYTES * lockNames.size(), () -> {
                 Outcome outcome = tree.pin(lockNames);
+                observer.applied(outcome);
                 if (listener != null) {
                     listener.applied(null, outcome);
                 }
@@ -291,6 +315,7 @@ public final class TreeService implements AutoCloseable {
                     tree = TreeSnapshot.read(snapshot);
                 }
                 tree.pin(lockNames);
+                observer.invalidated();
             });
         }
 
