@@ -115,7 +115,7 @@ final class Connection {
         }
     }
 
-    /** Begins as many of the waiting requests as their order, the renewal, the throttle and the client's reading allow. */
+    /** Begins as many waiting requests as their order, the renewal, the throttle and the client's reading allow. */
     void serve() {
         while (state == State.OPEN && !waiting.isEmpty() && socket.isWritable()) {
             long ageNanos = System.nanoTime() - renewedNanos;

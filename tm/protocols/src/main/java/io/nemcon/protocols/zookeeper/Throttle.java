@@ -24,7 +24,7 @@ final class Throttle<C> {
     static final int LINGER_TICKS = 15;
 
     /** The cost of a write or a sync, which involve the other nodes. Any other request costs 1. */
-    static final int WRITE_COST = 10;
+    static final int WRITE_COST = 20;
 
     /** Bytes of a request or a reply that cost 1 more. */
     static final int BYTES_PER_COST = 1024;

@@ -50,8 +50,7 @@ class ThrottleTest {
     @Test
     void aLargeRequestIsAdmittedAndPaidOffBeforeTheNextOne() {
         tickWithTransactions();
-        assertThat(send("large", OFFERED, Throttle.WRITE_COST, 490 * Throttle.BYTES_PER_COST))
-                .isEqualTo(1);
+        assertThat(send("large", OFFERED, 10, 490 * Throttle.BYTES_PER_COST)).isEqualTo(1);
 
         for (int tick = 0; tick < 4; tick++) {
             tickWithTransactions();
@@ -68,7 +67,7 @@ class ThrottleTest {
         flood("second");
 
         for (int tick = 0; tick < 20; tick++) {
-            assertThat(send("modest", 2, Throttle.WRITE_COST, 0)).isEqualTo(2);
+            assertThat(send("modest", 2, 10, 0)).isEqualTo(2);
             tickWithTransactions();
 
             assertThat(flood("first")).isEqualTo(40);

@@ -27,7 +27,7 @@ final class ZooKeeperBenchmark extends CoordinationBenchmark {
             names = "--flood",
             description =
                     "Instead, measure transfers between two PostgreSQL databases beside clients that flood the tree,"
-                            + " and without them, in turns of one second. Uses 8 threads, and takes under three minutes.")
+                            + " and without them, in turns of one second. Uses 8 threads, and takes about three minutes.")
     private boolean flood;
 
     ZooKeeperBenchmark() {
