@@ -44,6 +44,9 @@ public final class FloodRun {
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(30);
     private static final List<SystemName> SYSTEMS = List.of(SystemName.NEMCON_3NODES_GROUP, SystemName.NEMCON_3NODES);
 
+    /** The flood does not repeat a request, so a busy machine must not cause an election. */
+    private static final Map<String, String> NODE_SETTINGS = Map.of("raft.electionTimeout", "5s");
+
     private final LoadOptions options;
     private final JvmLaunch jvm;
     private final Consumer<String> progress;
@@ -65,7 +68,8 @@ public final class FloodRun {
                 scratch,
                 GroupLaunch.of(NODES)
                         .with(jvm.with(JvmLaunch.COMPILERS_OF_A_NODE))
-                        .withZooKeeperPorts()));
+                        .withZooKeeperPorts()
+                        .withSettings(node -> NODE_SETTINGS)));
         for (TmNodeProcess node : group.nodes()) {
             CuratorFramework client = teardown.add(Curator.connect(node.zooKeeperEndpoint(), SESSION_TIMEOUT));
             if (sessions.isEmpty()) {
