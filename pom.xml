@@ -429,6 +429,7 @@
         <module>tm/testing/acceptance/dubbo</module>
         <module>tm/testing/acceptance/spring-cloud-zookeeper</module>
         <module>tm/testing/acceptance/services-boot-4</module>
+        <module>tm/testing/acceptance/zookeeper</module>
       </modules>
       <properties>
         <groups>long</groups>

@@ -20,7 +20,8 @@ class TestEquipmentTest {
                             "samples/pom.xml",
                             "tm/distribution/pom.xml",
                             "tm/testing/acceptance/dubbo/pom.xml",
-                            "tm/testing/acceptance/spring-cloud-zookeeper/pom.xml"),
+                            "tm/testing/acceptance/spring-cloud-zookeeper/pom.xml",
+                            "tm/testing/acceptance/zookeeper/pom.xml"),
             "nemcon-samples",
                     Set.of(
                             "tm/testing/acceptance/product/pom.xml",
