@@ -1,5 +1,6 @@
 package io.nemcon.cli.config;
 
+import io.nemcon.server.config.ZooKeeperConfig;
 import io.nemcon.server.config.NodeConfig;
 import io.nemcon.server.raft.FolderCheck;
 import io.nemcon.wire.WireEndpoint;
@@ -31,8 +32,21 @@ record NodeCheck(NodeConfig config, LocalMachine machine, ConfigFindings finding
         addresses();
         names();
         new SecurityCheck(config.security(), findings).ofNode(config.address().host());
+        zooKeeperPort(running);
         if (!running) {
             new HttpCheck(config.http(), machine, findings).run(findings::faultIfAny);
+        }
+    }
+
+    private void zooKeeperPort(boolean running) {
+        ZooKeeperConfig port = config.zooKeeper();
+        WireEndpoint listen = port.listen();
+        if (listen == null) {
+            if (port.login() != null || port.superuser() != null || port.certificate() != null || !port.allow().isEmpty()) {
+                findings.warning("the settings of the ZooKeeper port have no effect, because zookeeper.listen is not set");
+            }
+        } else if (!running) {
+            findings.faultIfAny(machine.whyNotFree("zookeeper.listen", listen));
         }
     }
 

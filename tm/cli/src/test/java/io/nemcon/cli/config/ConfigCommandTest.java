@@ -105,6 +105,30 @@ class ConfigCommandTest {
     }
 
     @Test
+    void theZooKeeperPortAndItsSecretsAreChecked() throws Exception {
+        Path login = Files.writeString(folder.resolve("login"), "shop:battery staple\n");
+        Path superuser = Files.writeString(folder.resolve("superuser"), "admin:paper lantern\n");
+        for (Path secret : List.of(login, superuser)) {
+            Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-r--r--"));
+        }
+        Path file = file(
+                node(freePort()),
+                "http.listen=off",
+                "data.folder=data",
+                "zookeeper.loginFile=login",
+                "zookeeper.superuserFile=superuser");
+
+        assertThat(run("check", file.toString())).as("%s", out).isZero();
+        assertThat(out.toString()).contains("can read " + login, "can read " + superuser, "zookeeper.listen is not set");
+
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String listen = "zookeeper.listen=127.0.0.1:" + taken.getLocalPort();
+            assertThat(run("check", file.toString(), "--set", listen)).isEqualTo(5);
+            assertThat(out.toString()).contains("fault    " + listen);
+        }
+    }
+
+    @Test
     void namesWithoutAnAddressAndOneThatStandsForLoopbackAreFound() throws Exception {
         NodeConfig config = NodeConfig.read(
                 null,
