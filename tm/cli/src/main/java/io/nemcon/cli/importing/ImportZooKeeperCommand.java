@@ -77,7 +77,11 @@ final class ImportZooKeeperCommand extends GroupTask {
             String why = unreadable instanceof EOFException
                     ? "it closed the connection; check that it is serving, and that this port has no TLS"
                     : unreadable.toString();
+            noteStop(client, operator, copy);
             throw new AskFailedException(ExitCodes.FAILED, "ZooKeeper at " + server + " cannot be read: " + why);
+        } catch (AskFailedException stopped) {
+            noteStop(client, operator, copy);
+            throw stopped;
         }
         String summary = copy.copied() + (dryRun ? " nodes would be in the group, " : " nodes are in the group, ")
                 + copy.problemCount() + (dryRun ? " could not be copied, " : " were not copied, ") + copy.ephemeral()
@@ -89,7 +93,7 @@ final class ImportZooKeeperCommand extends GroupTask {
             out.println(summary);
         }
         if (!dryRun) {
-            note(client, operator, copy.problemCount() == 0, summary);
+            note(client, operator, true, summary);
         }
         return copy.problemCount() == 0 ? ExitCodes.DONE : ExitCodes.FAILED;
     }
@@ -117,6 +121,12 @@ final class ImportZooKeeperCommand extends GroupTask {
             to.writeStringField("why", problem.why());
             to.writeEndObject();
         });
+    }
+
+    private void noteStop(GroupClient client, Operator operator, TreeCopy copy) throws InterruptedException {
+        if (!dryRun && copy.copied() > 0) {
+            note(client, operator, false, "stopped after " + copy.copied() + " nodes");
+        }
     }
 
     private void note(GroupClient client, Operator operator, boolean complete, String summary)

@@ -124,6 +124,11 @@ class ImportZooKeeperTest {
 
         assertThat(importWith()).isEqualTo(1);
         assertThat(output.toString()).contains("/secret: not copied", "cannot be read with the given logins");
+        StringWriter audit = new StringWriter();
+        new CommandLine(new MainCommand())
+                .setOut(new PrintWriter(audit))
+                .execute("audit", "list", "--nodes", nodeAddress, "--timeout", "30s", "--output", "json");
+        assertThat(audit.toString()).contains("\"done\":true", "1 were not copied");
 
         zk.setData("/open", new byte[] {3}, -1);
         Path logins = Files.writeString(folder.resolve("logins"), "shop:password\n");
