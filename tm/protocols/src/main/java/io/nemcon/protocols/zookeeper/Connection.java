@@ -209,7 +209,11 @@ final class Connection {
         } else if (credentials.length > PortLimits.CREDENTIALS_BYTES_MAX) {
             refuseLogin(request, Traffic.limit("credentialsBytesMax", PortLimits.CREDENTIALS_BYTES_MAX));
         } else {
+            boolean wasSuperuser = identities.contains(Identity.SUPERUSER);
             identities = all.logins().add(identities, new String(credentials, StandardCharsets.UTF_8));
+            if (!wasSuperuser && identities.contains(Identity.SUPERUSER)) {
+                all.traffic().superuserLoggedIn(socket.address());
+            }
             long logins = identities.stream()
                     .filter(one -> one.scheme().equals(Identity.DIGEST))
                     .count();

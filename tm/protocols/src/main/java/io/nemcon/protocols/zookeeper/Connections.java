@@ -21,6 +21,7 @@ final class Connections implements TreeListener {
     private final TreeService tree;
     private final Traffic traffic;
     private final Logins logins;
+    private final boolean throttles;
     private final Runnable closePort;
     private final SecureRandom random = new SecureRandom();
     private final Watches watches = new Watches();
@@ -37,7 +38,8 @@ final class Connections implements TreeListener {
     private boolean renewalFailed;
     private volatile int watchCount;
 
-    Connections(TreeService tree, Traffic traffic, Logins logins, Runnable closePort) {
+    Connections(TreeService tree, Traffic traffic, Logins logins, boolean throttles, Runnable closePort) {
+        this.throttles = throttles;
         this.tree = tree;
         this.traffic = traffic;
         this.logins = logins;
@@ -163,7 +165,7 @@ final class Connections implements TreeListener {
         renewalFailed = false;
         watchCount = watches.count();
         List.copyOf(byId.values()).forEach(connection -> connection.checkTimeouts(nowNanos));
-        List<Connection> throttled = throttle.tick(tree.transactionChanges());
+        List<Connection> throttled = throttles ? throttle.tick(tree.transactionChanges()) : List.of();
         traffic.throttled.addAndGet(throttled.size());
         throttled.forEach(Connection::serve);
     }

@@ -37,6 +37,11 @@ final class Traffic {
         }
     }
 
+    /** Always logs it, so that a flood of refusals cannot hide it. */
+    void superuserLoggedIn(SocketAddress client) {
+        LOG.warn("the ZooKeeper client at {} has logged in as the superuser, and passes every ACL", client);
+    }
+
     private synchronized boolean mayWarn() {
         if (System.nanoTime() - minuteBeganNanos >= TimeUnit.MINUTES.toNanos(1)) {
             minuteBeganNanos = System.nanoTime();

@@ -61,7 +61,7 @@ public final class NemconInPlaceOfZooKeeper extends NIOServerCnxnFactory {
 
     /** The password of the tests' superuser is too short for {@code zookeeper.superuserFile}. */
     private static ZooKeeperConfig withSuperuser(ZooKeeperConfig config) {
-        return new ZooKeeperConfig(config.listen(), List.of(), null, null, null, "super:test", config.cleanUpInterval());
+        return new ZooKeeperConfig(config.listen(), List.of(), null, null, null, "super:test", true, config.cleanUpInterval());
     }
 
     @Override

@@ -1,5 +1,12 @@
 package io.nemcon.protocols.zookeeper;
 
+import org.slf4j.LoggerFactory;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.CopyOnWriteArrayList;
+import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.Logger;
 import static io.nemcon.protocols.zookeeper.Ensemble.TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,6 +30,21 @@ import org.junit.jupiter.api.io.TempDir;
 class SuperuserTest {
 
     private static final String ADMIN = "admin:a long password";
+
+    private final Logger log = (Logger) LoggerFactory.getLogger(ZooKeeperPort.class.getPackageName());
+    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
+
+    @BeforeEach
+    void listen() {
+        logged.list = new CopyOnWriteArrayList<>();
+        logged.start();
+        log.addAppender(logged);
+    }
+
+    @AfterEach
+    void stopListening() {
+        log.detachAppender(logged);
+    }
 
     @Test
     void theSuperuserOfOneNodeRepairsAnAclOnEveryReplica(@TempDir Path folder) throws Exception {
@@ -51,6 +73,10 @@ class SuperuserTest {
 
             assertThat(ordinary.sees("/locked")).isTrue();
             assertThat(ordinary.zk.getData("/locked", false, null)).isEqualTo(data);
+            assertThat(logged.list)
+                    .extracting(ILoggingEvent::getFormattedMessage)
+                    .anyMatch(line -> line.contains("logged in as the superuser"))
+                    .noneMatch(line -> line.contains("a long password"));
         }
     }
 

@@ -52,6 +52,25 @@ class ThrottledPortTest {
         }
     }
 
+    @Test
+    void theThrottleCanBeSwitchedOff() throws Exception {
+        try (Ensemble group = new Ensemble(folder, 1, 0, "zookeeper.throttle=false").start()) {
+            Client client = group.client();
+            client.create("/large", CreateMode.PERSISTENT);
+            client.zk.setData("/large", new byte[LARGE_BYTES], -1);
+            Nemcon nemcon = group.keep(Nemcon.open(NemconConfig.group(group.nodeAddresses())));
+
+            for (int i = 0; i < 50; i++) {
+                nemcon.userTransaction().begin();
+                enlistTwoResources(nemcon);
+                nemcon.userTransaction().commit();
+                flood(client);
+            }
+
+            assertThat(group.member(0).port().throttled()).isZero();
+        }
+    }
+
     private static void enlistTwoResources(Nemcon nemcon) throws Exception {
         for (int i = 0; i < 2; i++) {
             nemcon.transactionManager().getTransaction().enlistResource(TransactionalMutexTest.resource(() -> {}));

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param privateKey file of that certificate's key; null for no TLS
  * @param login {@code user:password}, with which every client has to authenticate; null if none has to
  * @param superuser {@code user:password} of a client that passes every ACL; null if there is none
+ * @param throttle whether the rate of requests is limited while the group has transactions
  * @param cleanUpInterval how often the leader removes empty containers and expired TTL nodes
  */
 public record ZooKeeperConfig(
@@ -31,11 +32,12 @@ public record ZooKeeperConfig(
         @Nullable Path privateKey,
         @Nullable String login,
         @Nullable String superuser,
+        boolean throttle,
         Duration cleanUpInterval) {
 
     /** No port. */
     public static final ZooKeeperConfig OFF =
-            new ZooKeeperConfig(null, List.of(), null, null, null, null, Duration.ofMinutes(1));
+            new ZooKeeperConfig(null, List.of(), null, null, null, null, true, Duration.ofMinutes(1));
 
     public ZooKeeperConfig {
         allow = List.copyOf(allow);
@@ -73,6 +75,7 @@ public record ZooKeeperConfig(
                 privateKey,
                 login,
                 superuser,
+                read.flag(ConfigKey.ZOOKEEPER_THROTTLE),
                 read.duration(ConfigKey.ZOOKEEPER_CLEAN_UP_INTERVAL));
     }
 
