@@ -1,7 +1,7 @@
 package io.nemcon.cli.config;
 
-import io.nemcon.server.config.ZooKeeperConfig;
 import io.nemcon.server.config.NodeConfig;
+import io.nemcon.server.config.ZooKeeperConfig;
 import io.nemcon.server.raft.FolderCheck;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
@@ -42,8 +42,12 @@ record NodeCheck(NodeConfig config, LocalMachine machine, ConfigFindings finding
         ZooKeeperConfig port = config.zooKeeper();
         WireEndpoint listen = port.listen();
         if (listen == null) {
-            if (port.login() != null || port.superuser() != null || port.certificate() != null || !port.allow().isEmpty()) {
-                findings.warning("the settings of the ZooKeeper port have no effect, because zookeeper.listen is not set");
+            if (port.login() != null
+                    || port.superuser() != null
+                    || port.certificate() != null
+                    || !port.allow().isEmpty()) {
+                findings.warning(
+                        "the settings of the ZooKeeper port have no effect, because zookeeper.listen is not set");
             }
         } else if (!running) {
             findings.faultIfAny(machine.whyNotFree("zookeeper.listen", listen));

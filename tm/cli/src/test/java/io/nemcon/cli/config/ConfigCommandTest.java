@@ -119,7 +119,8 @@ class ConfigCommandTest {
                 "zookeeper.superuserFile=superuser");
 
         assertThat(run("check", file.toString())).as("%s", out).isZero();
-        assertThat(out.toString()).contains("can read " + login, "can read " + superuser, "zookeeper.listen is not set");
+        assertThat(out.toString())
+                .contains("can read " + login, "can read " + superuser, "zookeeper.listen is not set");
 
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String listen = "zookeeper.listen=127.0.0.1:" + taken.getLocalPort();

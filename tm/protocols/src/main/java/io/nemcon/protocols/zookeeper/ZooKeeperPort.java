@@ -66,7 +66,8 @@ public final class ZooKeeperPort implements AutoCloseable {
                 .toList();
         this.tls = tls;
         this.tree = tree;
-        this.connections = new Connections(tree, traffic, new Logins(login, config.superuser()), config.throttle(), this::shutDown);
+        this.connections = new Connections(
+                tree, traffic, new Logins(login, config.superuser()), config.throttle(), this::shutDown);
         this.words = new FourLetterWords(tree, connections, listen.port(), login != null);
     }
 

@@ -56,7 +56,9 @@ public enum ConfigKey implements Setting {
     ZOOKEEPER_SUPERUSER_FILE(
             "zookeeper.superuserFile", "", "file with the user:password of a ZooKeeper client that passes every ACL"),
     ZOOKEEPER_THROTTLE(
-            "zookeeper.throttle", "true", "whether ZooKeeper's clients are slowed down while the group has transactions"),
+            "zookeeper.throttle",
+            "true",
+            "whether ZooKeeper's clients are slowed down while the group has transactions"),
     ZOOKEEPER_CLEAN_UP_INTERVAL(
             "zookeeper.cleanUpInterval", "1m", "how often empty containers and expired TTL nodes are removed"),
     RAFT_ELECTION_TIMEOUT(
