@@ -16,12 +16,16 @@ import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.expression.MethodBasedEvaluationContext;
 import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.ParameterNameDiscoverer;
-import org.springframework.expression.EvaluationContext;
+import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.expression.ParseException;
 import org.springframework.expression.spel.SpelNode;
+import org.springframework.expression.spel.ast.CompoundExpression;
+import org.springframework.expression.spel.ast.OpPlus;
+import org.springframework.expression.spel.ast.PropertyOrFieldReference;
 import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
+import org.springframework.expression.spel.support.StandardTypeConverter;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ObjectUtils;
 
@@ -60,7 +64,23 @@ record LockedMethod(
                     "Put literal text in single quotes, as in \"'account:' + #id\".");
         }
         requireKnownVariables(method, key.getAST(), variablesOf(method));
+        refuseBareWords(method, key.getAST());
         return key;
+    }
+
+    /** SpEL takes such a word for a property of the bean, and would only fail when the method is called. */
+    private static void refuseBareWords(Method method, SpelNode node) {
+        if (node instanceof PropertyOrFieldReference word) {
+            throw new UnsafeBeanException(
+                    describe(method) + " has the bare word " + word.getName() + " in an expression.",
+                    "Put literal text in single quotes, and write # before the name of a parameter.");
+        } else if (node instanceof CompoundExpression) {
+            refuseBareWords(method, node.getChild(0));
+        } else if (node instanceof OpPlus) {
+            for (int child = 0; child < node.getChildCount(); child++) {
+                refuseBareWords(method, node.getChild(child));
+            }
+        }
     }
 
     private static Set<String> variablesOf(Method method) {
@@ -102,7 +122,17 @@ record LockedMethod(
 
     /** Returns the names of the locks that a call of this bean with these arguments needs. */
     String[] names(Object bean, Object[] arguments) {
-        EvaluationContext context = new MethodBasedEvaluationContext(bean, method, arguments, PARAMETERS);
+        MethodBasedEvaluationContext context = new MethodBasedEvaluationContext(bean, method, arguments, PARAMETERS);
+        context.setTypeConverter(new StandardTypeConverter() {
+            /** SpEL asks this before it appends a value to a text. */
+            @Override
+            public boolean canConvert(@Nullable TypeDescriptor source, TypeDescriptor target) {
+                if (source != null && !source.isArray() && target.getType() == String.class) {
+                    requireOwnText(source.getObjectType());
+                }
+                return super.canConvert(source, target);
+            }
+        });
         List<String> names = new ArrayList<>();
         for (SpelExpression key : keys) {
             for (Object name : elementsOf(key.getValue(context))) {
@@ -110,10 +140,21 @@ record LockedMethod(
                     throw new IllegalArgumentException(
                             describe(method) + ": the expression " + key.getExpressionString() + " yields null");
                 }
+                requireOwnText(name.getClass());
                 names.add(name.toString());
             }
         }
         return names.toArray(String[]::new);
+    }
+
+    /** The default text of an object differs for each instance, so such a lock would exclude nobody. */
+    private void requireOwnText(Class<?> type) {
+        Method toString = ClassUtils.getMethodIfAvailable(type, "toString", new Class<?>[0]);
+        if (toString != null && toString.getDeclaringClass() == Object.class) {
+            throw new IllegalArgumentException(describe(method) + ": a " + type.getTypeName()
+                    + " can't name a lock, because it has no toString() of its own; use one of its properties, such"
+                    + " as its id");
+        }
     }
 
     private static Collection<?> elementsOf(@Nullable Object value) {

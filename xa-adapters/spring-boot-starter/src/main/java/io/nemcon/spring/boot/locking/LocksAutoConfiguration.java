@@ -2,6 +2,7 @@ package io.nemcon.spring.boot.locking;
 
 import io.nemcon.client.Nemcon;
 import net.javacrumbs.shedlock.core.LockProvider;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -21,11 +22,18 @@ import org.springframework.integration.support.locks.LockRegistry;
  */
 @AutoConfiguration
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
-@ConditionalOnProperty(prefix = "nemcon", name = "enabled", matchIfMissing = true)
 @EnableConfigurationProperties(LockProperties.class)
 public class LocksAutoConfiguration {
 
+    /** Keeps annotated methods from running without their locks. Otherwise the main configuration has this bean. */
+    @Bean
+    @ConditionalOnProperty(prefix = "nemcon", name = "enabled", havingValue = "false")
+    static TransactionLockPostProcessor nemconDisabledTransactionLocks(BeanFactory beans, Environment environment) {
+        return new TransactionLockPostProcessor(beans, environment);
+    }
+
     @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty(prefix = "nemcon", name = "enabled", matchIfMissing = true)
     @ConditionalOnClass(name = "net.javacrumbs.shedlock.core.LockProvider")
     static class ShedLock {
 
@@ -39,6 +47,7 @@ public class LocksAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty(prefix = "nemcon", name = "enabled", matchIfMissing = true)
     @ConditionalOnClass(name = "org.springframework.integration.support.locks.LockRegistry")
     static class Integration {
 

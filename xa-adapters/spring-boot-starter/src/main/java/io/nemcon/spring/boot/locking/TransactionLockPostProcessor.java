@@ -85,15 +85,24 @@ public final class TransactionLockPostProcessor implements SmartInstantiationAwa
             for (int index = 0; index < advisors.length; index++) {
                 if (advisors[index].getAdvice() instanceof TransactionInterceptor transactions) {
                     methods.keySet().forEach(method -> requireTransactional(method, type, proxy, transactions));
-                    GroupRequirement.check(environment, LockedMethod.describe(first));
-                    Supplier<LockingTransaction> transaction = SingletonSupplier.of(
-                            () -> beans.getBean(Nemcon.class).userTransaction());
-                    proxy.addAdvice(index + 1, new LockInterceptor(type, methods, transaction));
+                    proxy.addAdvice(index + 1, new LockInterceptor(type, methods, transactionFor(first)));
                     return;
                 }
             }
         }
         throw notTransactional(first);
+    }
+
+    /** With Nemcon switched off the application starts, for example to repair a migration, but the method fails. */
+    private Supplier<LockingTransaction> transactionFor(Method method) {
+        if (!environment.getProperty("nemcon.enabled", Boolean.class, true)) {
+            return () -> {
+                throw new IllegalStateException(
+                        "A method with @TransactionLock can't be called while nemcon.enabled=false, because it would run without its locks");
+            };
+        }
+        GroupRequirement.check(environment, LockedMethod.describe(method));
+        return SingletonSupplier.of(() -> beans.getBean(Nemcon.class).userTransaction());
     }
 
     private Map<Method, LockedMethod> lockedMethodsOf(Class<?> type) {

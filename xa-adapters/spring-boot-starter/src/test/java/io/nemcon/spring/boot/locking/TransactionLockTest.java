@@ -10,6 +10,7 @@ import io.nemcon.spring.boot.lock.TransactionLock;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -29,6 +30,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
@@ -72,6 +75,10 @@ class TransactionLockTest {
         public void alone(String lock, Runnable work) {
             work.run();
         }
+
+        @Transactional
+        @TransactionLock({"#p0", "'account:' + #p1"})
+        public void byObjects(Object alone, Object appended) {}
 
         @Transactional(propagation = Propagation.SUPPORTS)
         @TransactionLock("'account:1'")
@@ -167,6 +174,33 @@ class TransactionLockTest {
         });
     }
 
+    static class Command {}
+
+    @Test
+    void anObjectWithoutItsOwnTextCannotNameALock() {
+        application.withUserConfiguration(Bank.class).run(context -> {
+            Bank bank = context.getBean(Bank.class);
+
+            bank.byObjects(UUID.randomUUID(), Propagation.NEVER);
+            assertThatThrownBy(() -> bank.byObjects(new Command(), 1)).hasMessageContaining("no toString() of its own");
+            assertThatThrownBy(() -> bank.byObjects(1, new Command())).hasMessageContaining("no toString() of its own");
+        });
+    }
+
+    @Test
+    void withNemconSwitchedOffTheApplicationStartsButTheMethodFails() {
+        application
+                .withConfiguration(AutoConfigurations.of(LocksAutoConfiguration.class))
+                .withPropertyValues("nemcon.enabled=false", "nemcon.in-memory=false")
+                .withBean(
+                        PlatformTransactionManager.class,
+                        () -> new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
+                .withUserConfiguration(Bank.class)
+                .run(context -> assertThatThrownBy(
+                                () -> context.getBean(Bank.class).alone("a", () -> {}))
+                        .hasMessageContaining("nemcon.enabled=false"));
+    }
+
     interface Counter {
         @TransactionLock("'counter'")
         void count(Runnable work);
@@ -215,6 +249,12 @@ class TransactionLockTest {
     }
 
     @Transactional
+    static class WithoutHashSign {
+        @TransactionLock("'account:' + account.id")
+        public void work(Object account) {}
+    }
+
+    @Transactional
     static class InvalidWaitTime {
         @TransactionLock(value = "'a'", waitTime = "soon")
         public void work() {}
@@ -225,6 +265,7 @@ class TransactionLockTest {
         assertRefused(application, NotTransactional.class, "no proxy runs it in a transaction");
         assertRefused(application, Final.class, "a proxy can't intercept it");
         assertRefused(application, Misspelled.class, "#acount, which is not one of its parameters");
+        assertRefused(application, WithoutHashSign.class, "the bare word account");
         assertRefused(application, InvalidWaitTime.class, "invalid waitTime 'soon'");
     }
 
