@@ -98,8 +98,9 @@ final class RandomScript implements AutoCloseable {
         }
         int number = random.nextInt(CLIENTS);
         seen.append("client ").append(number).append(' ');
+        boolean closes = random.nextInt(300) == 0;
         try {
-            if (random.nextInt(300) == 0) {
+            if (closes) {
                 note("closes its session");
                 clients.get(number).close();
                 clients.set(number, connect(number));
@@ -110,7 +111,9 @@ final class RandomScript implements AutoCloseable {
             note(refused.code(), results(refused.getResults()));
         }
         for (Client client : clients) {
-            note(client.eventsSoFar());
+            List<String> events = client.eventsSoFar();
+            // ZooKeeper deletes the ephemeral nodes of a session in the order of a hash set.
+            note(closes ? events.stream().sorted().toList() : events);
         }
         return seen.toString();
     }
