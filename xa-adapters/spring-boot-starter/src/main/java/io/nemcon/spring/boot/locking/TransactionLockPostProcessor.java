@@ -19,6 +19,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.core.MethodIntrospector;
+import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.env.Environment;
@@ -32,9 +33,10 @@ import org.springframework.util.function.SingletonSupplier;
  * transaction advice. An advisor with an order could not do that: depending on the application's configuration it would
  * run outside the transaction, or after other advice that has already used the database.
  *
- * <p>It is not ordered, so it runs after the post-processors that create proxies. Thread-safe.
+ * <p>It is ordered last. So it runs after the post-processor that creates the transactional proxies, but is registered
+ * together with it, and sees every bean that gets such a proxy. Thread-safe.
  */
-public final class TransactionLockPostProcessor implements SmartInstantiationAwareBeanPostProcessor {
+public final class TransactionLockPostProcessor implements SmartInstantiationAwareBeanPostProcessor, Ordered {
 
     private final BeanFactory beans;
     private final Environment environment;
@@ -46,6 +48,11 @@ public final class TransactionLockPostProcessor implements SmartInstantiationAwa
     public TransactionLockPostProcessor(BeanFactory beans, Environment environment) {
         this.beans = beans;
         this.environment = environment;
+    }
+
+    @Override
+    public int getOrder() {
+        return Ordered.LOWEST_PRECEDENCE;
     }
 
     @Override

@@ -22,6 +22,7 @@ import org.springframework.aop.Advisor;
 import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
@@ -229,6 +230,19 @@ class TransactionLockTest {
 
                     assertThat(held).containsExactly(true);
                 });
+    }
+
+    /** Makes Spring create the bank while it is still creating the post-processors. */
+    record NeedsBank(Bank bank) implements BeanPostProcessor {}
+
+    @Test
+    void aBeanThatAPostProcessorDependsOnTakesItsLocks() {
+        application.withUserConfiguration(Bank.class, NeedsBank.class).run(context -> {
+            List<Boolean> held = new ArrayList<>();
+            context.getBean(Bank.class).alone("account:1", () -> held.add(isHeld(context, "account:1")));
+
+            assertThat(held).containsExactly(true);
+        });
     }
 
     static class NotTransactional {
