@@ -4,7 +4,7 @@ import io.nemcon.client.session.LockClaim;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A granted claim, and what needs it: its owner, until it is given back, and each transaction that was open under it.
+ * A granted claim, and what needs it: its owner, until it is given back, each transaction that was open under it, and the minimum time of a {@link TimedLock}.
  * It is released when none of them is left. Thread-safe.
  */
 final class Grant {
