@@ -7,6 +7,7 @@ import io.nemcon.core.protocol.InstanceKey;
 import io.nemcon.core.protocol.Removal;
 import io.nemcon.core.protocol.Result;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for instances that were registered through another protocol. Readers of the registry see them like any
@@ -46,32 +47,35 @@ public final class ForeignInstances {
 
     /** Carries out every change that is allowed. The result is the first refusal, if there is one. */
     Result update(Command.UpdateForeign command) {
-        for (InstanceKey key : command.removed()) {
-            ServiceTable.Member there = registry.find(key);
-            if (there != null && !isTaken(key, command.source())) {
-                RegistryRunner.remove(ledger, there, Removal.DEREGISTERED);
-            }
-        }
+        Source source = command.source();
+        command.removed().forEach(key -> remove(key, source, Removal.DEREGISTERED));
+        command.expired().forEach(key -> remove(key, source, Removal.EXPIRED));
         String first = "";
-        for (Instance instance : command.put()) {
-            String refusal = put(instance, command.source());
+        for (int i = 0; i < command.put().size(); i++) {
+            String document = source.hasDocuments() ? command.documents().get(i) : "";
+            String refusal = put(command.put().get(i), document, source);
             first = first.isEmpty() ? refusal : first;
         }
         return first.isEmpty() ? new Result.Done() : new Result.Refused(first);
     }
 
+    private void remove(InstanceKey key, Source source, Removal reason) {
+        ServiceTable.Member there = registry.find(key);
+        if (there != null && !isTaken(key, source)) {
+            RegistryRunner.remove(ledger, there, reason);
+        }
+    }
+
     /** Returns why the instance is refused; empty if the registry has it now. */
-    private String put(Instance instance, Source source) {
+    private String put(Instance instance, String document, Source source) {
         if (isTaken(instance.key(), source)) {
             return "instance " + instance.key() + " was registered through another protocol";
         }
         ServiceTable.Member there = registry.find(instance.key());
-        if (there != null && there.instance().equals(instance)) {
+        if (there != null && there.instance().equals(instance) && there.document.equals(document)) {
             return "";
         }
-        String refusal = limitExceededBy(
-                registry.foreign().size() + (there == null ? 1 : 0),
-                registry.foreignBytes() + bytesOf(instance) - (there == null ? 0 : bytesOf(there.instance())));
+        String refusal = limitExceededWith(instance, there, source);
         if (!refusal.isEmpty()) {
             return refusal;
         }
@@ -79,10 +83,27 @@ public final class ForeignInstances {
             registry.remove(there);
         }
         ServiceTable.Member member = new ServiceTable.Member(
-                instance, source.session(), 0, there == null ? ledger.timeMs : there.registeredMs);
+                instance, source.session(), 0, there == null ? ledger.timeMs : there.registeredMs, document);
         registry.add(member, false);
         RegistryRunner.changed(ledger, member);
         return "";
+    }
+
+    /** The leader limits the bytes of documents, because the ledger must not refuse a change of health. */
+    private String limitExceededWith(Instance instance, ServiceTable.@Nullable Member replaced, Source source) {
+        int count = count(source) + (replaced == null ? 1 : 0);
+        if (source.hasDocuments()) {
+            return count > Limits.INSTANCES_PER_PROTOCOL_MAX
+                    ? "limit instancesPerProtocolMax of " + Limits.INSTANCES_PER_PROTOCOL_MAX + " reached"
+                    : "";
+        }
+        return limitExceededBy(
+                count,
+                registry.mirroredBytes() + bytesOf(instance) - (replaced == null ? 0 : bytesOf(replaced.instance())));
+    }
+
+    int count(Source source) {
+        return registry.foreign(source).size();
     }
 
     boolean isTaken(InstanceKey key, Source source) {
@@ -91,13 +112,13 @@ public final class ForeignInstances {
     }
 
     List<Instance> of(Source source) {
-        return registry.foreign().stream()
-                .filter(member -> Source.of(member.session) == source)
+        return registry.foreign(source).stream()
                 .map(ServiceTable.Member::instance)
                 .toList();
     }
 
-    void removeAll() {
-        List.copyOf(registry.foreign()).forEach(member -> RegistryRunner.remove(ledger, member, Removal.SESSION_ENDED));
+    void removeAll(Source source) {
+        List.copyOf(registry.foreign(source))
+                .forEach(member -> RegistryRunner.remove(ledger, member, Removal.SESSION_ENDED));
     }
 }

@@ -58,6 +58,9 @@ public final class Limits {
     /** Bytes of these instances. Each counts 400, 100 for a tag or a metadata entry, and 2 for a character. */
     public static final int FOREIGN_BYTES_MAX = 32 * 1024 * 1024;
 
+    /** Service instances of Eureka's clients, and those of Consul's. They count towards no other limit of instances. */
+    public static final int INSTANCES_PER_PROTOCOL_MAX = 20_000;
+
     /** Service instances that expire with one log entry. Further ones expire with the next. */
     public static final int INSTANCES_EXPIRED_PER_ENTRY_MAX = 1_000;
 

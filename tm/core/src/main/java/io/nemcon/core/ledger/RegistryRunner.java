@@ -69,7 +69,7 @@ final class RegistryRunner implements RegistryCommand.Visitor<Result> {
         if (foreign != null) {
             registry.remove(foreign); // watchers see the replacement as one change
         }
-        ServiceTable.Member member = new ServiceTable.Member(instance, sender, number, ledger.timeMs);
+        ServiceTable.Member member = new ServiceTable.Member(instance, sender, number, ledger.timeMs, "");
         registry.add(member, true);
         registry.renew(member, ledger.timeMs);
         changed(ledger, member);

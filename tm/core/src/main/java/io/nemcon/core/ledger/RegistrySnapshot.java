@@ -3,10 +3,14 @@ package io.nemcon.core.ledger;
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Command.UpdateForeign.Source;
+import io.nemcon.core.protocol.Instance;
 import io.nemcon.core.protocol.RegistryCodec;
 
 /** The part of a snapshot about services. */
 final class RegistrySnapshot {
+
+    private static final int FOREIGN_MAX = Limits.FOREIGN_INSTANCES_MAX + 2 * Limits.INSTANCES_PER_PROTOCOL_MAX;
 
     private RegistrySnapshot() {}
 
@@ -23,13 +27,9 @@ final class RegistrySnapshot {
 
     /** Reads it into a ledger that has its sessions already. */
     static void read(ByteReader in, Ledger ledger) {
-        for (int services = in.readCount(Limits.INSTANCES_MAX + Limits.FOREIGN_INSTANCES_MAX);
-                services > 0;
-                services--) {
+        for (int services = in.readCount(Limits.INSTANCES_MAX + FOREIGN_MAX); services > 0; services--) {
             ServiceTable.Service service = null;
-            for (int members = in.readCount(Limits.INSTANCES_PER_SERVICE_MAX + Limits.FOREIGN_INSTANCES_MAX);
-                    members > 0;
-                    members--) {
+            for (int members = in.readCount(Limits.INSTANCES_PER_SERVICE_MAX + FOREIGN_MAX); members > 0; members--) {
                 ServiceTable.Member member = readMember(in);
                 ledger.registry.add(member, ledger.isAlive(member.session));
                 service = ledger.registry.service(member.instance().key().service());
@@ -49,14 +49,25 @@ final class RegistrySnapshot {
 
     private static void writeMember(ByteWriter out, ServiceTable.Member member) {
         RegistryCodec.writeInstance(out, member.instance());
-        out.writeVar(member.session.index()).writeVar(member.number);
+        out.writeVar(member.session.index());
+        if (hasDocument(member.session)) {
+            out.writeString(member.document);
+        }
+        out.writeVar(member.number);
         out.writeLong(member.registeredMs).writeVar(member.changedIndex);
         out.writeLong(member.renewedMs).writeLong(member.suspectMs);
     }
 
+    private static boolean hasDocument(SessionId session) {
+        Source source = Source.of(session);
+        return source != null && source.hasDocuments();
+    }
+
     private static ServiceTable.Member readMember(ByteReader in) {
-        ServiceTable.Member member = new ServiceTable.Member(
-                RegistryCodec.readInstance(in), new SessionId(in.readVar()), in.readVar(), in.readLong());
+        Instance instance = RegistryCodec.readInstance(in);
+        SessionId session = new SessionId(in.readVar());
+        String document = hasDocument(session) ? in.readString() : "";
+        ServiceTable.Member member = new ServiceTable.Member(instance, session, in.readVar(), in.readLong(), document);
         member.changedIndex = in.readVar();
         member.renewedMs = in.readLong();
         member.suspectMs = in.readLong();

@@ -1,6 +1,7 @@
 package io.nemcon.core.ledger;
 
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Command.UpdateForeign.Source;
 import io.nemcon.core.protocol.EndReason;
 
 /**
@@ -13,7 +14,8 @@ import io.nemcon.core.protocol.EndReason;
  * <p>Locks are kept only for decided transactions that are not finished. Fencing tokens that were given out after the
  * backup are lower than any to come, and no session id is used again: see {@link IndexRanges}.
  *
- * <p>Foreign instances are dropped, because the backup may lack their source. The leader adds those that still exist.
+ * <p>Instances that were mirrored from the tree are dropped, because the backup may lack it. The leader adds those that
+ * still exist. Other foreign instances stay until their leases end, because some clients never register again.
  */
 public final class Restoration {
 
@@ -46,7 +48,7 @@ public final class Restoration {
             backup.locks.sessionEnded(session.id, EndReason.GROUP_RESTORED, backup.newId(), backup.timeMs);
             new Expiry(backup).sessionEnded(session, EndReason.GROUP_RESTORED);
         }
-        new ForeignInstances(backup).removeAll();
+        new ForeignInstances(backup).removeAll(Source.ZOOKEEPER);
         return backup;
     }
 

@@ -3,13 +3,16 @@ package io.nemcon.core.ledger;
 import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.Command.UpdateForeign.Source;
 import io.nemcon.core.protocol.Instance;
 import io.nemcon.core.protocol.InstanceKey;
 import io.nemcon.core.protocol.Life;
 import io.nemcon.core.protocol.RegisteredInstance;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -48,7 +51,15 @@ final class ServiceTable {
         /** Since when it is suspect; 0 if it is not. */
         long suspectMs;
 
-        Member(Instance instance, SessionId session, long number, long registeredMs) {
+        /** See {@link Command.UpdateForeign#documents}; empty for all other instances. */
+        final String document;
+
+        private final long documentHash;
+
+        Member(Instance instance, SessionId session, long number, long registeredMs, String document) {
+            this.document = document;
+            this.documentHash =
+                    document.isEmpty() ? 0 : new StateHash().add(document).value();
             this.instance = instance;
             this.instanceHash = hashOf(instance);
             this.session = session;
@@ -66,7 +77,7 @@ final class ServiceTable {
         }
 
         boolean isForeign() {
-            return Command.UpdateForeign.Source.of(session) != null;
+            return Source.of(session) != null;
         }
 
         RegisteredInstance info() {
@@ -88,6 +99,9 @@ final class ServiceTable {
         private void hashInto(StateHash hash) {
             hash.add(instance.key().id()).add(instanceHash).add(session.index()).add(number);
             hash.add(registeredMs).add(changedIndex).add(renewedMs).add(suspectMs);
+            if (!document.isEmpty()) {
+                hash.add(documentHash);
+            }
         }
     }
 
@@ -193,9 +207,8 @@ final class ServiceTable {
     /** Services with suspects. */
     private final TreeMap<String, Service> suspected = new TreeMap<>();
 
-    private final TreeMap<InstanceKey, Member> foreign = new TreeMap<>();
-
-    private long foreignBytes;
+    private final Map<Source, Map<InstanceKey, Member>> foreign = new EnumMap<>(Source.class);
+    private long mirroredBytes;
     private int size;
 
     boolean isEmpty() {
@@ -209,17 +222,21 @@ final class ServiceTable {
 
     /** Returns the number of instances that are not foreign. */
     int sizeOfSessions() {
-        return size - foreign.size();
+        return size - foreign.values().stream().mapToInt(Map::size).sum();
     }
 
-    /** Returns the foreign instances, in the order of their keys. */
-    Collection<Member> foreign() {
-        return foreign.values();
+    /** Returns the foreign instances of a source, in the order of their keys. */
+    Collection<Member> foreign(Source source) {
+        return foreignOf(source).values();
+    }
+
+    private Map<InstanceKey, Member> foreignOf(Source source) {
+        return foreign.computeIfAbsent(source, first -> new TreeMap<>());
     }
 
     /** Returns what counts towards {@link Limits#FOREIGN_BYTES_MAX}. */
-    long foreignBytes() {
-        return foreignBytes;
+    long mirroredBytes() {
+        return mirroredBytes;
     }
 
     @Nullable
@@ -262,9 +279,10 @@ final class ServiceTable {
         Service service = services.computeIfAbsent(key.service().value(), name -> new Service(key.service()));
         service.members.put(key.id(), member);
         size++;
-        if (member.isForeign()) {
-            foreign.put(key, member);
-            foreignBytes += ForeignInstances.bytesOf(member.instance);
+        Source source = Source.of(member.session);
+        if (source != null) {
+            foreignOf(source).put(key, member);
+            mirroredBytes += source.hasDocuments() ? 0 : ForeignInstances.bytesOf(member.instance);
             service.foreign++;
         }
         if (sessionAlive) {
@@ -286,9 +304,10 @@ final class ServiceTable {
         Service service = serviceOf(member);
         service.members.remove(key.id());
         size--;
-        if (member.isForeign()) {
-            foreign.remove(key);
-            foreignBytes -= ForeignInstances.bytesOf(member.instance);
+        Source source = Source.of(member.session);
+        if (source != null) {
+            foreignOf(source).remove(key);
+            mirroredBytes -= source.hasDocuments() ? 0 : ForeignInstances.bytesOf(member.instance);
             service.foreign--;
         }
         if (service.members.isEmpty()) {

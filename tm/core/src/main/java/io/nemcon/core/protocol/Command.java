@@ -1,5 +1,6 @@
 package io.nemcon.core.protocol;
 
+import io.nemcon.core.id.ForeignText;
 import io.nemcon.core.id.FreeName;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.SessionId;
@@ -178,15 +179,34 @@ public sealed interface Command {
     /**
      * Removes foreign instances, and then adds or replaces others. A foreign instance was registered through another
      * protocol than Nemcon's own. It stays until the leader removes it with this command.
+     *
+     * @param documents for each instance that is put, what its protocol knows of it beyond the {@link Instance}. The
+     *     ledger stores that without reading it. Empty unless the source {@linkplain Source#hasDocuments has documents}
+     * @param expired like {@code removed}, for instances that were not heard of. Empty for the same sources
      */
-    record UpdateForeign(Source source, List<Instance> put, List<InstanceKey> removed) implements Command {
+    record UpdateForeign(
+            Source source,
+            List<Instance> put,
+            List<String> documents,
+            List<InstanceKey> removed,
+            List<InstanceKey> expired)
+            implements Command {
+        /** Characters in the document of a foreign instance. */
+        static final int DOCUMENT_LENGTH_MAX = 16 * 1024;
 
-        /** Mirrored service instances that one command adds, changes or removes. */
+        /** Foreign service instances that one command adds, changes or removes. */
         public static final int CHANGES_MAX = 1_000;
 
         /** The protocol through which an instance was registered. The order is part of the log and of snapshots. */
         public enum Source {
-            ZOOKEEPER;
+            ZOOKEEPER,
+            EUREKA,
+            CONSUL;
+
+            /** Whether the ledger is the only store of this protocol. ZooKeeper's clients have the tree instead. */
+            public boolean hasDocuments() {
+                return this != ZOOKEEPER;
+            }
 
             /**
              * Returns the id that its instances have in place of a session's. No session gets it, because the first
@@ -203,12 +223,29 @@ public sealed interface Command {
             }
         }
 
+        /** Creates an update for a source without documents. */
+        public UpdateForeign(Source source, List<Instance> put, List<InstanceKey> removed) {
+            this(source, put, List.of(), removed, List.of());
+        }
+
         public UpdateForeign {
             put = List.copyOf(put);
+            documents = List.copyOf(documents);
             removed = List.copyOf(removed);
-            if (put.size() + removed.size() > CHANGES_MAX) {
-                throw new IllegalArgumentException("an update of foreign instances has " + (put.size() + removed.size())
-                        + " changes, but the limit is " + CHANGES_MAX);
+            expired = List.copyOf(expired);
+            int changes = put.size() + removed.size() + expired.size();
+            if (changes > CHANGES_MAX) {
+                throw new IllegalArgumentException(
+                        "an update of foreign instances has " + changes + " changes, but the limit is " + CHANGES_MAX);
+            }
+            if (source.hasDocuments() ? documents.size() != put.size() : !documents.isEmpty() || !expired.isEmpty()) {
+                throw new IllegalArgumentException("the documents of an update do not fit its source " + source);
+            }
+            if (documents.stream()
+                    .anyMatch(text -> text.length() > DOCUMENT_LENGTH_MAX || !ForeignText.isWhole(text))) {
+                throw new IllegalArgumentException(
+                        "the document of a foreign instance is not valid Unicode, or has more than "
+                                + DOCUMENT_LENGTH_MAX + " characters");
             }
             if (put.stream().anyMatch(instance -> instance.life() == Life.TTL)) {
                 throw new IllegalArgumentException("a foreign instance can't have a ttl: only its source removes it");

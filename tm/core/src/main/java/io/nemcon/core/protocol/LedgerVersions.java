@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
  * 8   the log may have entries for the tree of ZooKeeper's clients, and snapshots may have that tree
  * 9   the registry may have instances that were registered through another protocol ({@link Command.UpdateForeign});
  *     a write to the tree may come from a superuser
+ * 10  the registry may have instances of Eureka's and Consul's clients, with their documents
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -87,15 +88,21 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version a node lets the writes of a superuser pass the tree's ACLs. An older one would refuse them. */
     public static final int WITH_SUPERUSER = 9;
 
+    /** Since this version foreign instances may come from the clients of Eureka and Consul. */
+    public static final int WITH_DISCOVERY_PORTS = 10;
+
     /** The versions that this software knows. */
-    public static final LedgerVersions OURS = new LedgerVersions(WITH_FOREIGN_INSTANCES, LedgerVersions::broughtBy);
+    public static final LedgerVersions OURS = new LedgerVersions(WITH_DISCOVERY_PORTS, LedgerVersions::broughtBy);
 
     private static int broughtBy(Command command) {
         if (command instanceof Command.FromOperator operator) {
             return operator.body() instanceof OperatorCommand.Note ? WITH_AUDIT : FIRST;
         }
+        if (command instanceof Command.UpdateForeign update) {
+            return update.source().hasDocuments() ? WITH_DISCOVERY_PORTS : WITH_FOREIGN_INSTANCES;
+        }
         if (!(command instanceof Command.FromSession request)) {
-            return command instanceof Command.UpdateForeign ? WITH_FOREIGN_INSTANCES : FIRST;
+            return FIRST;
         }
         if (request.body() instanceof DeciderCommand.DecidesNoMore
                 || request.body() instanceof DeciderCommand.Admitted

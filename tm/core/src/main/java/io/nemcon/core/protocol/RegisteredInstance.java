@@ -7,7 +7,8 @@ import io.nemcon.core.id.SessionId;
  *
  * @param instance how it describes itself: address, weight, zone, metadata
  * @param session the session that registered it. If that has ended, the instance is suspect, or does not depend on its
- *     session. An instance that a ZooKeeper client registered has {@code s1}, which is no real session
+ *     session. Instances of the clients of ZooKeeper, Eureka and Consul have {@code s1}, {@code s2} and {@code s3},
+ *     which are no real sessions
  * @param suspect whether it should have been removed together with many others, and is kept for a while: more likely
  *     the network is broken than all of them
  * @param registeredMs time of its registration, by the ledger's time

@@ -56,14 +56,23 @@ public final class RegistryCodec {
         Enums.write(out, command.source());
         AnswerCodec.writeList(out, command.put(), RegistryCodec::writeInstance);
         AnswerCodec.writeList(out, command.removed(), RegistryCodec::writeKey);
+        if (command.source().hasDocuments()) {
+            AnswerCodec.writeList(out, command.documents(), ByteWriter::writeString);
+            AnswerCodec.writeList(out, command.expired(), RegistryCodec::writeKey);
+        }
         return out;
     }
 
     static Command.UpdateForeign readForeign(ByteReader in) {
+        Command.UpdateForeign.Source source = Enums.read(in, Command.UpdateForeign.Source.values());
+        List<Instance> put = AnswerCodec.readList(in, RegistryCodec::readInstance);
+        List<InstanceKey> removed = AnswerCodec.readList(in, RegistryCodec::readKey);
+        if (!source.hasDocuments()) {
+            return new Command.UpdateForeign(source, put, removed);
+        }
+        List<String> documents = AnswerCodec.readList(in, ByteReader::readString);
         return new Command.UpdateForeign(
-                Enums.read(in, Command.UpdateForeign.Source.values()),
-                AnswerCodec.readList(in, RegistryCodec::readInstance),
-                AnswerCodec.readList(in, RegistryCodec::readKey));
+                source, put, documents, removed, AnswerCodec.readList(in, RegistryCodec::readKey));
     }
 
     public static void writeInstance(ByteWriter out, Instance instance) {

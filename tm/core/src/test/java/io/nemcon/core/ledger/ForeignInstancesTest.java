@@ -8,6 +8,7 @@ import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Change;
 import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.Command.UpdateForeign.Source;
 import io.nemcon.core.protocol.EndReason;
 import io.nemcon.core.protocol.Entry;
 import io.nemcon.core.protocol.EntryCodec;
@@ -170,6 +171,38 @@ class ForeignInstancesTest {
         put(FOREIGN);
         ledger = Restoration.of(ledger);
         assertThat(listed()).isEmpty();
+    }
+
+    @Test
+    void aDocumentIsKeptInSnapshotsAndARestoreAndItsChangeIsAChangeOfTheService() {
+        apply(withDocument(Source.CONSUL, FOREIGN, "first"));
+        long before = ledger.index();
+        apply(withDocument(Source.CONSUL, FOREIGN, "first"));
+        assertThat(changes).isEmpty();
+        apply(withDocument(Source.CONSUL, FOREIGN, "second"));
+        assertThat(changes).hasSize(1);
+        assertThat(RegistryCopy.of(ledger, before).changed())
+                .extracting(RegistryCopy.Service::name)
+                .containsExactly(CART);
+
+        ledger = Restoration.of(ledger);
+        assertThat(RegistryCopy.of(ledger, Source.CONSUL))
+                .extracting(RegistryCopy.Row::document)
+                .containsExactly("second");
+    }
+
+    @Test
+    void onlyItsOwnSourceExpiresOrReplacesAnInstance() {
+        apply(withDocument(Source.EUREKA, FOREIGN, "{}"));
+        assertThat(apply(withDocument(Source.CONSUL, FOREIGN, "{}"))).isInstanceOf(Result.Refused.class);
+        apply(new Command.UpdateForeign(Source.CONSUL, List.of(), List.of(), List.of(), List.of(FOREIGN.key())));
+        assertThat(changes).isEmpty();
+        apply(new Command.UpdateForeign(Source.EUREKA, List.of(), List.of(), List.of(), List.of(FOREIGN.key())));
+        assertThat(changes).containsExactly(new Change.InstanceRemoved(FOREIGN.key(), Removal.EXPIRED));
+    }
+
+    private static Command withDocument(Source source, Instance instance, String document) {
+        return new Command.UpdateForeign(source, List.of(instance), List.of(document), List.of(), List.of());
     }
 
     @Test

@@ -72,6 +72,14 @@ class LedgerVersionsTest {
     }
 
     @Test
+    void instancesOfEurekaAndConsulAreWrittenFromTheTenthVersionOn() {
+        Command update = new Command.UpdateForeign(Command.UpdateForeign.Source.CONSUL, List.of(), List.of());
+        assertThat(LedgerVersions.OURS.refusalOf(update, 9, Map.of("tm2", 9)))
+                .startsWith("UpdateForeign needs version 10 of the ledger, and version 9 is in force");
+        assertThat(LedgerVersions.OURS.refusalOf(update, 10, Map.of())).isEmpty();
+    }
+
+    @Test
     void whoKnowsLessThanIsInForceIsToldWhatToDo() {
         assertThat(THREE.refusalOf(3)).isEmpty();
         assertThat(THREE.refusalOf(4))

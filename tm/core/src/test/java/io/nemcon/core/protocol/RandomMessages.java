@@ -34,13 +34,7 @@ final class RandomMessages {
             case 9 -> new Command.EndLockDelays();
             case 10 -> new Command.ExpireInstances();
             case 11 -> new Command.RaiseVersion(random.nextInt(Integer.MAX_VALUE));
-            case 12 ->
-                new Command.UpdateForeign(
-                        any(Command.UpdateForeign.Source.values()),
-                        list(4, this::instance).stream()
-                                .filter(instance -> instance.life() != Life.TTL)
-                                .toList(),
-                        list(4, this::key));
+            case 12 -> updateForeign();
             case 0 -> new Command.FormGroup(group(), random.nextInt());
             case 1 -> new Command.LeaderStarted();
             case 2 ->
@@ -483,5 +477,17 @@ final class RandomMessages {
 
     private <T> T any(T[] of) {
         return of[random.nextInt(of.length)];
+    }
+
+    private Command updateForeign() {
+        Command.UpdateForeign.Source source = any(Command.UpdateForeign.Source.values());
+        List<Instance> put = list(4, this::instance).stream()
+                .filter(instance -> instance.life() != Life.TTL)
+                .toList();
+        if (!source.hasDocuments()) {
+            return new Command.UpdateForeign(source, put, list(4, this::key));
+        }
+        List<String> documents = put.stream().map(instance -> text(100)).toList();
+        return new Command.UpdateForeign(source, put, documents, list(4, this::key), list(4, this::key));
     }
 }
