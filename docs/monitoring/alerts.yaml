@@ -61,6 +61,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The ZooKeeper tree of group {{ $labels.group }} has {{ $value | humanizePercentage }} of its largest size
+      - alert: NemconManyInstancesSilent
+        expr: nemcon_discovery_silent_instances > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The leader {{ $labels.instance }} hears nothing of {{ $value }} instances of Eureka or Consul clients
       - alert: NemconHeapFull
         expr: jvm_memory_used_bytes{group!="",id=~".*(Old|Tenured) Gen"} / (jvm_memory_max_bytes > 0) > 0.9
         for: 10m

@@ -11,15 +11,17 @@
   </parent>
   <artifactId>nemcon-protocols</artifactId>
   <name>Nemcon: protocols</name>
-  <description>The port on which a node serves ZooKeeper's clients.</description>
+  <description>The ports on which a node serves the clients of ZooKeeper, Eureka and Consul.</description>
   <properties>
     <module.name>io.nemcon.protocols</module.name>
   </properties>
 
   <dependencies>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-server</artifactId></dependency>
-    <!-- These two go into this module's jar, so no other module gets them. -->
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <!-- These three go into this module's jar, so no other module gets them. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId><optional>true</optional></dependency>
     <dependency>
       <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>${zookeeper.version}</version>
       <optional>true</optional>
@@ -95,7 +97,7 @@
 
   <profiles>
     <profile>
-      <!-- Runs ZooKeeper's own tests of its client against a Nemcon node, in place of this module's tests.
+      <!-- Runs ZooKeeper's own tests of its client against a Nemcon group, in place of this module's tests.
            src/suite/excluded.txt names the tests that are left out, and why. -->
       <id>zookeeper-suite</id>
       <dependencies>

@@ -155,7 +155,8 @@ public final class TmServer implements AutoCloseable {
         measured.opened(config.address(), config.folder(), log, node, wire);
     }
 
-    private LedgerNode ledgerNode() {
+    /** Returns this node's ledger, for the ports that serve the clients of other registries. Not part of the API. */
+    public LedgerNode ledgerNode() {
         return node;
     }
 

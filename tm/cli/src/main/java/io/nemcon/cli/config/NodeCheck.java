@@ -1,5 +1,6 @@
 package io.nemcon.cli.config;
 
+import io.nemcon.server.config.DiscoveryConfig;
 import io.nemcon.server.config.NodeConfig;
 import io.nemcon.server.config.ZooKeeperConfig;
 import io.nemcon.server.raft.FolderCheck;
@@ -33,6 +34,7 @@ record NodeCheck(NodeConfig config, LocalMachine machine, ConfigFindings finding
         names();
         new SecurityCheck(config.security(), findings).ofNode(config.address().host());
         zooKeeperPort(running);
+        config.discovery().ports().forEach(port -> discoveryPort(port, running));
         if (!running) {
             new HttpCheck(config.http(), machine, findings).run(findings::faultIfAny);
         }
@@ -51,6 +53,21 @@ record NodeCheck(NodeConfig config, LocalMachine machine, ConfigFindings finding
             }
         } else if (!running) {
             findings.faultIfAny(machine.whyNotFree("zookeeper.listen", listen));
+        }
+    }
+
+    private void discoveryPort(DiscoveryConfig.Port port, boolean running) {
+        String key = port.name() + ".listen";
+        WireEndpoint listen = port.listen();
+        if (listen == null) {
+            if (port.secret() != null
+                    || port.certificate() != null
+                    || !port.allow().isEmpty()) {
+                findings.warning(
+                        "the settings of the " + port.name() + " port have no effect, because " + key + " is not set");
+            }
+        } else if (!running) {
+            findings.faultIfAny(machine.whyNotFree(key, listen));
         }
     }
 

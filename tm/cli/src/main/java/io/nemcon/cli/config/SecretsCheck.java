@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds secrets that every user of the machine can read. */
 final class SecretsCheck {
 
-    private static final Pattern FILE =
-            Pattern.compile("(?m)^(\\S*(?:secretFile|privateKey|passwordFile|loginFile|superuserFile))=(.+)$");
+    private static final Pattern FILE = Pattern.compile(
+            "(?m)^(\\S*(?:secretFile|privateKey|passwordFile|loginFile|superuserFile|tokenFile))=(.+)$");
 
     private static final Pattern INLINE = Pattern.compile("(?m)^\\S+=\\*\\*\\*$");
 

@@ -5,6 +5,8 @@ import io.nemcon.cli.http.HttpRoute;
 import io.nemcon.cli.metrics.TimeBuckets.Series;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.protocols.discovery.DiscoveryPorts;
+import io.nemcon.protocols.http.ClientPort;
 import io.nemcon.protocols.zookeeper.ZooKeeperPort;
 import io.nemcon.server.metrics.NodeMetrics;
 import io.nemcon.server.metrics.NodeReadings;
@@ -70,6 +72,21 @@ public final class NodeMeters implements NodeMetrics {
     /** Adds the gauges of the node's tree, and of its port for ZooKeeper's clients if it has one. */
     public void measure(TreeService tree, @Nullable ZooKeeperPort port) {
         TreeGauges.register(meters, tree, port);
+    }
+
+    /** Adds the meters of the ports for Eureka's and Consul's clients. */
+    public void measure(DiscoveryPorts discovery) {
+        meters.gauge(
+                "discovery.silent.instances",
+                "",
+                "Instances of Eureka and Consul clients that the leader keeps although they are silent",
+                discovery::silentInstances);
+        for (ClientPort port : discovery.ports()) {
+            meters.gauge(port.name() + ".connections", "", "Connections to this port", port::connections);
+            meters.counted(port.name() + ".requests", "Requests on this port", port::requests);
+            meters.counted(
+                    port.name() + ".refusals", "Refused requests and connections; the log says why", port::refusals);
+        }
     }
 
     private void refresh() {

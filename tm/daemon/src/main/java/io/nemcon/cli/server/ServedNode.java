@@ -5,6 +5,7 @@ import io.nemcon.cli.http.HttpPorts;
 import io.nemcon.cli.metrics.NodeMeters;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;
+import io.nemcon.protocols.discovery.DiscoveryPorts;
 import io.nemcon.protocols.zookeeper.ZooKeeperPort;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
@@ -15,17 +16,21 @@ import io.nemcon.wire.handshake.HttpsCertificate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** A node with its HTTP port, which is open before the node has read its log, and its port for ZooKeeper's clients. */
+/** A node with its HTTP port, which is open before the node has read its log, and its ports for other protocols. */
 public final class ServedNode implements AutoCloseable {
 
     private final TmServer node;
     private final HttpPorts ports;
     private final @Nullable ZooKeeperPort zooKeeper;
 
-    private ServedNode(TmServer node, HttpPorts ports, @Nullable ZooKeeperPort zooKeeper) {
+    private final DiscoveryPorts discovery;
+
+    private ServedNode(TmServer node, HttpPorts ports, @Nullable ZooKeeperPort zooKeeper, DiscoveryPorts discovery) {
+        this.discovery = discovery;
         this.node = node;
         this.ports = ports;
         this.zooKeeper = zooKeeper;
@@ -42,21 +47,26 @@ public final class ServedNode implements AutoCloseable {
         NodeMeters meters = new NodeMeters(config.group());
         NodeMetrics receiver = config.http().listen() == null ? NodeMetrics.NONE : meters;
         SSLContext tls = zooKeeperTls(config.zooKeeper());
-        TmServer node = new TmServer(host, config, version, receiver, more);
+        DiscoveryPorts discovery = new DiscoveryPorts(config);
+        List<WireService> services =
+                Stream.concat(more.stream(), Stream.of(discovery.wireService())).toList();
+        TmServer node = new TmServer(host, config, version, receiver, services);
         ZooKeeperPort zooKeeper =
                 config.zooKeeper().listen() == null ? null : new ZooKeeperPort(config.zooKeeper(), tls, node.tree());
         meters.measure(node.tree(), zooKeeper);
+        meters.measure(discovery);
         try {
             HttpPorts ports = HttpPorts.open(config.http(), NodeRoutes.of(node, config, meters));
             HttpPort main = ports.main();
             if (main != null) {
                 node.httpAddress(NodeRoutes.addressForOthers(main, config));
             }
-            return new ServedNode(node, ports, zooKeeper);
+            return new ServedNode(node, ports, zooKeeper, discovery);
         } catch (IOException | RuntimeException cantListen) {
             if (zooKeeper != null) {
                 zooKeeper.close();
             }
+            discovery.close();
             node.close();
             throw cantListen;
         }
@@ -70,15 +80,19 @@ public final class ServedNode implements AutoCloseable {
     }
 
     /**
-     * Starts the node, as {@link TmServer#start} does, and then opens the port for ZooKeeper's clients.
+     * Starts the node, as {@link TmServer#start} does, and then opens the ports for other protocols.
      *
      * @throws io.nemcon.wire.WireException if it can't listen
      */
     public void start() throws LogException {
         node.start();
-        if (zooKeeper != null && node.isStarted()) {
+        if (!node.isStarted()) {
+            return;
+        }
+        if (zooKeeper != null) {
             zooKeeper.start();
         }
+        discovery.start(node);
     }
 
     public TmServer node() {
@@ -89,6 +103,7 @@ public final class ServedNode implements AutoCloseable {
     @Override
     public void close() {
         ports.close();
+        discovery.close();
         if (zooKeeper != null) {
             zooKeeper.close();
         }

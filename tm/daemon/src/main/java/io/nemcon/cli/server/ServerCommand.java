@@ -4,6 +4,7 @@ import io.nemcon.cli.http.HttpPorts;
 import io.nemcon.cli.loglevel.LogLevelService;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;
+import io.nemcon.protocols.discovery.DiscoveryPorts;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.ConfigKey;
 import io.nemcon.server.config.NodeConfig;
@@ -95,6 +96,7 @@ public class ServerCommand implements Callable<Integer> {
             TlsContexts.server(node.security());
             HttpPorts.check(node.http());
             ServedNode.zooKeeperTls(node.zooKeeper());
+            new DiscoveryPorts(node).close();
         } catch (WireException | IOException unusable) {
             err.println("nemcon server: " + unusable.getMessage());
             return USAGE;

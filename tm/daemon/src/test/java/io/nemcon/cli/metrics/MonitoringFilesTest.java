@@ -12,6 +12,7 @@ import io.nemcon.agent.VitalSigns;
 import io.nemcon.agent.outbox.OutboxHealth;
 import io.nemcon.cli.http.HttpRoute;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.protocols.discovery.DiscoveryPorts;
 import io.nemcon.protocols.zookeeper.ZooKeeperPort;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
@@ -60,7 +61,7 @@ class MonitoringFilesTest {
         NodeMeters node = new NodeMeters("orders");
         node.opened(new FixedReadings());
         node.answered("decide", "ok", 1_000_000);
-        addZooKeeper(node);
+        addOtherProtocols(node);
         HttpRoute page = node.route();
         System.gc(); // the first collection adds its meters, on another thread
         while (!Pages.read(page).contains("jvm_gc_pause")) {
@@ -88,13 +89,21 @@ class MonitoringFilesTest {
         addApplications();
     }
 
-    /** Neither the node nor its port is started. */
-    private static void addZooKeeper(NodeMeters meters) throws Exception {
-        NodeConfig config =
-                NodeConfig.read(null, Map.of(), List.of("data.folder=target/unused", "zookeeper.listen=127.0.0.1:1"));
+    /** Neither the node nor its ports are started. */
+    private static void addOtherProtocols(NodeMeters meters) throws Exception {
+        NodeConfig config = NodeConfig.read(
+                null,
+                Map.of(),
+                List.of(
+                        "data.folder=target/unused",
+                        "zookeeper.listen=127.0.0.1:1",
+                        "eureka.listen=127.0.0.1:2",
+                        "consul.listen=127.0.0.1:3"));
         try (TmServer server = new TmServer(config, "test");
-                ZooKeeperPort port = new ZooKeeperPort(config.zooKeeper(), null, server.tree())) {
+                ZooKeeperPort port = new ZooKeeperPort(config.zooKeeper(), null, server.tree());
+                DiscoveryPorts discovery = new DiscoveryPorts(config)) {
             meters.measure(server.tree(), port);
+            meters.measure(discovery);
         }
     }
 

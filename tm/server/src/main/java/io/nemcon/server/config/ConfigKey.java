@@ -61,6 +61,22 @@ public enum ConfigKey implements Setting {
             "whether ZooKeeper's clients are slowed down while the group has transactions"),
     ZOOKEEPER_CLEAN_UP_INTERVAL(
             "zookeeper.cleanUpInterval", "1m", "how often empty containers and expired TTL nodes are removed"),
+    EUREKA_LISTEN("eureka.listen", "", "address and port for Eureka's clients (default: none)"),
+    EUREKA_ALLOW("eureka.allow", "", "networks that may connect to that port, such as 10.1.0.0/16, comma-separated"),
+    EUREKA_CERTIFICATE("eureka.certificate", "", "PEM file of that port's certificate chain; turns TLS on"),
+    EUREKA_PRIVATE_KEY("eureka.privateKey", "", "PEM file of the private key for eureka.certificate"),
+    EUREKA_LOGIN_FILE("eureka.loginFile", "", "file with the user:password that every Eureka client has to send"),
+    CONSUL_LISTEN("consul.listen", "", "address and port for Consul's clients (default: none)"),
+    CONSUL_ALLOW("consul.allow", "", "networks that may connect to that port, such as 10.1.0.0/16, comma-separated"),
+    CONSUL_CERTIFICATE("consul.certificate", "", "PEM file of that port's certificate chain; turns TLS on"),
+    CONSUL_PRIVATE_KEY("consul.privateKey", "", "PEM file of the private key for consul.certificate"),
+    CONSUL_TOKEN_FILE("consul.tokenFile", "", "file with the token that every Consul client has to send"),
+    CONSUL_DATACENTER("consul.datacenter", "dc1", "name of the only data center that Consul's clients can ask for"),
+    CONSUL_PROXIES("consul.proxies", "", "networks of load balancers whose X-Forwarded-For header is trusted"),
+    CONSUL_CHECKS_ALLOW(
+            "consul.checks.allow",
+            "",
+            "networks that health checks may call, besides the registering client's address"),
     RAFT_ELECTION_TIMEOUT(
             "raft.electionTimeout",
             "750ms",

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param joins whether it is added to a running group, and was not a member when the group was formed
  * @param http the HTTP port of {@code nemcon server}
  * @param zooKeeper the port of {@code nemcon server} for ZooKeeper's clients
+ * @param discovery the ports of {@code nemcon server} for Eureka's and Consul's clients
  * @param described every key with its value, secrets masked
  */
 public record NodeConfig(
@@ -41,11 +42,12 @@ public record NodeConfig(
         Duration retention,
         HttpConfig http,
         ZooKeeperConfig zooKeeper,
+        DiscoveryConfig discovery,
         String described) {
 
     private static final WireEndpoint HTTP_DEFAULT = new WireEndpoint("127.0.0.1", 7660);
 
-    /** Creates the configuration of a node without a port for ZooKeeper's clients. */
+    /** Creates the configuration of a node without ports for the clients of other protocols. */
     public NodeConfig(
             String name,
             WireEndpoint listen,
@@ -80,6 +82,7 @@ public record NodeConfig(
                 retention,
                 http,
                 ZooKeeperConfig.OFF,
+                DiscoveryConfig.OFF,
                 described);
     }
 
@@ -189,6 +192,7 @@ public record NodeConfig(
                     read.duration(ConfigKey.OUTCOMES_RETENTION),
                     HttpKeys.read(values, read, HTTP_DEFAULT, security, nodes),
                     ZooKeeperConfig.read(values, read, security),
+                    DiscoveryConfig.read(values, read, security),
                     values.describe());
             values.check();
             return config;

@@ -1,0 +1,214 @@
+package io.nemcon.protocols.consul;
+
+import io.nemcon.core.protocol.Command.UpdateForeign.Source;
+import io.nemcon.protocols.http.Body;
+import io.nemcon.protocols.http.Json;
+import io.nemcon.protocols.http.Networks;
+import io.nemcon.protocols.http.RefusedException;
+import io.nemcon.protocols.http.Request;
+import io.nemcon.protocols.http.Response;
+import io.nemcon.protocols.http.Routes;
+import io.nemcon.protocols.registry.Forwarder;
+import io.nemcon.protocols.registry.RegistryView;
+import io.nemcon.server.config.DiscoveryConfig;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Answers the requests on the port for Consul's clients: reads from this node's copy, and writes through the leader. */
+public final class ConsulRoutes implements Routes {
+    /** Ignoring one of these would return instances that the client has excluded. */
+    private static final List<String> UNSUPPORTED_PARAMETERS =
+            List.of("filter", "node-meta", "ns", "partition", "peer");
+
+    private final DiscoveryConfig config;
+    private final Callers callers;
+    private final RegistryView view;
+    private final Forwarder leader;
+    private final BlockingQueries blocking;
+    private final Catalog catalog;
+
+    /** What distinguishes the answers about one service. */
+    private record ServiceQuery(String action, boolean passing, List<String> tags) {}
+
+    public ConsulRoutes(DiscoveryConfig config, RegistryView view, Forwarder leader, ScheduledExecutorService loop) {
+        this.config = config;
+        this.callers = new Callers(new Networks(config.proxies()));
+        this.view = view;
+        this.leader = leader;
+        this.blocking = new BlockingQueries(loop);
+        this.catalog = new Catalog(config.datacenter(), this::changed);
+    }
+
+    /** Returns the listener that the view has to be started with. */
+    public RegistryView.Listener listener() {
+        return catalog;
+    }
+
+    private void changed(String key) {
+        blocking.changed(key, catalog.indexOf(key));
+    }
+
+    @Override
+    public CompletableFuture<Response> answer(Request direct, Function<String, List<String>> headers) {
+        requireToken(direct, headers);
+        String caller = callers.of(direct.caller(), headers.apply("X-Forwarded-For"));
+        Request request = caller.equals(direct.caller()) ? direct : direct.from(caller);
+        Route route = Route.of(request);
+        requireSupportedParameters(request);
+        if (route.isWrite()) {
+            request.requireMethod("PUT");
+            return route.isHeartbeat() ? leader.heartbeat(request) : leader.write(request);
+        }
+        if (!request.method().equals("GET")) {
+            throw Route.unsupported();
+        }
+        view.requireReady();
+        return read(route, request);
+    }
+
+    private void requireToken(Request request, Function<String, List<String>> headers) {
+        String token = config.consul().secret();
+        Stream<String> sent = Stream.of(
+                        headers.apply("X-Consul-Token").stream(),
+                        headers.apply("Authorization").stream().map(value -> value.replaceFirst("(?i)^Bearer +", "")),
+                        Stream.ofNullable(request.parameter("token")))
+                .flatMap(Function.identity());
+        if (token != null && sent.noneMatch(one -> Routes.isSameSecret(one, token))) {
+            throw new RefusedException(
+                    Response.FORBIDDEN, "Permission denied: the token of consul.tokenFile is required");
+        }
+    }
+
+    private void requireSupportedParameters(Request request) {
+        for (String name : UNSUPPORTED_PARAMETERS) {
+            if (!values(request, name).isEmpty()) {
+                throw RefusedException.badRequest("the parameter '" + name + "' is not supported");
+            }
+        }
+        if (!values(request, "dc").stream().allMatch(config.datacenter()::equalsIgnoreCase)) {
+            throw RefusedException.badRequest(
+                    "there is only the data center of consul.datacenter, " + config.datacenter());
+        }
+    }
+
+    private static List<String> values(Request request, String name) {
+        return request.parameters().getOrDefault(name, List.of()).stream()
+                .filter(value -> !value.isEmpty())
+                .toList();
+    }
+
+    private CompletableFuture<Response> read(Route route, Request request) {
+        return switch (route.action()) {
+            case "catalog/services" -> whenChanged(request, Catalog.ALL_SERVICES, catalog::names);
+            case "catalog/service", "health/service", "health/checks" -> readService(route, request);
+            case "catalog/nodes" -> whenChanged(request, Catalog.ALL_SERVICES, () -> Body.json(Json.write(nodes())));
+            default ->
+                CompletableFuture.completedFuture(
+                        Response.ok(Body.json(Json.write(readAgent(route, request.caller())))));
+        };
+    }
+
+    private CompletableFuture<Response> readService(Route route, Request request) {
+        if (route.argument().isEmpty()) {
+            throw RefusedException.badRequest("the path has no service name");
+        }
+        String key = Catalog.keyOf(route.argument());
+        if (route.action().equals("health/checks")) { // Spring's client looks for its own maintenance in these
+            return whenChanged(request, key, () -> Body.json(Json.write(checks(key, request.caller()))));
+        }
+        String passing = request.parameter("passing");
+        ServiceQuery query = new ServiceQuery(
+                route.action(),
+                passing != null && !Set.of("false", "0").contains(passing.toLowerCase(Locale.ROOT)),
+                values(request, "tag"));
+        return whenChanged(request, key, () -> catalog.answer(key, query, entries -> rows(entries, query)));
+    }
+
+    private static Stream<Json> rows(List<Entry> entries, ServiceQuery query) {
+        Stream<Entry> tagged = entries.stream().filter(entry -> query.tags().stream()
+                .allMatch(tag -> entry.instance().tags().stream().anyMatch(tag::equalsIgnoreCase)));
+        return query.action().equals("catalog/service")
+                ? tagged.map(Entry::catalogService)
+                : tagged.filter(entry -> !query.passing() || entry.isPassing()).map(Entry::health);
+    }
+
+    /** Leaves out the instances of other clients that have the same id as one of the caller's. */
+    private List<Json> checks(String key, String caller) {
+        Set<String> ownIds = catalog.entries(key)
+                .filter(entry -> isOwn(entry, caller))
+                .map(entry -> entry.instance().id())
+                .collect(Collectors.toSet());
+        return catalog.entries(key)
+                .filter(entry -> isOwn(entry, caller)
+                        || !ownIds.contains(entry.instance().id()))
+                .flatMap(entry -> entry.checks().stream())
+                .toList();
+    }
+
+    private static boolean isOwn(Entry entry, String caller) {
+        return entry.from().isFrom(Source.CONSUL) && entry.instance().caller().equals(caller);
+    }
+
+    private List<Json> nodes() {
+        return catalog.entries()
+                .map(entry -> entry.instance().caller())
+                .distinct()
+                .sorted()
+                .map(address -> Entry.node(address, config.datacenter()))
+                .toList();
+    }
+
+    private Object readAgent(Route route, String caller) {
+        Stream<Entry> own = catalog.entries().filter(entry -> isOwn(entry, caller));
+        return switch (route.action()) {
+            case "status/leader" -> view.leader();
+            case "status/peers" -> view.leader().isEmpty() ? List.of() : List.of(view.leader());
+            case "catalog/datacenters" -> List.of(config.datacenter());
+            case "agent/self" -> AgentInfo.of(caller, config.datacenter());
+            case "agent/services" -> byField("ID", own.map(Entry::service));
+            case "agent/checks" -> byField("CheckID", own.flatMap(entry -> entry.checks().stream()));
+            case "agent/service" ->
+                own.filter(entry -> entry.instance().id().equals(route.argument()))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new RefusedException(Response.NOT_FOUND, "unknown service ID: " + route.argument()))
+                        .service();
+            default -> throw Route.unsupported();
+        };
+    }
+
+    private static Json byField(String name, Stream<Json> objects) {
+        Json all = new Json();
+        objects.forEach(object -> all.with(object.text(name), object));
+        return all;
+    }
+
+    /** Answers at once, unless this is a blocking query whose client already has the present state. */
+    private CompletableFuture<Response> whenChanged(Request request, String key, Supplier<Body> body) {
+        long known = new Json().with("index", request.parameter("index")).number("index", 0, Long.MAX_VALUE);
+        Duration wait = GoDurations.parse("wait", Objects.requireNonNullElse(request.parameter("wait"), ""));
+        Supplier<Response> response = () -> Response.ok(body.get())
+                .with(Map.of(
+                        "X-Consul-Index", String.valueOf(catalog.indexOf(key)),
+                        "X-Consul-KnownLeader", String.valueOf(!view.leader().isEmpty()),
+                        "X-Consul-LastContact",
+                                String.valueOf(view.timeWithoutLeader().toMillis())));
+        if (known < catalog.indexOf(key)) {
+            return CompletableFuture.completedFuture(response.get());
+        }
+        Duration limited =
+                wait.isZero() ? ConsulLimits.WAIT : Collections.min(List.of(wait, ConsulLimits.WAIT_LONGEST));
+        return blocking.await(key, known, limited, response);
+    }
+}

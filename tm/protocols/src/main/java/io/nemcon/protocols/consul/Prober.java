@@ -1,0 +1,12 @@
+package io.nemcon.protocols.consul;
+
+import java.util.concurrent.CompletableFuture;
+
+/** Runs HTTP and TCP checks. Its futures complete on any thread. */
+interface Prober {
+    /** Fails with a {@link RefusedException} if the check may not be run for this client. */
+    CompletableFuture<?> approve(Check check, String caller);
+
+    /** Never fails. The status is {@link CheckStatus#SILENT} if the instance did not answer. */
+    CompletableFuture<ConsulInstance.Result> probe(Check check, String caller);
+}

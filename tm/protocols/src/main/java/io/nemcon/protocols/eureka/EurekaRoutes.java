@@ -1,0 +1,99 @@
+package io.nemcon.protocols.eureka;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nemcon.protocols.http.Body;
+import io.nemcon.protocols.http.RefusedException;
+import io.nemcon.protocols.http.Request;
+import io.nemcon.protocols.http.Response;
+import io.nemcon.protocols.http.Routes;
+import io.nemcon.protocols.registry.Forwarder;
+import io.nemcon.protocols.registry.RegistryView;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Answers the requests on the port for Eureka's clients: reads from this node's copy, and writes through the leader. */
+public final class EurekaRoutes implements Routes {
+    /** After this time the node refuses reads, so that its clients turn to another node or keep what they have. */
+    private static final Duration LEADERLESS_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final String BASIC = "Basic ";
+
+    private final @Nullable String login;
+    private final RegistryView view;
+    private final Forwarder leader;
+    private final Applications applications = new Applications(System::nanoTime);
+
+    /** @param login {@code user:password}; null if clients need none */
+    public EurekaRoutes(@Nullable String login, RegistryView view, Forwarder leader) {
+        this.login = login == null ? null : Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
+        this.view = view;
+        this.leader = leader;
+    }
+
+    /** Returns the listener that the view has to be started with. */
+    public RegistryView.Listener listener() {
+        return applications;
+    }
+
+    /** Returns the path below {@code /eureka}, or below {@code /eureka/v2}, which Netflix's own server has. */
+    static List<String> pathOf(Request request) {
+        List<String> path = request.path();
+        if (path.size() < 2 || !path.get(0).equals("eureka")) {
+            throw new RefusedException(Response.NOT_FOUND, "this port serves Eureka's clients below /eureka/");
+        }
+        return path.subList(path.size() > 2 && path.get(1).equals("v2") ? 2 : 1, path.size());
+    }
+
+    @Override
+    public CompletableFuture<Response> answer(Request request, Function<String, List<String>> headers) {
+        if (login != null && headers.apply("Authorization").stream().noneMatch(this::isLogin)) {
+            return CompletableFuture.completedFuture(
+                    Response.text(Response.UNAUTHORIZED, "the user and password of eureka.loginFile are required")
+                            .with(Map.of("WWW-Authenticate", "Basic realm=\"Nemcon\"")));
+        }
+        List<String> path = pathOf(request);
+        if (request.method().equals("GET")) {
+            return CompletableFuture.completedFuture(read(path));
+        }
+        if (!path.get(0).equals("apps") || path.size() < 2) {
+            throw new RefusedException(Response.METHOD_NOT_ALLOWED, "this request is not supported");
+        }
+        return request.method().equals("PUT") && path.size() == 3 ? leader.heartbeat(request) : leader.write(request);
+    }
+
+    private boolean isLogin(String header) {
+        return header.regionMatches(true, 0, BASIC, 0, BASIC.length())
+                && Routes.isSameSecret(header.substring(BASIC.length()).strip(), requireNonNull(login));
+    }
+
+    private Response read(List<String> path) {
+        view.requireReady();
+        if (view.timeWithoutLeader().compareTo(LEADERLESS_TIMEOUT) > 0) {
+            throw new RefusedException(Response.UNAVAILABLE, "this node has no contact with a leader");
+        }
+        return find(path).map(Response::ok).orElseGet(() -> Response.empty(Response.NOT_FOUND));
+    }
+
+    private Optional<Body> find(List<String> path) {
+        return switch (path.get(0) + "/" + path.size()) {
+            case "apps/1" -> Optional.of(applications.all());
+            case "apps/2" ->
+                path.get(1).equals("delta")
+                        ? Optional.of(applications.delta())
+                        : applications.application(EurekaInstance.appOf(path.get(1)));
+            case "apps/3" -> applications.instance(EurekaInstance.appOf(path.get(1)), path.get(2));
+            case "instances/2" -> applications.instance(null, path.get(1));
+            case "vips/2" -> Optional.of(applications.withVirtualHost(path.get(1), false));
+            case "svips/2" -> Optional.of(applications.withVirtualHost(path.get(1), true));
+            default -> Optional.empty();
+        };
+    }
+}

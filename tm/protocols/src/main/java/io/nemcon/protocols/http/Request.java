@@ -1,0 +1,81 @@
+package io.nemcon.protocols.http;
+
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** An HTTP request without its headers, as a node can forward it to the leader. Immutable. */
+public final class Request {
+    private final String method;
+    private final String uri;
+    private final String caller;
+    private final String body;
+    private final List<String> path;
+    private final Map<String, List<String>> parameters;
+
+    /**
+     * @param caller the numeric address of the client
+     * @throws RefusedException if the URI has a malformed escape
+     */
+    public Request(String method, String uri, String caller, String body) {
+        this.method = method;
+        this.uri = uri;
+        this.caller = caller;
+        this.body = body;
+        try {
+            QueryStringDecoder decoder = new QueryStringDecoder(uri);
+            this.parameters = decoder.parameters();
+            this.path = Stream.of(decoder.rawPath().split("/"))
+                    .filter(segment -> !segment.isEmpty())
+                    .map(segment -> QueryStringDecoder.decodeComponent(segment.replace("+", "%2B")))
+                    .toList();
+        } catch (IllegalArgumentException malformed) { // its message would repeat the URI, which may have a token
+            throw RefusedException.badRequest("the URI has a malformed percent escape");
+        }
+    }
+
+    public String method() {
+        return method;
+    }
+
+    /** Returns the path and the query as they were sent. The query may contain a token, so it must not be logged. */
+    public String uri() {
+        return uri;
+    }
+
+    public String caller() {
+        return caller;
+    }
+
+    public String body() {
+        return body;
+    }
+
+    /** Returns the decoded segments of the path, without empty ones. */
+    public List<String> path() {
+        return path;
+    }
+
+    public Map<String, List<String>> parameters() {
+        return parameters;
+    }
+
+    /** Returns the first value of a query parameter; null if it is missing. */
+    public @Nullable String parameter(String name) {
+        List<String> values = parameters.get(name);
+        return values == null ? null : values.get(0);
+    }
+
+    public Request from(String otherCaller) {
+        return new Request(method, uri, otherCaller, body);
+    }
+
+    /** @throws RefusedException if the request has another method */
+    public void requireMethod(String wanted) {
+        if (!method.equals(wanted)) {
+            throw new RefusedException(Response.METHOD_NOT_ALLOWED, "this path needs the method " + wanted);
+        }
+    }
+}

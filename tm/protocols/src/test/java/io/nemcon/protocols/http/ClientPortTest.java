@@ -1,0 +1,129 @@
+package io.nemcon.protocols.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nemcon.server.config.DiscoveryConfig;
+import io.nemcon.wire.WireEndpoint;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A port with room for four connections. Its route leaves the requests for {@code /wait} unanswered. */
+@Timeout(60)
+class ClientPortTest {
+    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    private final BlockingQueue<CompletableFuture<Response>> waiting = new LinkedBlockingQueue<>();
+    private final List<Socket> sockets = new ArrayList<>();
+    private ClientPort port;
+    private int number;
+
+    @BeforeEach
+    void start() throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            number = free.getLocalPort();
+        }
+        port = new ClientPort(
+                new DiscoveryConfig.Port("consul", new WireEndpoint("127.0.0.1", number), List.of(), null, null, null),
+                4);
+        port.start(loop.next(), (request, headers) -> {
+            CompletableFuture<Response> response = new CompletableFuture<>();
+            if (request.path().equals(List.of("wait"))) {
+                waiting.add(response);
+            } else {
+                response.complete(Response.text(Response.OK, request.body()));
+            }
+            return response;
+        });
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        for (Socket socket : sockets) {
+            socket.close();
+        }
+        port.close().join();
+        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    }
+
+    private Socket send(String text) throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), number);
+        sockets.add(socket);
+        socket.setSoTimeout(30_000);
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
+        return socket;
+    }
+
+    private static String rest(Socket socket) throws IOException {
+        return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+    }
+
+    @Test
+    void silentConnectionsMakeRoomForAClientAndDoNotDisplaceOneThatWaits() throws Exception {
+        Socket patient = send("GET /wait HTTP/1.0\r\n\r\n");
+        CompletableFuture<Response> response = waiting.take();
+        for (int i = 0; i < 20; i++) {
+            send(i % 2 == 0 ? "" : "GET / HT");
+        }
+
+        assertThat(rest(send("GET / HTTP/1.0\r\n\r\n"))).startsWith("HTTP/1.1 200");
+        response.complete(Response.empty(Response.OK));
+        assertThat(rest(patient)).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void theWaitOfAClientThatDisconnectsIsCancelled() throws Exception {
+        Socket socket = send("GET /wait HTTP/1.1\r\n\r\n");
+        CompletableFuture<Response> response = waiting.take();
+        socket.close();
+
+        assertThatThrownBy(response::join).isInstanceOf(CancellationException.class);
+    }
+
+    @Test
+    void aPipelinedRequestIsNotCarriedOutAndItsConnectionIsClosed() throws Exception {
+        String responses = rest(send("GET / HTTP/1.1\r\n\r\nGET /wait HTTP/1.1\r\n\r\n"));
+
+        assertThat(responses).containsOnlyOnce("HTTP/1.1 200").contains("connection: close");
+        assertThat(waiting).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "no request\r\n\r\n",
+                "GET /%zz?token=secret HTTP/1.0\r\n\r\n",
+                "PUT / HTTP/1.1\r\nContent-Length: x\r\n\r\n",
+                "PUT / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n"
+            })
+    void malformedHttpIsABadRequest(String request) throws Exception {
+        assertThat(rest(send(request))).startsWith("HTTP/1.1 400").doesNotContain("secret");
+    }
+
+    @Test
+    void onlyListedNetworksAndThisMachineMayConnect() {
+        Networks allowed = new Networks(List.of("10.1.0.0/16"));
+
+        assertThat(ClientPort.isAllowed(Networks.numeric("10.1.2.3"), allowed)).isTrue();
+        assertThat(ClientPort.isAllowed(Networks.numeric("::1"), allowed)).isTrue();
+        assertThat(ClientPort.isAllowed(Networks.numeric("10.2.2.3"), allowed)).isFalse();
+    }
+}
