@@ -3,6 +3,7 @@ package io.nemcon.protocols.zookeeper;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +61,7 @@ final class RequestDecoder extends ByteToMessageDecoder {
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws IOException {
         if (state == State.NEW) {
-            decodeFirstPacket(in);
+            decodeFirstPacket(context, in);
         }
         while (state == State.CONNECTED && decodeRequest(in)) {
             // continues with the next request
@@ -70,13 +71,15 @@ final class RequestDecoder extends ByteToMessageDecoder {
         }
     }
 
-    private void decodeFirstPacket(ByteBuf in) throws IOException {
+    private void decodeFirstPacket(ChannelHandlerContext context, ByteBuf in) throws IOException {
         if (in.readableBytes() < Integer.BYTES) {
             return;
         }
         String word = in.toString(in.readerIndex(), Integer.BYTES, StandardCharsets.ISO_8859_1);
         int firstLength = in.getInt(in.readerIndex());
         if (FourLetterWords.isWord(word)) {
+            // Monitoring tools shut their side down after the word, and still wait for the answer.
+            context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
             leave(State.DISCARDING);
             treeThread.execute(() -> {
                 socket.send(Unpooled.copiedBuffer(words.answer(word), StandardCharsets.UTF_8));

@@ -20,6 +20,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.client.FourLetterWordMain;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.GetDataRequest;
@@ -159,6 +160,14 @@ class PortTest {
         assertThat(RawClient.ask(member, "cons")).contains("sid=0x" + Long.toHexString(client.zk.getSessionId()));
         assertThat(RawClient.ask(member, "envi")).contains("\nzookeeper.version=3.");
         assertThat(RawClient.ask(member, "wchp")).contains("not supported");
+    }
+
+    @Test
+    void aToolThatShutsItsOutputDownAfterTheWordStillGetsTheAnswer() throws Exception {
+        for (int i = 0; i < 100; i++) {
+            assertThat(FourLetterWordMain.send4LetterWord("127.0.0.1", member.clientPort(), "ruok"))
+                    .isEqualTo("imok\n");
+        }
     }
 
     @Test
