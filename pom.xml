@@ -426,6 +426,8 @@
     <profile>
       <id>long</id>
       <modules>
+        <module>tm/testing/acceptance/discovery</module>
+        <module>tm/testing/acceptance/discovery-boot-4</module>
         <module>tm/testing/acceptance/dubbo</module>
         <module>tm/testing/acceptance/spring-cloud-zookeeper</module>
         <module>tm/testing/acceptance/services-boot-4</module>

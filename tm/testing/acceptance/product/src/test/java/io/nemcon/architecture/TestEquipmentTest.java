@@ -19,6 +19,8 @@ class TestEquipmentTest {
                     Set.of(
                             "samples/pom.xml",
                             "tm/distribution/pom.xml",
+                            "tm/testing/acceptance/discovery/pom.xml",
+                            "tm/testing/acceptance/discovery-boot-4/pom.xml",
                             "tm/testing/acceptance/dubbo/pom.xml",
                             "tm/testing/acceptance/spring-cloud-zookeeper/pom.xml",
                             "tm/testing/acceptance/zookeeper/pom.xml"),
