@@ -79,7 +79,7 @@ final class BranchCalls {
         return participants;
     }
 
-    /** The transaction relies on locks. */
+    /** The transaction relies on locks, or may do so. */
     void underLock() {
         reportsAtOnce = true;
     }

@@ -1,12 +1,14 @@
 package io.nemcon.client.jta;
 
 import io.nemcon.client.context.TransactionContext;
+import io.nemcon.client.lock.HeldClaim;
 import io.nemcon.client.lock.LockException;
 import io.nemcon.core.commit.JoinProtocol;
 import io.nemcon.core.commit.Step;
 import io.nemcon.core.commit.Told;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.JoinedVote;
+import io.nemcon.core.protocol.LockWant;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.Vote;
@@ -37,6 +39,7 @@ final class JoinedCommitDriver implements Terminator {
     private final TransactionDeadline deadline;
     private final JoinedTransaction transaction;
     private final JoinProtocol protocol;
+    private final JoinedLocks locks;
     private final ReentrantLock lock = new ReentrantLock();
 
     /** The transaction's parts. Set while it is created, before another thread can know it. */
@@ -74,6 +77,7 @@ final class JoinedCommitDriver implements Terminator {
             made = parts;
             return this;
         });
+        this.locks = new JoinedLocks(session, parts());
     }
 
     NemconTransaction transaction() {
@@ -300,6 +304,9 @@ final class JoinedCommitDriver implements Terminator {
     private BranchCalls begin(String why) {
         TransactionParts parts = parts();
         BranchCalls begun = new BranchCalls(protocol, parts, why, parts.lifecycle()::status);
+        if (locks.any()) {
+            begun.underLock();
+        }
         end = begun;
         return begun;
     }
@@ -440,12 +447,17 @@ final class JoinedCommitDriver implements Terminator {
     }
 
     @Override
-    public TransactionLocks locks() {
+    public boolean lock(List<LockWant> wants, long nanos) throws InterruptedException {
+        return locks.lock(wants, nanos);
+    }
+
+    @Override
+    public void dependOn(HeldClaim held) {
         throw new LockException(
                 LockException.Kind.REFUSED,
                 transaction
-                        + " was begun by another process, and only that process can take locks for it: take the lock"
-                        + " there, before calling this service");
+                        + " was begun by another process, so it can't depend on a permit or a leadership of this one:"
+                        + " call lock() on the transaction instead");
     }
 
     @Override

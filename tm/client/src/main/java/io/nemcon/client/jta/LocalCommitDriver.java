@@ -92,6 +92,7 @@ final class LocalCommitDriver {
         this.propagated = parts.transaction().isPropagated(); // read last: now nobody hands it out any more
         if (propagated) {
             protocol.propagated();
+            branches.underLock(); // a process that joined may hold locks for it
         }
     }
 

@@ -1,10 +1,12 @@
 package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.OnePhaseEnd;
+import io.nemcon.client.lock.HeldClaim;
 import io.nemcon.client.session.TransactionSlot;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.commit.Told;
 import io.nemcon.core.protocol.Decision;
+import io.nemcon.core.protocol.LockWant;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.SessionCommand;
 import jakarta.transaction.Status;
@@ -155,8 +157,13 @@ final class LocalTerminator implements Terminator {
     }
 
     @Override
-    public TransactionLocks locks() {
-        return locks;
+    public boolean lock(List<LockWant> wants, long nanos) throws InterruptedException {
+        return locks.lock(wants, nanos);
+    }
+
+    @Override
+    public void dependOn(HeldClaim held) {
+        locks.dependOn(held);
     }
 
     @Override

@@ -288,13 +288,13 @@ public class NemconTransaction implements Transaction {
      */
     boolean lock(List<LockWant> wants, long nanos) throws InterruptedException {
         requireBeforeEnd("a lock can't be taken");
-        return terminator.locks().lock(wants, nanos);
+        return terminator.lock(wants, nanos);
     }
 
     /** Makes it rely on a claim that this process holds. */
     void dependOn(HeldClaim held) {
         requireBeforeEnd("it can't be made dependent on a lock");
-        terminator.locks().dependOn(held);
+        terminator.dependOn(held);
     }
 
     private void requireBeforeEnd(String what) {

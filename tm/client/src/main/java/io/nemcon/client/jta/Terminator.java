@@ -1,7 +1,10 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.lock.HeldClaim;
 import io.nemcon.client.lock.LockException;
 import io.nemcon.core.commit.Told;
+import io.nemcon.core.protocol.LockWant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +26,15 @@ interface Terminator {
     /** The transaction has timed out. Called again every second until its end. Never blocks. */
     void timeUp();
 
+    /** Takes locks for the transaction. Waits at most this long; false if they are not granted. */
+    boolean lock(List<LockWant> wants, long nanos) throws InterruptedException;
+
     /**
-     * Returns the locks that the transaction relies on.
+     * Makes the transaction rely on a claim of this process.
      *
-     * @throws LockException if another process began it: only that one locks for it
+     * @throws LockException if another process began the transaction
      */
-    TransactionLocks locks();
+    void dependOn(HeldClaim held);
 
     /** Whether the end has begun and relies on locks. */
     default boolean reliesOnLocks() {

@@ -6,6 +6,7 @@ import io.nemcon.client.lock.LockException;
 import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.session.LockClaim;
 import io.nemcon.client.session.TransactionSlot;
+import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.LockWant;
@@ -49,7 +50,7 @@ final class TransactionLocks {
         if (missing.isEmpty()) {
             return true;
         }
-        refuseIfRowsMayBeOld(missing);
+        refuseIfRowsMayBeOld(slot.gtrid(), branches, missing);
         if (reliedOnNow().size() >= CommandCodec.TOKENS_MAX) {
             throw new LockException(
                     LockException.Kind.REFUSED, "lock " + missing.get(0).lock() + ": " + tooMany());
@@ -82,7 +83,7 @@ final class TransactionLocks {
                 || isCovered(want, holds.keptBy(slot.gtrid()));
     }
 
-    private static boolean isCovered(LockWant want, Iterable<LockClaim> held) {
+    static boolean isCovered(LockWant want, Iterable<LockClaim> held) {
         for (LockClaim claim : held) {
             for (LockWant has : claim.acquire().wants()) {
                 if (claim.isHeld() && has.lock().equals(want.lock()) && has.permits() >= want.permits()) {
@@ -94,12 +95,12 @@ final class TransactionLocks {
     }
 
     /** Refuses a lock if a branch reads from a snapshot: that may be older than what the last holder wrote. */
-    private void refuseIfRowsMayBeOld(List<LockWant> wants) {
+    static void refuseIfRowsMayBeOld(Gtrid gtrid, BranchList branches, List<LockWant> wants) {
         for (Enlistment branch : branches.all()) {
             if (branch.hasSnapshot()) {
                 throw new LockException(
                         LockException.Kind.TOO_LATE,
-                        "tx " + slot.gtrid() + ": lock " + wants.get(0).lock() + " is requested too late: "
+                        "tx " + gtrid + ": lock " + wants.get(0).lock() + " is requested too late: "
                                 + branch.describe()
                                 + " already uses a snapshot (REPEATABLE READ or above), so it may read rows as they"
                                 + " were before the lock; lock first, then use the connection");

@@ -10,6 +10,9 @@ import java.time.Duration;
  *
  * <p>The transaction also relies on each {@link DistributedLock} that the committing thread holds.
  *
+ * <p>A process that has joined another one's transaction can take locks for it too. Only one process of a transaction
+ * may take a lock, unless all take it shared: the others get a {@link LockException} of the kind {@code REFUSED}.
+ *
  * <pre>{@code
  * LockingTransaction tx = nemcon.userTransaction();
  * tx.begin();

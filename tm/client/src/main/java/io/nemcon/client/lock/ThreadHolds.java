@@ -74,6 +74,11 @@ public final class ThreadHolds {
         return number;
     }
 
+    /** Returns a number that no thread has, for claims that several threads make together. */
+    public long unusedNumber() {
+        return threads.incrementAndGet();
+    }
+
     /**
      * Gives the calling thread a new number, so that the ledger takes it for another thread. A thread never waits for
      * its own claims. Once it has given up all its locks, and before the ledger knows, it has to wait for them like

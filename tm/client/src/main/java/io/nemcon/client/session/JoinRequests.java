@@ -51,6 +51,19 @@ public final class JoinRequests {
         return announcement.answer();
     }
 
+    /**
+     * Like {@link TransactionSlot#claim}, for a session that has joined the transaction.
+     *
+     * @throws SessionException if that session is gone, or has too many unanswered claims
+     */
+    public LockClaim claim(SessionId joined, LockCommand.AcquireJoined command) throws SessionException {
+        ClientSession session = sessions.succession().find(joined);
+        if (session == null) {
+            throw new SessionException("session " + joined + ", which joined tx " + command.gtrid() + ", has ended");
+        }
+        return sessions.claims().claim(session, command);
+    }
+
     /** Sends the vote of this process's part to the leader. */
     public CompletableFuture<Void> vote(JoinedVote vote) {
         return sessions.group().vote(vote);

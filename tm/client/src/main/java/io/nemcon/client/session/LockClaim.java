@@ -20,6 +20,7 @@ public final class LockClaim extends NumberWindow.Slot {
     private final LockClaims claims;
     private final ClientSession session;
     private final LockCommand.Acquire acquire;
+    private final LockCommand command;
     private final CompletableFuture<Result> answer = new CompletableFuture<>();
 
     /** Guards the fields below. Never held while a listener is called. */
@@ -39,6 +40,12 @@ public final class LockClaim extends NumberWindow.Slot {
     private final AtomicReference<Answered> measured = new AtomicReference<>(Answered.NOBODY);
 
     LockClaim(LockClaims claims, ClientSession session, LockCommand.Acquire acquire) {
+        this(claims, session, acquire, acquire);
+    }
+
+    /** @param command what is sent: that request itself, or a command that contains it */
+    LockClaim(LockClaims claims, ClientSession session, LockCommand.Acquire acquire, LockCommand command) {
+        this.command = command;
         this.claims = claims;
         this.session = session;
         this.acquire = acquire;
@@ -137,7 +144,11 @@ public final class LockClaim extends NumberWindow.Slot {
         return session;
     }
 
-    /** Returns the command that made the claim. */
+    LockCommand command() {
+        return command;
+    }
+
+    /** Returns what the claim asks for. */
     public LockCommand.Acquire acquire() {
         return acquire;
     }

@@ -68,8 +68,16 @@ public final class LockClaims {
     }
 
     LockClaim claim(ClientSession session, LockCommand.Acquire acquire) throws SessionException {
-        LockClaim claim = new LockClaim(this, session, acquire);
-        if (acquire.thread() > 0) { // others may wait for ever, as candidates do
+        return open(new LockClaim(this, session, acquire));
+    }
+
+    LockClaim claim(ClientSession session, LockCommand.AcquireJoined command) throws SessionException {
+        return open(new LockClaim(this, session, command.acquire(), command));
+    }
+
+    private LockClaim open(LockClaim claim) throws SessionException {
+        ClientSession session = claim.session();
+        if (claim.acquire().thread() > 0) { // others may wait for ever, as candidates do
             claim.answeredTo(metrics.lockAsked());
         }
         if (!session.requests().open(claim)) {
@@ -243,7 +251,7 @@ public final class LockClaims {
         @Override
         CompletableFuture<Result> request() {
             return sessions.group()
-                    .propose(new Command.FromSession(claim.session().header(claim), claim.acquire()));
+                    .propose(new Command.FromSession(claim.session().header(claim), claim.command()));
         }
 
         @Override

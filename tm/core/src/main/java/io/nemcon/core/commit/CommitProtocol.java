@@ -454,8 +454,9 @@ public final class CommitProtocol implements Step.Answers {
         return branches.ask(branch -> branch.state == State.OPEN, one -> new Step.CommitOnePhase(one.get(0)));
     }
 
+    /** The owner does not know whether a process that joined holds locks for the transaction. */
     private List<Step> prepareOpenOnes() {
-        return tokens.isEmpty() ? prepare() : announceOrPrepare();
+        return tokens.isEmpty() && !propagated ? prepare() : announceOrPrepare();
     }
 
     private List<Step> announceOrPrepare() {

@@ -422,6 +422,7 @@ public final class Ledger {
                 if (!announcements.has(joined.gtrid())) {
                     locks.retired(joined.gtrid(), newId(), timeMs);
                 }
+                locks.drop(locks.ofJoined(joined.gtrid()), newId(), timeMs);
             });
         }
         if (!announcements.isEmpty()) {

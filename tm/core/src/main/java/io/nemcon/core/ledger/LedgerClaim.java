@@ -7,6 +7,7 @@ import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.LockWant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +33,11 @@ final class LedgerClaim {
 
     final long thread;
 
-    /** Sequence of the transaction that it belongs to; 0 if it belongs to its session. */
+    /** Sequence of the session's own transaction that it belongs to; otherwise 0. */
     final long sequence;
+
+    /** The transaction of another session that it belongs to, and that its session has joined; otherwise null. */
+    final @Nullable Gtrid joined;
 
     final List<LockWant> wants;
     final int delayMs;
@@ -67,6 +71,17 @@ final class LedgerClaim {
     Lock onlyLock;
 
     LedgerClaim(SessionId session, long number, LockCommand.Acquire asked, long ticket, long askedMs) {
+        this(session, number, asked, null, ticket, askedMs);
+    }
+
+    LedgerClaim(
+            SessionId session,
+            long number,
+            LockCommand.Acquire asked,
+            @Nullable Gtrid joined,
+            long ticket,
+            long askedMs) {
+        this.joined = joined;
         this.session = session;
         this.number = number;
         this.thread = asked.thread();
@@ -102,11 +117,15 @@ final class LedgerClaim {
         return !lost
                 && session.equals(other.session)
                 && thread == other.thread
+                && Objects.equals(joined, other.joined)
                 && (sequence == 0 || sequence == other.sequence);
     }
 
     void hashInto(StateHash hash) {
         hash.add(session.index()).add(number).add(thread).add(sequence);
+        if (joined != null) {
+            hash.add(joined.session().index()).add(joined.sequence());
+        }
         for (LockWant want : wants) {
             hash.add(want.lock().value()).add(want.permits()).add(want.capacity());
         }

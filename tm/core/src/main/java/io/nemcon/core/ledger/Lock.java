@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * where a later claim would fit: otherwise readers could keep a writer out for ever.
  *
  * <p>Not chosen: recipes over nodes, as in ZooKeeper, because no commit can check them; a lease for each lock, because
- * the session's lease says as much; locks that joined processes take for the transaction, because their tokens would
- * have to travel with the votes.
+ * the session's lease says as much.
  */
 final class Lock {
 

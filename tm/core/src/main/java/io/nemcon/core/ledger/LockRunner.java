@@ -37,14 +37,47 @@ final class LockRunner implements LockCommand.Visitor<Result> {
         if (!refusal.isEmpty()) {
             return new Result.Refused(refusal);
         }
+        LedgerClaim claim = new LedgerClaim(sender, number, command, ledger.newId(), ledger.timeMs);
         if (command.sequence() > 0) {
             Gtrid gtrid = new Gtrid(ledger.requireGroup(), ledger.incarnation, sender, command.sequence());
             Outcome outcome = ledger.outcome(gtrid);
             if (outcome != Outcome.PENDING) {
                 return new Result.Decided(outcome, ledger.reason(gtrid));
             }
+            return claimBeside(ledger.locks.ofJoined(gtrid), gtrid, claim, command.waits());
         }
-        return claim(new LedgerClaim(sender, number, command, ledger.newId(), ledger.timeMs), command.waits());
+        return claim(claim, command.waits());
+    }
+
+    @Override
+    public Result acquireJoined(LockCommand.AcquireJoined command) {
+        if (alive == null) {
+            return new Result.SessionEnded(sender);
+        }
+        Gtrid gtrid = command.gtrid();
+        Outcome outcome = ledger.outcome(gtrid);
+        if (outcome != Outcome.PENDING) {
+            return new Result.Decided(outcome, ledger.reason(gtrid));
+        }
+        if (!ledger.joins.of(gtrid).contains(sender)) {
+            return new Result.Refused("tx " + gtrid + " was not joined by " + sender);
+        }
+        String refusal = refusalOf(command.acquire());
+        if (!refusal.isEmpty()) {
+            return new Result.Refused(refusal);
+        }
+        LedgerClaim claim = new LedgerClaim(sender, number, command.acquire(), gtrid, ledger.newId(), ledger.timeMs);
+        return claimBeside(
+                ledger.locks.ofTransaction(gtrid),
+                gtrid,
+                claim,
+                command.acquire().waits());
+    }
+
+    /** Makes a claim of a transaction, unless it would wait for one of these other claims of that transaction. */
+    private Result claimBeside(List<LedgerClaim> others, Gtrid gtrid, LedgerClaim claim, boolean waits) {
+        Result refusal = others.isEmpty() ? null : new SelfWait(ledger, gtrid, claim).refusal(others, waits);
+        return refusal == null ? claim(claim, waits) : refusal;
     }
 
     private Result claim(LedgerClaim claim, boolean waits) {
@@ -137,6 +170,7 @@ final class LockRunner implements LockCommand.Visitor<Result> {
         } else {
             ledger.locks.announcedByJoined(gtrid);
         }
+        ledger.locks.keepOfJoined(gtrid);
         ledger.announcements.add(ledger.newId(), gtrid, command.branches());
         return new Result.Done();
     }

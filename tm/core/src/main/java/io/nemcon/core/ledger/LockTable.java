@@ -37,11 +37,14 @@ final class LockTable {
 
     private final TreeMap<Long, SessionClaims> bySession = new TreeMap<>();
 
-    /** Indexes that are only looked up, never iterated: byToken, byThread and committing. */
+    /** Indexes that are only looked up, never iterated: byToken, byThread, committing and byJoined. */
     final Map<Long, LedgerClaim> byToken = new HashMap<>();
 
     private final Map<ClaimingThread, ThreadClaims> byThread = new HashMap<>();
     private final Map<Gtrid, List<LedgerClaim>> committing = new HashMap<>();
+
+    /** Claims that sessions made for transactions which they have joined, in no particular order. */
+    private final Map<Gtrid, List<LedgerClaim>> byJoined = new HashMap<>();
 
     /** Claims with a reservation that ends in time. */
     private final List<LedgerClaim> reserved = new ArrayList<>();
@@ -177,6 +180,10 @@ final class LockTable {
             size++;
             claim.ofThread = byThread.computeIfAbsent(ClaimingThread.of(claim), thread -> new ThreadClaims());
             claim.ofThread.all.add(claim);
+            if (claim.joined != null) {
+                byJoined.computeIfAbsent(claim.joined, key -> new ArrayList<>(1))
+                        .add(claim);
+            }
         }
         for (LockWant want : claim.wants) {
             Lock lock = lock(want);
@@ -275,6 +282,10 @@ final class LockTable {
         if (ofThread.all.remove(claim) && ofThread.all.isEmpty()) {
             byThread.remove(ClaimingThread.of(claim));
         }
+        List<LedgerClaim> ofJoined = claim.joined == null ? null : byJoined.get(claim.joined);
+        if (ofJoined != null && ofJoined.remove(claim) && ofJoined.isEmpty()) {
+            byJoined.remove(claim.joined);
+        }
         byToken.remove(claim.token);
         reserved.remove(claim);
         order.left(claim);
@@ -343,9 +354,42 @@ final class LockTable {
         drop(due, newId, nowMs);
     }
 
-    private List<LedgerClaim> ofTransaction(Gtrid gtrid) {
+    /** Returns the claims of a transaction: those of its owner, and those of sessions that have joined it. */
+    List<LedgerClaim> ofTransaction(Gtrid gtrid) {
         SessionClaims claims = bySession.get(gtrid.session().index());
-        return claims == null ? List.of() : claims.bySequence.getOrDefault(gtrid.sequence(), List.of());
+        List<LedgerClaim> ofOwner =
+                claims == null ? List.of() : claims.bySequence.getOrDefault(gtrid.sequence(), List.of());
+        List<LedgerClaim> joined = ofJoined(gtrid);
+        if (joined.isEmpty()) {
+            return ofOwner;
+        }
+        List<LedgerClaim> all = new ArrayList<>(ofOwner);
+        all.addAll(joined);
+        return all;
+    }
+
+    /** Returns the claims that joined sessions made for a transaction, in no particular order. */
+    List<LedgerClaim> ofJoined(Gtrid gtrid) {
+        return byJoined.isEmpty() ? List.of() : byJoined.getOrDefault(gtrid, List.of());
+    }
+
+    /** Whether a lock was taken away that a joined session held for this undecided transaction. */
+    boolean isLostByJoined(Gtrid gtrid) {
+        for (LedgerClaim claim : ofJoined(gtrid)) {
+            if (claim.lost) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Keeps the locks that joined sessions hold for a transaction: others see its work before the decision. */
+    void keepOfJoined(Gtrid gtrid) {
+        for (LedgerClaim claim : ofJoined(gtrid)) {
+            if (claim.token != 0) {
+                keep(claim, gtrid);
+            }
+        }
     }
 
     /** Frees the claims of an aborted transaction. */
@@ -445,9 +489,12 @@ final class LockTable {
         }
     }
 
-    /** Whether a transaction of the claim's session may be committed under it. */
+    /** Whether a transaction that the claim's session has begun or joined may be committed under it. */
     private static boolean mayRelyOn(LedgerClaim claim, Gtrid gtrid) {
-        return claim.token != 0 && !claim.lost && (claim.sequence == 0 || claim.sequence == gtrid.sequence());
+        boolean covers = claim.joined == null
+                ? claim.sequence == 0 || claim.sequence == gtrid.sequence()
+                : claim.joined.equals(gtrid);
+        return claim.token != 0 && !claim.lost && covers;
     }
 
     /** Keeps a claim that is about to be taken away for undecided transactions that other sessions have joined. */

@@ -5,9 +5,15 @@ import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.LockCodec;
+import io.nemcon.core.protocol.LockCommand;
 
 /** The part of a snapshot about locks. */
 final class LocksSnapshot {
+
+    /** Flags of a claim. Before version 10 of the ledger their byte was a boolean, for {@code LOST} alone. */
+    private static final int LOST = 1;
+
+    private static final int JOINED = 2;
 
     private LocksSnapshot() {}
 
@@ -27,7 +33,11 @@ final class LocksSnapshot {
         out.writeVar(claim.session.index()).writeVar(claim.number);
         LockCodec.writeAcquire(out, claim.asked());
         out.writeVar(claim.ticket).writeLong(claim.askedMs).writeLong(claim.upgrades);
-        out.writeVar(claim.token).writeLong(claim.grantedMs).writeBoolean(claim.lost);
+        out.writeVar(claim.token).writeLong(claim.grantedMs);
+        out.writeVar((claim.lost ? LOST : 0) | (claim.joined == null ? 0 : JOINED));
+        if (claim.joined != null) {
+            claim.joined.writeTo(out);
+        }
         out.writeLong(claim.reservedUntilMs).writeVar(claim.committing.size());
         claim.committing.forEach(gtrid -> gtrid.writeTo(out));
     }
@@ -35,11 +45,19 @@ final class LocksSnapshot {
     private static LedgerClaim read(ByteReader in) {
         SessionId session = new SessionId(in.readVar());
         long number = in.readVar();
-        LedgerClaim claim = new LedgerClaim(session, number, LockCodec.readAcquire(in), in.readVar(), in.readLong());
-        claim.upgrades = in.readLong();
-        claim.token = in.readVar();
-        claim.grantedMs = in.readLong();
-        claim.lost = in.readBoolean();
+        LockCommand.Acquire asked = LockCodec.readAcquire(in);
+        long ticket = in.readVar();
+        long askedMs = in.readLong();
+        long upgrades = in.readLong();
+        long token = in.readVar();
+        long grantedMs = in.readLong();
+        int flags = in.readCount(LOST | JOINED);
+        Gtrid joined = (flags & JOINED) == 0 ? null : Gtrid.readFrom(in);
+        LedgerClaim claim = new LedgerClaim(session, number, asked, joined, ticket, askedMs);
+        claim.upgrades = upgrades;
+        claim.token = token;
+        claim.grantedMs = grantedMs;
+        claim.lost = (flags & LOST) != 0;
         claim.reservedUntilMs = in.readLong();
         for (int left = in.readCount(Integer.MAX_VALUE); left > 0; left--) {
             claim.committing.add(Gtrid.readFrom(in));

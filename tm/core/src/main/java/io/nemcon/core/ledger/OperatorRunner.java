@@ -116,7 +116,9 @@ final class OperatorRunner implements OperatorCommand.Visitor<Result> {
                 .toList();
         List<LedgerClaim> dropped = new ArrayList<>();
         for (LedgerClaim holder : holders) {
-            if (ledger.version >= LedgerVersions.WITH_LOCKS_KEPT_FOR_JOINED) {
+            if (holder.joined != null) {
+                ledger.locks.keepForJoined(holder, List.of(holder.joined)); // the decision has to find it lost
+            } else if (ledger.version >= LedgerVersions.WITH_LOCKS_KEPT_FOR_JOINED) {
                 ledger.locks.keepForJoined(holder, ledger.joins.begunBy(holder.session));
             }
             holder.reservedUntilMs = 0;

@@ -71,7 +71,7 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
         if (commit && !joins.equals(command.joins())) {
             return new Result.JoinsDiffer(joins);
         }
-        if (commit && !ledger.locks.areHeld(command.tokens())) {
+        if (commit && (!ledger.locks.areHeld(command.tokens()) || ledger.locks.isLostByJoined(gtrid))) {
             record(
                     owner,
                     new SessionCommand.Decide(

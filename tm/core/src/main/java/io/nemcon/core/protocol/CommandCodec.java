@@ -58,6 +58,7 @@ public final class CommandCodec {
     private static final int DECIDE_LOCKED = 43; // DECIDE that relies on locks, with or without joined sessions
     private static final int END_LOCK_DELAYS = 45;
     private static final int ANNOUNCE = 46;
+    private static final int ACQUIRE_JOINED = 47;
 
     private CommandCodec() {}
 
@@ -119,7 +120,7 @@ public final class CommandCodec {
                     SCANNED,
                     OPEN_INCIDENT,
                     RECOGNIZE -> new Command.FromSession(readHeader(in), readBody(tag, in));
-            case DECIDE_LOCKED, ACQUIRE, RELEASE, ASK_BACK, ANNOUNCE ->
+            case DECIDE_LOCKED, ACQUIRE, ACQUIRE_JOINED, RELEASE, ASK_BACK, ANNOUNCE ->
                 new Command.FromSession(readHeader(in), readLockBody(tag, in));
             case RegistryCodec.REGISTER, RegistryCodec.DEREGISTER, RegistryCodec.SET_HEALTH, RegistryCodec.RENEW ->
                 new Command.FromSession(readHeader(in), RegistryCodec.read(tag, in));
@@ -183,6 +184,7 @@ public final class CommandCodec {
         return switch (tag) {
             case DECIDE_LOCKED -> readLocked(in);
             case ACQUIRE -> LockCodec.readAcquire(in);
+            case ACQUIRE_JOINED -> new LockCommand.AcquireJoined(Gtrid.readFrom(in), LockCodec.readAcquire(in));
             case RELEASE -> new LockCommand.Release(LockCodec.readNumbers(in, LockCommand.Release.CLAIMS_MAX));
             case ANNOUNCE ->
                 new LockCommand.Announce(
@@ -359,6 +361,14 @@ public final class CommandCodec {
         @Override
         public ByteWriter askBack(LockCommand.AskBack command) {
             return body.begin(ASK_BACK).writeString(command.lock().value());
+        }
+
+        @Override
+        public ByteWriter acquireJoined(LockCommand.AcquireJoined command) {
+            ByteWriter out = body.begin(ACQUIRE_JOINED);
+            command.gtrid().writeTo(out);
+            LockCodec.writeAcquire(out, command.acquire());
+            return out;
         }
 
         @Override

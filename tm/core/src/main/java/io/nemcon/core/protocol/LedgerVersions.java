@@ -28,7 +28,8 @@ import java.util.stream.Collectors;
  * 8   the log may have entries for the tree of ZooKeeper's clients, and snapshots may have that tree
  * 9   the registry may have instances that were registered through another protocol ({@link Command.UpdateForeign});
  *     a write to the tree may come from a superuser
- * 10  the registry may have instances of Eureka's and Consul's clients, with their documents
+ * 10  the registry may have instances of Eureka's and Consul's clients, with their documents; a session may take
+ *     locks for a transaction that it has joined ({@link LockCommand.AcquireJoined})
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -91,6 +92,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version foreign instances may come from the clients of Eureka and Consul. */
     public static final int WITH_DISCOVERY_PORTS = 10;
 
+    /** Since this version a session may take locks for a transaction that it has joined. */
+    public static final int WITH_JOINED_LOCKS = 10;
+
     /** The versions that this software knows. */
     public static final LedgerVersions OURS = new LedgerVersions(WITH_DISCOVERY_PORTS, LedgerVersions::broughtBy);
 
@@ -103,6 +107,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
         }
         if (!(command instanceof Command.FromSession request)) {
             return FIRST;
+        }
+        if (request.body() instanceof LockCommand.AcquireJoined) {
+            return WITH_JOINED_LOCKS;
         }
         if (request.body() instanceof DeciderCommand.DecidesNoMore
                 || request.body() instanceof DeciderCommand.Admitted

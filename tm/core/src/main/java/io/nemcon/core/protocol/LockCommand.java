@@ -61,6 +61,26 @@ public sealed interface LockCommand extends SessionCommand {
         }
     }
 
+    /**
+     * Claims locks for a transaction that the sender has joined. They are lost and kept as the owner's own locks are.
+     * The ledger knows them, so their tokens need not travel with the votes. Needs a request number.
+     *
+     * @param acquire has no sequence and no delay. Its thread stands for the sender's whole part in the transaction
+     */
+    record AcquireJoined(Gtrid gtrid, Acquire acquire) implements LockCommand {
+        public AcquireJoined {
+            if (acquire.sequence() != 0 || acquire.delayMs() != 0) {
+                throw new IllegalArgumentException(
+                        "a lock request for the joined tx " + gtrid + " must have neither a sequence nor a delay");
+            }
+        }
+
+        @Override
+        public <R> R accept(LockCommand.Visitor<R> visitor) {
+            return visitor.acquireJoined(this);
+        }
+    }
+
     /** Gives up claims, held or waiting. Unknown ones are ignored. */
     record Release(List<Long> claims) implements LockCommand {
 
@@ -109,6 +129,8 @@ public sealed interface LockCommand extends SessionCommand {
     /** Handles every command: a new one breaks the compile until all visitors know it. */
     interface Visitor<R> {
         R acquire(Acquire command);
+
+        R acquireJoined(AcquireJoined command);
 
         R release(Release command);
 

@@ -97,6 +97,7 @@ final class LedgerStoryCommands {
         return switch (line.at(1)) {
             case "decide" -> decide(line);
             case "claims" -> claims(line);
+            case "claims-joined" -> new LockCommand.AcquireJoined(cast.gtrid(line.option("for", "")), claims(line));
             case "releases" ->
                 new LockCommand.Release(line.from(2).stream().map(Long::valueOf).toList());
             case "announces" ->
@@ -154,7 +155,7 @@ final class LedgerStoryCommands {
     /**
      * {@code app claims x,y:shared,pool:2/5 n=1 thread=3 tx=7 delay=5s try=yes note=host:80}; x is for the claim alone
      */
-    private static SessionCommand claims(StoryLine line) {
+    private static LockCommand.Acquire claims(StoryLine line) {
         return new LockCommand.Acquire(
                 line.number("thread", 1),
                 line.number("tx", 0),

@@ -64,6 +64,9 @@ class RandomLocksTest {
                             "ABORTED as announced",
                             "announced without its lock",
                             "taken away from a joined transaction",
+                            "joined: LockGranted",
+                            "joined: LockQueued",
+                            "joined: Refused",
                             "ABORTED: lock lost",
                             "COMMITTING after its session's end",
                             "RESERVED",
@@ -110,7 +113,7 @@ class RandomLocksTest {
 
         void play() {
             apply(new Command.FormGroup(StoryNames.GROUP, StoryNames.INCARNATION));
-            apply(new Command.RaiseVersion(LedgerVersions.WITH_LOCKS_KEPT_FOR_JOINED));
+            apply(new Command.RaiseVersion(LedgerVersions.WITH_JOINED_LOCKS));
             for (int i = 0; i < 3; i++) {
                 open();
             }
@@ -159,7 +162,7 @@ class RandomLocksTest {
 
         private void step() {
             SessionId session = sessions.get(random.nextInt(sessions.size()));
-            switch (random.nextInt(20)) {
+            switch (random.nextInt(23)) {
                 case 0 -> end(session);
                 case 1, 2, 3 -> release(session);
                 case 4 -> decide(session);
@@ -173,6 +176,7 @@ class RandomLocksTest {
                 }
                 case 12 -> join(session);
                 case 13 -> decideJoined();
+                case 14, 15, 16 -> acquireJoined();
                 default -> acquire(session);
             }
         }
@@ -215,6 +219,29 @@ class RandomLocksTest {
             Result result = request(session, number, acquire);
             seen.add(result.getClass().getSimpleName());
             assertThat(request(session, number, acquire)).as("a repeat").isEqualTo(result);
+            releaseOlderWaits(session, thread, number);
+        }
+
+        /** Claims a lock for a joined transaction, as its owner or as the session that has joined it. */
+        private void acquireJoined() {
+            LockWant want = want();
+            if (joined.isEmpty() || want.isSemaphore()) {
+                return;
+            }
+            Joined one = joined.get(random.nextInt(joined.size()));
+            boolean asOwner = random.nextInt(3) == 0;
+            SessionId session = asOwner ? one.gtrid.session() : one.by;
+            long number = numbers.merge(session, 1L, Long::sum);
+            long thread = 1_000 * one.gtrid.session().index() + one.gtrid.sequence();
+            LockCommand.Acquire acquire =
+                    new LockCommand.Acquire(thread, asOwner ? one.gtrid.sequence() : 0, List.of(want), true, 0, "");
+            Result result =
+                    request(session, number, asOwner ? acquire : new LockCommand.AcquireJoined(one.gtrid, acquire));
+            seen.add("joined: " + result.getClass().getSimpleName());
+            releaseOlderWaits(session, thread, number);
+        }
+
+        private void releaseOlderWaits(SessionId session, long thread, long number) {
             for (LedgerClaim claim : ledger.locks.ofSession(session)) {
                 if (claim.thread == thread && claim.token == 0 && claim.number != number) {
                     // a thread waits for one claim at a time: it had given this one up, and the group hears of it now
@@ -379,7 +406,8 @@ class RandomLocksTest {
             for (LedgerClaim holder : lock == null ? List.<LedgerClaim>of() : lock.holders()) {
                 for (Joined one : joined) {
                     boolean its = holder.sequence == 0 || holder.sequence == one.gtrid.sequence();
-                    if (its && !holder.lost && holder.session.equals(one.gtrid.session())) {
+                    boolean ofOwner = holder.joined == null && its && holder.session.equals(one.gtrid.session());
+                    if (!holder.lost && (ofOwner || one.gtrid.equals(holder.joined))) {
                         one.taken.add(holder.token);
                         seen.add("taken away from a joined transaction");
                     }
@@ -400,6 +428,11 @@ class RandomLocksTest {
                     assertThat(ledger.locks.isFree(claim))
                             .as("waits for what is free")
                             .isFalse();
+                }
+                if (claim.joined != null && !claim.lost) {
+                    assertThat(ledger.outcome(claim.joined))
+                            .as("transaction of a joined session's claim")
+                            .isEqualTo(Outcome.PENDING);
                 }
                 if (claim.state() == ClaimState.RESERVED) {
                     seen.add("RESERVED");

@@ -66,7 +66,7 @@ final class RandomMessages {
             case 18, 19 -> deciderCommand();
             case 17 -> new LockCommand.Announce(gtrid(), list(5, this::decided), list(5, this::number));
             case 9 -> lockedDecide();
-            case 10 -> acquire();
+            case 10 -> random.nextBoolean() ? acquire() : acquireJoined();
             case 11 -> new LockCommand.Release(list(5, this::number));
             case 12 -> new LockCommand.AskBack(lock());
             case 13, 14, 15 -> registryCommand();
@@ -139,6 +139,12 @@ final class RandomMessages {
                 random.nextBoolean(),
                 random.nextInt(LockCommand.Acquire.DELAY_MS_MAX),
                 text(1_000));
+    }
+
+    private LockCommand.AcquireJoined acquireJoined() {
+        LockCommand.Acquire any = acquire();
+        return new LockCommand.AcquireJoined(
+                gtrid(), new LockCommand.Acquire(any.thread(), 0, any.wants(), any.waits(), 0, any.note()));
     }
 
     private LockWant want() {

@@ -30,6 +30,9 @@ final class LocksRead {
         final Key key;
         final LockCommand.Acquire asked;
 
+        /** The transaction that its session has joined and claimed it for; otherwise null. */
+        final @Nullable Gtrid joined;
+
         /** Whether it was released or taken away. */
         boolean givenUp;
 
@@ -39,7 +42,8 @@ final class LocksRead {
         /** Transactions that were committed relying on it, or whose changes are visible before that. */
         final Set<Gtrid> under = new HashSet<>();
 
-        Claim(Key key, LockCommand.Acquire asked) {
+        Claim(Key key, LockCommand.Acquire asked, @Nullable Gtrid joined) {
+            this.joined = joined;
             this.key = key;
             this.asked = asked;
         }
@@ -92,16 +96,12 @@ final class LocksRead {
 
     void asked(SessionId sender, long number, LockCommand command) {
         if (command instanceof LockCommand.Acquire acquire) {
-            Key key = new Key(sender, number);
             if (acquire.sequence() > 0) {
                 ownersOfTransactions.add(sender);
             }
-            if (!releasedBefore.contains(key) && !claims.containsKey(key) && alive.test(sender)) {
-                Claim claim = new Claim(key, acquire);
-                claims.put(key, claim);
-                acquire.wants().forEach(want -> byLock.computeIfAbsent(want.lock(), lock -> new ArrayList<>())
-                        .add(claim));
-            }
+            add(new Claim(new Key(sender, number), acquire, null));
+        } else if (command instanceof LockCommand.AcquireJoined joined) {
+            add(new Claim(new Key(sender, number), joined.acquire(), joined.gtrid()));
         } else if (command instanceof LockCommand.Release release) {
             for (long released : release.claims()) {
                 Claim claim = claims.get(new Key(sender, released));
@@ -111,6 +111,14 @@ final class LocksRead {
                     claim.givenUp = true;
                 }
             }
+        }
+    }
+
+    private void add(Claim claim) {
+        if (!releasedBefore.contains(claim.key) && !claims.containsKey(claim.key) && alive.test(claim.key.session)) {
+            claims.put(claim.key, claim);
+            claim.asked.wants().forEach(want -> byLock.computeIfAbsent(want.lock(), lock -> new ArrayList<>())
+                    .add(claim));
         }
     }
 
@@ -130,6 +138,11 @@ final class LocksRead {
                 relied.under.add(gtrid);
             }
         }
+        for (Claim claim : claims.values()) {
+            if (gtrid.equals(claim.joined) && claim.token != 0 && !claim.givenUp) {
+                claim.under.add(gtrid);
+            }
+        }
     }
 
     /**
@@ -138,12 +151,13 @@ final class LocksRead {
      * @param tokens those that it relies on; null if unknown, and then it may rely on all that its session has
      */
     void announced(Gtrid gtrid, @Nullable List<Long> tokens) {
+        committed(gtrid, tokens == null ? List.of() : tokens);
         if (tokens != null) {
-            committed(gtrid, tokens);
             return;
         }
         for (Claim claim : claims.values()) {
-            boolean mayRely = claim.asked.sequence() == 0 || claim.asked.sequence() == gtrid.sequence();
+            boolean mayRely =
+                    claim.joined == null && (claim.asked.sequence() == 0 || claim.asked.sequence() == gtrid.sequence());
             if (claim.key.session.equals(gtrid.session()) && claim.token != 0 && mayRely && !isLost(claim)) {
                 claim.under.add(gtrid);
             }
@@ -153,6 +167,7 @@ final class LocksRead {
     private boolean isLost(Claim claim) {
         return claim.givenUp
                 || !alive.test(claim.key.session)
+                || claim.joined != null && outcome.apply(claim.joined) != Outcome.PENDING
                 || claim.asked.sequence() > 0 && outcome.apply(transactionOf(claim)) != Outcome.PENDING;
     }
 

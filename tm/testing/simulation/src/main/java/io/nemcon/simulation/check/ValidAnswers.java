@@ -64,7 +64,7 @@ final class ValidAnswers {
     }
 
     private static boolean fits(LockCommand command, Result result) {
-        if (command instanceof LockCommand.Acquire) {
+        if (command instanceof LockCommand.Acquire || command instanceof LockCommand.AcquireJoined) {
             return result instanceof Result.LockGranted
                     || result instanceof Result.LockQueued
                     || result instanceof Result.LockTaken

@@ -63,6 +63,22 @@ final class Accounts {
         return resource.isXa() ? openXa(resource) : openSql(resource);
     }
 
+    /**
+     * Works in a database whose changes are visible early. If the last holder has released a lock too early, its
+     * changes there may still be undone.
+     */
+    void workUnder(Set<Integer> locks) throws SQLException, SystemException, RollbackException {
+        for (Resource resource : world.resources()) {
+            if (resource.isUndo() && !locks.isEmpty()) {
+                Account account = open(resource);
+                for (int lock : locks) {
+                    account.workUnder(lock);
+                }
+                return;
+            }
+        }
+    }
+
     /** Sometimes pauses the process when it is about to vote or to decide, often for longer than its session lives. */
     private void standStill(int onceIn) {
         if (world.isOpenForBusiness() && random.nextInt(onceIn) == 0) {

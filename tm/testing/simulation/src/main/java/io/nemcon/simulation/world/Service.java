@@ -3,6 +3,7 @@ package io.nemcon.simulation.world;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.lock.LockException;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.node.host.Host;
 import io.nemcon.simulation.machine.Machine;
@@ -11,7 +12,9 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
@@ -52,7 +55,11 @@ final class Service {
             try {
                 work(request);
                 done = true;
-            } catch (SQLException | SystemException | RollbackException | IllegalStateException failed) {
+            } catch (SQLException
+                    | SystemException
+                    | RollbackException
+                    | IllegalStateException
+                    | LockException failed) {
                 machine.trace(() -> "fails to " + request + ": " + failed.getMessage());
             } finally {
                 if (!done) {
@@ -69,6 +76,14 @@ final class Service {
     private void work(ServiceRequest request) throws SQLException, SystemException, RollbackException {
         Accounts accounts = new Accounts(world, machine, host, client, random);
         client.synchronizationRegistry().registerInterposedSynchronization(new End(accounts));
+        Integer lockForCaller = request.lock();
+        if (lockForCaller != null) {
+            if (!tryLock(lockForCaller)) {
+                throw new SQLException("the lock is taken");
+            }
+            return;
+        }
+        Set<Integer> locks = maybeLock();
         Account account = accounts.open(
                 world.resources().get(random.nextInt(world.resources().size())));
         if (request.delta() == 0 && random.nextInt(3) == 0) {
@@ -79,12 +94,32 @@ final class Service {
         } else {
             account.add(request.delta());
         }
+        accounts.workUnder(locks);
         ServiceRequest next = request.next();
         if (next != null) {
             calls.await(calls.send(next), TIMEOUT_NS);
         }
         if (random.nextInt(12) == 0) {
             throw new SQLException("thinks better of it");
+        }
+    }
+
+    /** Returns the numbers of the locks that it has taken for the transaction. */
+    private Set<Integer> maybeLock() throws SQLException {
+        int percent = world.plan().lockedPercent();
+        if (percent == 0 || random.nextInt(100) >= percent) {
+            return Set.of();
+        }
+        int lock = random.nextInt(Transfers.LOCKS);
+        return tryLock(lock) ? Set.of(lock) : Set.of();
+    }
+
+    private boolean tryLock(int number) throws SQLException {
+        try {
+            return client.userTransaction().tryLock(Duration.ofMillis(random.nextInt(1_000)), Transfers.LOCK + number);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new SQLException("interrupted", interrupted);
         }
     }
 

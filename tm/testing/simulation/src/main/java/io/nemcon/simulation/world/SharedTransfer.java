@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
@@ -37,7 +38,8 @@ final class SharedTransfer {
         this.random = random;
     }
 
-    void work() throws SQLException, SystemException, RollbackException {
+    /** Returns the numbers of the locks that another application has taken for this one's work. */
+    Set<Integer> work() throws SQLException, SystemException, RollbackException {
         boolean waits = random.nextInt(4) != 0;
         List<AppProcess> others = others(waits ? 2 : 3);
         boolean worksItself = random.nextInt(5) != 0;
@@ -58,6 +60,12 @@ final class SharedTransfer {
                 calls.await(answer, timeoutNs());
             }
         }
+        if (!waits || world.plan().lockedPercent() == 0 || random.nextInt(4) != 0) {
+            return Set.of();
+        }
+        int lock = random.nextInt(Transfers.LOCKS);
+        calls.await(calls.send(new ServiceRequest(others.get(0), 0, null, lock)), timeoutNs());
+        return Set.of(lock);
     }
 
     private long timeoutNs() {

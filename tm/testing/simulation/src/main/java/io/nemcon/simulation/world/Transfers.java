@@ -34,7 +34,10 @@ import org.jspecify.annotations.Nullable;
 final class Transfers {
 
     private static final long MILLI = 1_000_000;
-    private static final String LOCK = "lock-";
+    static final String LOCK = "lock-";
+
+    /** Number of locks: few, so that many threads wait. */
+    static final int LOCKS = 3;
 
     private final World world;
     private final Machine machine;
@@ -127,11 +130,11 @@ final class Transfers {
                 }
             }
             if (isShared()) {
-                shared.work();
+                locks.addAll(shared.work());
             } else {
                 work();
             }
-            workUnder(locks);
+            accounts.workUnder(locks);
         } catch (SQLException | SystemException | RollbackException | IllegalStateException | LockException failed) {
             return rollback(transaction);
         } catch (InterruptedException interrupted) {
@@ -158,22 +161,6 @@ final class Transfers {
             return Told.HEURISTIC;
         } catch (IllegalStateException marked) {
             return rollback(transaction);
-        }
-    }
-
-    /**
-     * Works in a database whose changes are visible early. If the last holder has released a lock too early, its
-     * changes there may still be undone.
-     */
-    private void workUnder(Set<Integer> locks) throws SQLException, SystemException, RollbackException {
-        for (Resource resource : world.resources()) {
-            if (resource.isUndo() && !locks.isEmpty()) {
-                Account account = accounts.open(resource);
-                for (int lock : locks) {
-                    account.workUnder(lock);
-                }
-                return;
-            }
         }
     }
 
@@ -212,13 +199,13 @@ final class Transfers {
 
     /** Returns one or two of a few locks, so that many threads wait. */
     private String[] locks() {
-        String one = LOCK + random.nextInt(3);
-        return random.nextInt(4) == 0 ? new String[] {one, LOCK + random.nextInt(3)} : new String[] {one};
+        String one = LOCK + random.nextInt(LOCKS);
+        return random.nextInt(4) == 0 ? new String[] {one, LOCK + random.nextInt(LOCKS)} : new String[] {one};
     }
 
     /** Makes a transfer under a lock of the thread's own. */
     private void transferUnderLock() throws InterruptedException {
-        int number = random.nextInt(3);
+        int number = random.nextInt(LOCKS);
         DistributedLock lock = client.locks().lock(LOCK + number);
         try {
             if (!lock.tryLock(random.nextInt(2_000), TimeUnit.MILLISECONDS)) {
