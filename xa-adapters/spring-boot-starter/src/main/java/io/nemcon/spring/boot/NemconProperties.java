@@ -191,6 +191,11 @@ public class NemconProperties {
     }
 
     private NemconConfig ledger(Supplier<Path> own) {
+        if (group != null && group.isBlank()) { // an unset variable must not silently give each instance its own ledger
+            throw new IllegalArgumentException(
+                    "nemcon.group is empty: set it to the nodes of the group, comma-separated"
+                            + " host:port, or remove the property to use an embedded ledger");
+        }
         if (group != null) {
             return NemconConfig.group(group);
         }

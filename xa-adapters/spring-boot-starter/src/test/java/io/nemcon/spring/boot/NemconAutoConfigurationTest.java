@@ -72,6 +72,14 @@ class NemconAutoConfigurationTest {
     }
 
     @Test
+    void anEmptyGroupIsRefusedByTheNameOfItsProperty() {
+        application
+                .withPropertyValues("nemcon.group=")
+                .run(context ->
+                        assertThat(context).getFailure().rootCause().hasMessageStartingWith("nemcon.group is empty"));
+    }
+
+    @Test
     void twoDatabasesAreOneTransaction() {
         application
                 .withUserConfiguration(Shop.class)
