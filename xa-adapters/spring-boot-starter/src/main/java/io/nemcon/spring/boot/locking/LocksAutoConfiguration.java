@@ -3,6 +3,7 @@ package io.nemcon.spring.boot.locking;
 import io.nemcon.client.Nemcon;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -17,8 +18,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /**
- * Offers locks to ShedLock and Spring Integration, unless the application or another starter has its own.
- * The beans are lazy, so that an application which has the library but needs no locks starts without a group.
+ * Runs the methods with {@code @ScheduledOnce}. Offers locks to ShedLock and Spring Integration, unless the application
+ * or another starter has its own. Those beans are lazy, so that an application which has the library but needs no locks
+ * starts without a group.
  */
 @AutoConfiguration
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
@@ -30,6 +32,14 @@ public class LocksAutoConfiguration {
     @ConditionalOnProperty(prefix = "nemcon", name = "enabled", havingValue = "false")
     static TransactionLockPostProcessor nemconDisabledTransactionLocks(BeanFactory beans, Environment environment) {
         return new TransactionLockPostProcessor(beans, environment);
+    }
+
+    /** Is never lazy, because no other bean would ever ask for it. */
+    @Bean
+    @Lazy(false)
+    @ConditionalOnProperty(prefix = "nemcon", name = "enabled", matchIfMissing = true)
+    JobScheduler nemconJobScheduler(ConfigurableListableBeanFactory beans, Environment environment) {
+        return new JobScheduler(beans, environment);
     }
 
     @Configuration(proxyBeanMethods = false)
