@@ -263,14 +263,14 @@ final class RandomWorld {
         } else if (step instanceof Step.Tell tell) {
             judgeTold(tell.told());
         } else {
-            if (step instanceof Step.Prepare asked && locked) {
+            if (step instanceof Step.Prepare asked && (locked || propagated)) {
                 Branch branch = branches.get(asked.branches().get(0));
                 assertThat(branch.announced && groupKnows || !branch.participant.visibleOncePrepared())
                         .as("under a lock nobody sees anything that the group does not know of")
                         .isTrue();
             }
-            assertThat(!(step instanceof Step.Announce) || locked)
-                    .as("nothing is announced without a lock")
+            assertThat(!(step instanceof Step.Announce) || locked || propagated)
+                    .as("nothing is announced unless this or a joined process may hold a lock")
                     .isTrue();
             assertThat(handedOver)
                     .as("nothing begins after something was handed over: " + step)

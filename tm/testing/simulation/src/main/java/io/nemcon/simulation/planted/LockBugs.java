@@ -16,6 +16,7 @@ final class LockBugs {
                 new Planting(PACKAGE + "LockTable", "areHeld", 1, OnAreHeld.class),
                 new Planting(PACKAGE + "LockTable", "committed", 5, OnCommitted.class),
                 new Planting(PACKAGE + "LockTable", "retired", 3, OnRetired.class),
+                new Planting(PACKAGE + "LockTable", "keepOfJoined", 1, OnKeepOfJoined.class),
                 new Planting(PACKAGE + "Lock", "hasRoomFor", 1, OnHasRoomFor.class),
                 new Planting(PACKAGE + "Session", "keepReleased", 1, OnKeepReleased.class),
                 new Planting(PACKAGE + "KeptLocks", "keepIfInDoubt", 2, OnKeepIfInDoubt.class),
@@ -56,6 +57,13 @@ final class LockBugs {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean enter() {
             return Plant.LOCK_STAYS_WITH_THE_COMMITTED.grows();
+        }
+    }
+
+    static final class OnKeepOfJoined {
+        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+        static boolean enter() {
+            return Plant.JOINED_LOCK_PASSES_BEFORE_THE_UNDO.grows();
         }
     }
 

@@ -33,6 +33,7 @@ public enum Plant {
 
     // undo mode
     LOCK_PASSES_BEFORE_THE_UNDO("a lock passes on with an abort, and not when what others have seen is undone"),
+    JOINED_LOCK_PASSES_BEFORE_THE_UNDO("a joined service's lock passes on with an abort, before the work is undone"),
     NOTHING_IS_ANNOUNCED("an owner prepares what others see at once without a word to the group"),
     UNDO_IS_REPORTED_UNSEEN("an owner reports a branch as undone that gave no answer"),
     NOT_VOTED_IS_UNDONE("an agent takes a branch that has not voted yet for undone"),

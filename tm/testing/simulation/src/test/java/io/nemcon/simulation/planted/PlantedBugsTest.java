@@ -63,11 +63,13 @@ class PlantedBugsTest {
             case VISIBLE_DECISION_IS_BELIEVED -> 5_620;
             case MISSING_ROW_PROVES_A_ROLLBACK, NEW_TIMELINE_IS_TRUSTED -> 1_210;
             case NUMBER_OF_A_FORMER_LIFE_IS_BELIEVED -> 960;
-            case UNDO_IS_REPORTED_UNSEEN -> 905;
+            case UNDO_IS_REPORTED_UNSEEN -> 985;
             case ABORTED_ROW_GOES_EARLY -> 760;
             case LOCK_GOES_UNSEARCHED -> 338_580;
             case GUARD_GOES_BEFORE_THE_UNDO -> 160;
-            case LOCKS_ARE_NOT_LOOKED_AT -> 135;
+            case LOCKS_ARE_NOT_LOOKED_AT -> 188;
+            case LOCK_GOES_UNASKED -> 358;
+            case LATE_CLAIM_COUNTS -> 118;
             case SESSION_READS_GO_BACK -> 95;
             case LOCK_PASSES_BEFORE_THE_UNDO -> 40;
             case FORMER_CONNECTION_COUNTS -> 85;
