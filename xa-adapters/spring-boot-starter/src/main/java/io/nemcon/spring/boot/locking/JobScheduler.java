@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
@@ -75,7 +76,7 @@ final class JobScheduler implements SmartInitializingSingleton, SmartLifecycle, 
         }
         JobMethod job = JobMethod.parse(beans.getBean(bean), method, annotation, environment::resolvePlaceholders);
         GroupRequirement.check(environment, "The job " + job.name());
-        JobMethod sameName = jobs.putIfAbsent(job.name(), job);
+        JobMethod sameName = jobs.putIfAbsent(job.name().toLowerCase(Locale.ROOT), job); // the table may ignore case
         if (sameName != null) {
             throw new UnsafeBeanException(
                     "Two methods with @ScheduledOnce have the name " + job.name() + ", so only one would run for each"
