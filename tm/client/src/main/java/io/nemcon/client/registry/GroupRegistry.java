@@ -3,6 +3,7 @@ package io.nemcon.client.registry;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.client.watch.LastingWatch;
 import io.nemcon.core.id.ServiceName;
+import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.RegisteredInstance;
 import io.nemcon.core.protocol.RegistryAnswer;
 import io.nemcon.core.protocol.RegistryQuery;
@@ -117,6 +118,18 @@ public final class GroupRegistry implements Registry, AutoCloseable {
             all.addAll(page.instances());
         } while (page.more());
         return List.copyOf(all);
+    }
+
+    @Override
+    public List<String> services(ReadLevel level) {
+        List<String> names = new ArrayList<>();
+        RegistryAnswer.Services page;
+        do {
+            String after = names.isEmpty() ? "" : names.get(names.size() - 1);
+            page = (RegistryAnswer.Services) ask(new RegistryQuery.Services("", after, Query.PAGE_ROWS_MAX), level);
+            page.services().forEach(service -> names.add(service.service().value()));
+        } while (page.more());
+        return List.copyOf(names);
     }
 
     private RegistryAnswer ask(RegistryQuery query, ReadLevel level) {

@@ -48,6 +48,16 @@ public interface Registry {
     List<RegisteredInstance> instances(String service, ReadLevel level);
 
     /**
+     * Returns the names of all services that have an instance, whatever its health, in ascending order. Blocks up to the
+     * request timeout for every 1,000 names.
+     *
+     * @throws GroupException if no node can answer at this level
+     */
+    default List<String> services(ReadLevel level) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not list services");
+    }
+
+    /**
      * Tells the listener the instances of a service, then each change, until the watch is closed.
      *
      * @throws IllegalStateException if this client has 1,000 watches already

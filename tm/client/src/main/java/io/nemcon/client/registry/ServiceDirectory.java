@@ -77,6 +77,11 @@ public final class ServiceDirectory implements AutoCloseable {
         return known().all();
     }
 
+    /** Whether a node has sent the instances. From then on {@link #choose} and {@link #instances} never block. */
+    public boolean isLoaded() {
+        return balance != null;
+    }
+
     /**
      * Returns how long ago a node confirmed that the copy is complete: a second or so, and more while no node can be
      * reached.

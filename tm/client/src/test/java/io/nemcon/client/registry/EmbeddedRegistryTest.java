@@ -8,6 +8,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.core.protocol.Health;
 import io.nemcon.core.protocol.InstanceKey;
+import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.RegisteredInstance;
 import io.nemcon.core.protocol.Removal;
 import io.nemcon.node.ReadLevel;
@@ -40,6 +41,28 @@ class EmbeddedRegistryTest {
     @AfterEach
     void close() {
         nemcon.close();
+    }
+
+    @Test
+    void servicesAreListedByNameForAsLongAsTheyHaveAnInstance() {
+        OwnInstance stock = nemcon.registry().register(Registration.of("stock", "a:1"));
+        nemcon.registry().register(Registration.of("orders", "b:1").health(Health.DOWN));
+        assertThat(nemcon.registry().services(ReadLevel.linearizable())).containsExactly("orders", "stock");
+
+        stock.close();
+        assertThat(nemcon.registry().services(ReadLevel.linearizable())).containsExactly("orders");
+    }
+
+    @Test
+    void moreServicesThanFitOnOnePageAreListed() {
+        try (Nemcon inMemory = Nemcon.open(NemconConfig.inMemory().name("many"))) {
+            List<String> names = new ArrayList<>();
+            for (int i = 0; i <= Query.PAGE_ROWS_MAX; i++) {
+                names.add("service-" + (10_000 + i));
+                inMemory.registry().register(Registration.of(names.get(i), "a:1"));
+            }
+            assertThat(inMemory.registry().services(ReadLevel.any())).isEqualTo(names);
+        }
     }
 
     /** Writes down what it is told. */
