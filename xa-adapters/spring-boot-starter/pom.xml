@@ -27,7 +27,7 @@
          generation that it works with. -->
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring.version>6.2.19</spring.version>
-    <!-- Only for the class that reports health to Spring Boot 4. -->
+    <!-- Only for the classes that use the health API of Spring Boot 4. -->
     <spring-boot-4.version>4.1.2</spring-boot-4.version>
     <micrometer.version>1.15.12</micrometer.version>
     <opentelemetry.version>1.49.0</opentelemetry.version>
@@ -36,6 +36,7 @@
     <feign.version>13.17</feign.version>
     <grpc.version>1.85.1</grpc.version>
     <spring-grpc.version>1.1.2</spring-grpc.version>
+    <spring-cloud-commons.version>4.3.0</spring-cloud-commons.version>
     <shedlock.version>6.6.1</shedlock.version>
     <spring-integration.version>6.5.10</spring-integration.version>
     <derby.version>10.16.1.1</derby.version>
@@ -83,6 +84,10 @@
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-api</artifactId><version>${grpc.version}</version><optional>true</optional></dependency>
     <dependency>
       <groupId>org.springframework.grpc</groupId><artifactId>spring-grpc-core</artifactId><version>${spring-grpc.version}</version><optional>true</optional>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId><artifactId>spring-cloud-commons</artifactId><version>${spring-cloud-commons.version}</version><optional>true</optional>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>

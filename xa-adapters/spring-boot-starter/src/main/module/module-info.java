@@ -32,8 +32,10 @@ open module io.nemcon.spring.boot {
     requires static micrometer.core;
     requires static net.javacrumbs.shedlock.core;
     requires static pooled.jms;
+    requires static reactor.core;
     requires static spring.boot.actuator;
     requires static spring.boot.health;
+    requires static spring.cloud.commons;
     requires static spring.grpc.core;
     requires static spring.integration.core;
     requires static spring.jms;

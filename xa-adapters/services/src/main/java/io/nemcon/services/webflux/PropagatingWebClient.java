@@ -9,6 +9,7 @@ import org.springframework.http.client.reactive.ClientHttpRequest;
 import org.springframework.web.reactive.function.BodyInserter;
 import org.springframework.web.reactive.function.client.ClientRequest;
 import org.springframework.web.reactive.function.client.ClientResponse;
+import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
 import org.springframework.web.reactive.function.client.ExchangeFunction;
 import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Mono;
@@ -31,16 +32,23 @@ public final class PropagatingWebClient implements Consumer<WebClient.Builder> {
 
     private static final String SENDER = PropagatingWebClient.class.getName();
 
+    private static final ExchangeFilterFunction FILTER = PropagatingWebClient::send;
+
     private final CalledServices called;
 
     public PropagatingWebClient(CalledServices called) {
         this.called = called;
     }
 
+    /** Adds its filter only once, however often it is applied to a builder. */
     @Override
     public void accept(WebClient.Builder builder) {
         builder.defaultRequest(request -> request.attribute(SENDER, called.ofThisThread()))
-                .filter(PropagatingWebClient::send);
+                .filters(filters -> {
+                    if (!filters.contains(FILTER)) {
+                        filters.add(FILTER);
+                    }
+                });
     }
 
     private static Mono<ClientResponse> send(ClientRequest request, ExchangeFunction next) {

@@ -1,0 +1,42 @@
+package io.nemcon.spring.boot.cloud;
+
+import io.nemcon.services.CalledServices;
+import java.util.function.BiConsumer;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.core.Ordered;
+
+/**
+ * Makes the {@code @LoadBalanced} beans of one type propagate transactions. Applications usually create these beans
+ * without Spring Boot's customizers. This post-processor is ordered and Spring Cloud's are not, so the transaction is
+ * added before the load balancer replaces the service's name, which is what {@code nemcon.services.called} lists.
+ */
+final class LoadBalancedClients<T> implements BeanPostProcessor, Ordered {
+
+    private final ConfigurableListableBeanFactory beans;
+    private final Class<T> type;
+    private final BiConsumer<T, CalledServices> addPropagation;
+
+    LoadBalancedClients(
+            ConfigurableListableBeanFactory beans, Class<T> type, BiConsumer<T, CalledServices> addPropagation) {
+        this.beans = beans;
+        this.type = type;
+        this.addPropagation = addPropagation;
+    }
+
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        if (type.isInstance(bean)
+                && beans.containsBeanDefinition(name)
+                && beans.findAnnotationOnBean(name, LoadBalanced.class) != null) {
+            addPropagation.accept(type.cast(bean), beans.getBean(CalledServices.class));
+        }
+        return bean;
+    }
+
+    @Override
+    public int getOrder() {
+        return LOWEST_PRECEDENCE;
+    }
+}
