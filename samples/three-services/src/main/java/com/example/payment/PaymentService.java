@@ -3,6 +3,7 @@ package com.example.payment;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.dao.EmptyResultDataAccessException;
 import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
@@ -29,8 +30,12 @@ public class PaymentService {
 
     @PostMapping("/charge")
     @Transactional
-    public void charge(@RequestParam int amount) {
-        database.update("UPDATE account SET balance = balance - ? WHERE customer = 'c-7'", amount);
+    public void charge(@RequestParam String customer, @RequestParam int amount) {
+        database.queryForObject(
+                "UPDATE account SET balance = balance - ? WHERE customer = ? RETURNING balance",
+                Integer.class,
+                amount,
+                customer);
     }
 
     @GetMapping("/state")
@@ -39,7 +44,8 @@ public class PaymentService {
         return "balance: " + number + "\n";
     }
 
-    @ExceptionHandler(DataIntegrityViolationException.class)
+    /** The balance is too low, or the customer has no account. */
+    @ExceptionHandler({DataIntegrityViolationException.class, EmptyResultDataAccessException.class})
     @ResponseStatus(HttpStatus.CONFLICT)
     public String refused() {
         return "refused by payment";
