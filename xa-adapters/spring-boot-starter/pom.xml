@@ -19,6 +19,7 @@
       io/nemcon/spring/boot/package-info.java,
       io/nemcon/spring/boot/NemconAutoConfiguration.java,
       io/nemcon/spring/boot/lock/package-info.java,
+      io/nemcon/spring/boot/lock/ScheduledOnce.java,
       io/nemcon/spring/boot/lock/TransactionLock.java,
       io/nemcon/spring/boot/test/package-info.java,
       io/nemcon/spring/boot/test/ThrowAwayDatabases.java

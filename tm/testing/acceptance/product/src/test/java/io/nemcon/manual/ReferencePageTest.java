@@ -86,6 +86,7 @@ class ReferencePageTest {
                         fields("nemcon.datasource.NAME.", database.substring(0, liquibase)),
                         fields("nemcon.datasource.NAME.liquibase.", database.substring(liquibase)),
                         fields("nemcon.services.", source(STARTER, "spring.boot.services.ServicesProperties")),
+                        fields("nemcon.discovery.", source(STARTER, "spring.boot.cloud.DiscoveryProperties")),
                         fields("nemcon.locks.", source(STARTER, "spring.boot.locking.LockProperties")),
                         find(entry, metadata).map(one -> row(one.group(1), one.group(3), one.group(2))))
                 .flatMap(part -> part);
@@ -107,6 +108,9 @@ class ReferencePageTest {
         }
         if (initializer.equals("NemconConfig.TRANSACTION_TIMEOUT")) {
             return NemconConfig.TRANSACTION_TIMEOUT.toSeconds() + "s";
+        }
+        if (initializer.startsWith("Duration.ofSeconds(")) {
+            return initializer.replaceAll("\\D", "") + "s";
         }
         return initializer.contains("\"")
                 ? initializer.split("\"")[1]
