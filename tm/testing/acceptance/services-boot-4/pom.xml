@@ -53,6 +53,18 @@
     <testSourceDirectory>../services/src/test/java</testSourceDirectory>
     <plugins>
       <plugin>
+        <!-- These tests kill and pause small programs that name Spring Boot 3's auto-configurations. -->
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <testExcludes>
+            <testExclude>**/JoinedLockTest.java</testExclude>
+            <testExclude>**/LockingService.java</testExclude>
+            <testExclude>**/ScheduledJobTest.java</testExclude>
+            <testExclude>**/JobProgram.java</testExclude>
+          </testExcludes>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <jvm>${test.jdk}/bin/java</jvm>
