@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -75,7 +76,9 @@ final class ConsulRegistrar implements Registrar {
             case "agent/service/register" -> {
                 return register(ConsulInstance.fromClient(Json.parse(request.body()), request.caller()));
             }
-            case "agent/service/deregister" -> remove(find(request.caller(), route.argument()), false);
+            case "agent/service/deregister" -> // as in Consul, it is no error if the instance is gone
+                Optional.ofNullable(byName.get(new Name(request.caller(), route.argument())))
+                        .ifPresent(own -> remove(own, false));
             case "agent/service/maintenance" -> setMaintenance(find(request.caller(), route.argument()), request);
             case "agent/check/pass" -> heartbeat(route.argument(), request, CheckStatus.PASSING, noteOf(request));
             case "agent/check/warn" -> heartbeat(route.argument(), request, CheckStatus.WARNING, noteOf(request));

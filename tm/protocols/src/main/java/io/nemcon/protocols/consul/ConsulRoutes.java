@@ -11,6 +11,8 @@ import io.nemcon.protocols.http.Routes;
 import io.nemcon.protocols.registry.Forwarder;
 import io.nemcon.protocols.registry.RegistryView;
 import io.nemcon.server.config.DiscoveryConfig;
+import io.nemcon.server.config.NodeConfig;
+import io.nemcon.wire.WireEndpoint;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the requests on the port for Consul's clients: reads from this node's copy, and writes through the leader. */
 public final class ConsulRoutes implements Routes {
@@ -32,6 +35,7 @@ public final class ConsulRoutes implements Routes {
             List.of("filter", "node-meta", "ns", "partition", "peer");
 
     private final DiscoveryConfig config;
+    private final List<String> voters;
     private final Callers callers;
     private final RegistryView view;
     private final Forwarder leader;
@@ -41,8 +45,9 @@ public final class ConsulRoutes implements Routes {
     /** What distinguishes the answers about one service. */
     private record ServiceQuery(String action, boolean passing, List<String> tags) {}
 
-    public ConsulRoutes(DiscoveryConfig config, RegistryView view, Forwarder leader, ScheduledExecutorService loop) {
-        this.config = config;
+    public ConsulRoutes(NodeConfig node, RegistryView view, Forwarder leader, ScheduledExecutorService loop) {
+        this.config = node.discovery();
+        this.voters = node.voters().stream().map(WireEndpoint::toString).toList();
         this.callers = new Callers(new Networks(config.proxies()));
         this.view = view;
         this.leader = leader;
@@ -61,7 +66,10 @@ public final class ConsulRoutes implements Routes {
 
     @Override
     public CompletableFuture<Response> answer(Request direct, Function<String, List<String>> headers) {
-        requireToken(direct, headers);
+        Response withoutToken = checkToken(direct, headers);
+        if (withoutToken != null) {
+            return CompletableFuture.completedFuture(withoutToken);
+        }
         String caller = callers.of(direct.caller(), headers.apply("X-Forwarded-For"));
         Request request = caller.equals(direct.caller()) ? direct : direct.from(caller);
         Route route = Route.of(request);
@@ -77,17 +85,31 @@ public final class ConsulRoutes implements Routes {
         return read(route, request);
     }
 
-    private void requireToken(Request request, Function<String, List<String>> headers) {
+    /**
+     * Returns null if the request may go on. Spring's health indicator sends no token, and its instance would be critical
+     * if that were refused. So its two requests get what Consul answers to a client without rights.
+     */
+    private @Nullable Response checkToken(Request request, Function<String, List<String>> headers) {
         String token = config.consul().secret();
-        Stream<String> sent = Stream.of(
+        if (token == null) {
+            return null;
+        }
+        List<String> sent = Stream.of(
                         headers.apply("X-Consul-Token").stream(),
                         headers.apply("Authorization").stream().map(value -> value.replaceFirst("(?i)^Bearer +", "")),
                         Stream.ofNullable(request.parameter("token")))
-                .flatMap(Function.identity());
-        if (token != null && sent.noneMatch(one -> Routes.isSameSecret(one, token))) {
-            throw new RefusedException(
-                    Response.FORBIDDEN, "Permission denied: the token of consul.tokenFile is required");
+                .flatMap(Function.identity())
+                .filter(one -> !one.isEmpty())
+                .toList();
+        if (sent.stream().anyMatch(one -> Routes.isSameSecret(one, token))) {
+            return null;
         }
+        return switch (sent.isEmpty() ? request.method() + " " + String.join("/", request.path()) : "") {
+            case "GET v1/status/leader" -> Response.ok(Body.json(Json.write(view.leader())));
+            case "GET v1/catalog/services" -> Response.ok(Body.json("{}")).with(indexHeaders(1));
+            default ->
+                Response.text(Response.FORBIDDEN, "Permission denied: the token of consul.tokenFile is required");
+        };
     }
 
     private void requireSupportedParameters(Request request) {
@@ -173,7 +195,7 @@ public final class ConsulRoutes implements Routes {
         Stream<Entry> own = catalog.entries().filter(entry -> isOwn(entry, caller));
         return switch (route.action()) {
             case "status/leader" -> view.leader();
-            case "status/peers" -> view.leader().isEmpty() ? List.of() : List.of(view.leader());
+            case "status/peers" -> voters;
             case "catalog/datacenters" -> List.of(config.datacenter());
             case "agent/self" -> AgentInfo.of(caller, config.datacenter());
             case "agent/services" -> byField("ID", own.map(Entry::service));
@@ -198,17 +220,19 @@ public final class ConsulRoutes implements Routes {
     private CompletableFuture<Response> whenChanged(Request request, String key, Supplier<Body> body) {
         long known = new Json().with("index", request.parameter("index")).number("index", 0, Long.MAX_VALUE);
         Duration wait = GoDurations.parse("wait", Objects.requireNonNullElse(request.parameter("wait"), ""));
-        Supplier<Response> response = () -> Response.ok(body.get())
-                .with(Map.of(
-                        "X-Consul-Index", String.valueOf(catalog.indexOf(key)),
-                        "X-Consul-KnownLeader", String.valueOf(!view.leader().isEmpty()),
-                        "X-Consul-LastContact",
-                                String.valueOf(view.timeWithoutLeader().toMillis())));
+        Supplier<Response> response = () -> Response.ok(body.get()).with(indexHeaders(catalog.indexOf(key)));
         if (known < catalog.indexOf(key)) {
             return CompletableFuture.completedFuture(response.get());
         }
         Duration limited =
                 wait.isZero() ? ConsulLimits.WAIT : Collections.min(List.of(wait, ConsulLimits.WAIT_LONGEST));
         return blocking.await(key, known, limited, response);
+    }
+
+    private Map<String, String> indexHeaders(long index) {
+        return Map.of(
+                "X-Consul-Index", String.valueOf(index),
+                "X-Consul-KnownLeader", String.valueOf(!view.leader().isEmpty()),
+                "X-Consul-LastContact", String.valueOf(view.timeWithoutLeader().toMillis()));
     }
 }

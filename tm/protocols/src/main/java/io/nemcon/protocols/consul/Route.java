@@ -36,8 +36,8 @@ record Route(String action, String argument) {
     static RefusedException unsupported() {
         return new RefusedException(
                 Response.NOT_IMPLEMENTED,
-                "this request is not supported. This port serves only the service discovery of Consul's API, without"
-                        + " its key-value store, sessions, events, ACLs and service mesh");
+                "this request is not supported. This port serves only the registration and the lookup of services;"
+                        + " the manual's page on service discovery with Spring Cloud lists the requests");
     }
 
     boolean isWrite() {

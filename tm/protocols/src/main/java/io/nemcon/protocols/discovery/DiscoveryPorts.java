@@ -112,7 +112,7 @@ public final class DiscoveryPorts implements AutoCloseable {
             eureka.start(loop, routes);
         }
         if (consul != null) {
-            ConsulRoutes routes = new ConsulRoutes(config.discovery(), view, forwarder.apply(Source.CONSUL), loop);
+            ConsulRoutes routes = new ConsulRoutes(config, view, forwarder.apply(Source.CONSUL), loop);
             listeners.add(routes.listener());
             consul.start(loop, routes);
         }

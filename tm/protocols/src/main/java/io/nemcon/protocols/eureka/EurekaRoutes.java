@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -61,12 +62,19 @@ public final class EurekaRoutes implements Routes {
         }
         List<String> path = pathOf(request);
         if (request.method().equals("GET")) {
+            requireJson(String.join(",", headers.apply("Accept")).toLowerCase(Locale.ROOT));
             return CompletableFuture.completedFuture(read(path));
         }
         if (!path.get(0).equals("apps") || path.size() < 2) {
             throw new RefusedException(Response.METHOD_NOT_ALLOWED, "this request is not supported");
         }
         return request.method().equals("PUT") && path.size() == 3 ? leader.heartbeat(request) : leader.write(request);
+    }
+
+    private static void requireJson(String accepted) {
+        if (accepted.contains("xml") && !accepted.contains("json") && !accepted.contains("*/*")) {
+            throw new RefusedException(Response.NOT_ACCEPTABLE, "XML is not supported: ask for application/json");
+        }
     }
 
     private boolean isLogin(String header) {

@@ -17,6 +17,7 @@ public record Response(int status, Map<String, String> headers, Body body) {
     public static final int FORBIDDEN = 403;
     public static final int NOT_FOUND = 404;
     public static final int METHOD_NOT_ALLOWED = 405;
+    public static final int NOT_ACCEPTABLE = 406;
     public static final int CONFLICT = 409;
     public static final int TOO_LARGE = 413;
     public static final int TOO_MANY_REQUESTS = 429;

@@ -36,7 +36,7 @@ public record Location(String host, int port, boolean secure) {
         }
         boolean secure = "https".equalsIgnoreCase(parts.group(1));
         int port = parts.group(4) != null ? Integer.parseInt(parts.group(4)) : secure ? HTTPS_PORT : HTTP_PORT;
-        return port > PORT_MAX
+        return port == 0 || port > PORT_MAX
                 ? null
                 : new Location(parts.group(2) == null ? parts.group(3) : parts.group(2), port, secure);
     }

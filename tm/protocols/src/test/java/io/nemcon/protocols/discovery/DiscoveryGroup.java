@@ -178,7 +178,7 @@ final class DiscoveryGroup implements AutoCloseable {
 
     static void awaitReady(Member member) {
         soon().until(() -> !member.hasPorts
-                || member.consul("GET", "/catalog/services", "").statusCode() != 503);
+                || member.consul("GET", "/health/service/any", "").statusCode() != 503);
     }
 
     Member with(Role role) {

@@ -106,7 +106,7 @@ class DiscoveryGroupTest {
     }
 
     @Test
-    void withALoginAndATokenNothingIsAnsweredWithoutThem() throws Exception {
+    void withALoginAndATokenNoInstanceIsShownOrChangedWithoutThem() throws Exception {
         Path login = Files.writeString(folder.resolve("login"), "shop:a long password");
         Path token = Files.writeString(folder.resolve("token"), "a-long-token");
         try (DiscoveryGroup group =
@@ -120,16 +120,22 @@ class DiscoveryGroupTest {
             assertThat(node.eureka("GET", "/apps", "", "Authorization", basic + "A")
                             .statusCode())
                     .isEqualTo(401);
-            assertThat(node.consul("GET", "/status/leader", "", "X-Consul-Token", "a-long-token")
+            assertThat(node.consul("GET", "/health/service/stock", "", "X-Consul-Token", "a-long-token")
                             .statusCode())
                     .isEqualTo(200);
-            assertThat(node.consul("GET", "/status/leader?token=a-long-token", "")
+            assertThat(node.consul("GET", "/health/service/stock?token=a-long-token", "")
                             .statusCode())
                     .isEqualTo(200);
-            assertThat(node.consul("GET", "/status/leader", "", "X-Consul-Token", "")
+            assertThat(node.consul("GET", "/health/service/stock", "", "X-Consul-Token", "")
                             .statusCode())
                     .isEqualTo(403);
             assertThat(node.consul("PUT", "/agent/service/register", WITH_TTL).statusCode())
+                    .isEqualTo(403);
+            assertThat(node.consul("PUT", "/agent/service/register?token=a-long-token", WITH_TTL)
+                            .statusCode())
+                    .isEqualTo(200);
+            assertThat(node.consul("GET", "/catalog/services", "").body()).isEqualTo("{}");
+            assertThat(node.consul("GET", "/catalog/services?token=wrong", "").statusCode())
                     .isEqualTo(403);
         }
     }

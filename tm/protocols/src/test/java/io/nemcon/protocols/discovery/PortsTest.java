@@ -85,6 +85,7 @@ class PortsTest {
     void instancesThatHttpClientsMustNotCallAreNotOfferedToThem() {
         node.register(own("dubbo:hidden", "a", "a.example:20880", Health.UP));
         node.register(own("hidden", "b", "amqp://b.example/queue", Health.UP));
+        node.register(own("hidden", "without a port", "d.example:0", Health.UP));
         node.register(own("hidden", "c", "c.example:1", Health.DRAINING));
 
         soon().untilAsserted(() -> assertThat(eurekaInstances("hidden"))
@@ -180,9 +181,14 @@ class PortsTest {
             registerConsul("{'ID':'twin-8080','Name':'twin','Port':8080,'Check':{'TTL':'10m'}}", FORWARDED_FOR, host);
             node.consul("PUT", "/agent/check/pass/service:twin-8080", "", FORWARDED_FOR, host);
         }
+        assertThat(node.consul("PUT", "/agent/service/deregister/twin-8080", "", FORWARDED_FOR, "10.0.0.3")
+                        .statusCode())
+                .isEqualTo(200);
         assertThat(nodesOf("twin")).containsExactly("10.0.0.1", "10.0.0.2");
         for (String path : List.of(
-                "service/deregister/twin-8080", "check/fail/service:twin-8080", "check/pass/service:twin-8080")) {
+                "service/maintenance/twin-8080?enable=true",
+                "check/fail/service:twin-8080",
+                "check/pass/service:twin-8080")) {
             assertThat(node.consul("PUT", "/agent/" + path, "", FORWARDED_FOR, "10.0.0.3")
                             .statusCode())
                     .isEqualTo(404);
@@ -349,6 +355,12 @@ class PortsTest {
         assertThat(document.statusCode() + " " + document.body()).startsWith("413 limit registrationLengthMax");
         assertThat(body.statusCode() + " " + body.body()).startsWith("413 limit bodyBytesMax");
         assertThat(header.statusCode() + " " + header.body()).startsWith("400").contains("headerBytesMax");
+    }
+
+    @Test
+    void aClientThatAsksForXmlIsToldSoInsteadOfGettingJson() {
+        assertThat(node.eureka("GET", "/apps", "", "Accept", "application/xml").statusCode())
+                .isEqualTo(406);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.nemcon.wire.config.ConfigValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -194,8 +195,31 @@ public record NodeConfig(
                     ZooKeeperConfig.read(values, read, security),
                     DiscoveryConfig.read(values, read, security),
                     values.describe());
+            checkPorts(config);
             values.check();
             return config;
+        }
+
+        /** Refuses a port for another protocol that the node also uses for something else. */
+        private void checkPorts(NodeConfig config) {
+            Map<ConfigKey, WireEndpoint> taken = new LinkedHashMap<>(Map.of(ConfigKey.NODE_LISTEN, config.listen()));
+            taken.compute(ConfigKey.HTTP_LISTEN, (key, none) -> config.http().listen());
+            taken.compute(ConfigKey.HTTP_PROBES, (key, none) -> config.http().probes());
+            takePort(taken, ConfigKey.ZOOKEEPER_LISTEN, config.zooKeeper().listen());
+            takePort(taken, ConfigKey.EUREKA_LISTEN, config.discovery().eureka().listen());
+            takePort(taken, ConfigKey.CONSUL_LISTEN, config.discovery().consul().listen());
+        }
+
+        private void takePort(Map<ConfigKey, WireEndpoint> taken, ConfigKey key, @Nullable WireEndpoint listen) {
+            if (listen == null) {
+                return;
+            }
+            taken.forEach((otherKey, other) -> {
+                if (PortKeys.overlap(listen, other)) {
+                    values.fault(key, otherKey.key() + " has the same port: choose another one");
+                }
+            });
+            taken.put(key, listen);
         }
 
         /**

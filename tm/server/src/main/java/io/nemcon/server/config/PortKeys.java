@@ -8,6 +8,7 @@ import io.nemcon.wire.config.ConfigValues;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,15 @@ record PortKeys(ConfigValues values, ConfigReader read, WireSecurity group) {
 
     static String passwordOf(String login) {
         return login.substring(login.indexOf(':') + 1);
+    }
+
+    /** Whether a process cannot listen on both. */
+    static boolean overlap(WireEndpoint one, WireEndpoint other) {
+        Set<String> everywhere = Set.of("0.0.0.0", "::");
+        return one.port() == other.port()
+                && (one.host().equalsIgnoreCase(other.host())
+                        || everywhere.contains(one.host())
+                        || everywhere.contains(other.host()));
     }
 
     static boolean isLoopback(WireEndpoint endpoint) {

@@ -50,6 +50,14 @@ class DiscoveryConfigTest {
     }
 
     @Test
+    void twoKeysCannotHaveTheSamePort() {
+        assertThatThrownBy(() -> read("eureka.listen=127.0.0.1:8761", "consul.listen=127.0.0.1:8761"))
+                .hasMessageContainingAll("consul.listen", "eureka.listen has the same port");
+        assertThatThrownBy(() -> read("zookeeper.listen=0.0.0.0:7650", "zookeeper.allow=10.0.0.0/8"))
+                .hasMessageContaining("node.listen has the same port");
+    }
+
+    @Test
     void theTokenMustNotBeShortOrTheSecretOfTheGroup() throws Exception {
         assertThatThrownBy(() -> read("consul.tokenFile=" + file("short", "abc")))
                 .hasMessageContaining("at least 8");

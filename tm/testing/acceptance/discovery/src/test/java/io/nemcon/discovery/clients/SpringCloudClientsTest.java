@@ -12,6 +12,7 @@ import io.nemcon.harness.process.FreePorts;
 import io.nemcon.harness.process.JvmLaunch;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +38,8 @@ import org.springframework.web.client.RestTemplate;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class SpringCloudClientsTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final String LOGIN = "shop:a-long-password";
+    private static final String TOKEN = "a-long-token";
 
     private final Teardown teardown = new Teardown();
     private final List<String> ports = new ArrayList<>();
@@ -53,13 +56,13 @@ class SpringCloudClientsTest {
 
     @Test
     void eurekaClientsFollowAProviderThatDrainsAndOneThatIsKilledWithTheLeader() throws Exception {
-        startGroup("eureka.listen");
+        startGroup("eureka.listen", "eureka.loginFile", LOGIN);
         List<String> settings = List.of(
                 "--spring.cloud.consul.enabled=false",
                 "--eureka.client.jersey.enabled=false", // only the real server, in another test, brings Jersey
                 "--eureka.client.service-url.defaultZone="
                         + ports.stream()
-                                .map(port -> "http://" + port + "/eureka/")
+                                .map(port -> "http://" + LOGIN + "@" + port + "/eureka/")
                                 .collect(Collectors.joining(",")),
                 "--eureka.client.registry-fetch-interval-seconds=1",
                 "--eureka.instance.hostname=127.0.0.1",
@@ -72,11 +75,12 @@ class SpringCloudClientsTest {
 
     @Test
     void consulClientsFollowAProviderThatDrainsAndOneThatIsKilledWithTheLeader() throws Exception {
-        startGroup("consul.listen");
+        startGroup("consul.listen", "consul.tokenFile", TOKEN);
         String follower = ports.get(group.nodes().indexOf(group.otherThan(group.awaitLeader())));
         List<String> settings = List.of(
                 "--eureka.client.enabled=false",
                 "--spring.cloud.consul.host=127.0.0.1",
+                "--spring.cloud.consul.discovery.acl-token=" + TOKEN,
                 "--spring.cloud.consul.port=" + WireEndpoint.parse(follower).port(),
                 "--spring.cloud.consul.discovery.hostname=127.0.0.1",
                 "--spring.cloud.consul.discovery.query-passing=true",
@@ -119,10 +123,11 @@ class SpringCloudClientsTest {
         assertThat(north.getBean(DiscoveryClient.class).getServices()).containsExactly("stock");
     }
 
-    private void startGroup(String key) throws Exception {
+    private void startGroup(String key, String secretKey, String secret) throws Exception {
+        String file = Files.writeString(folder.resolve("secret"), secret).toString();
         FreePorts.find(3).forEach(port -> ports.add("127.0.0.1:" + port));
-        group = teardown.add(
-                TmGroup.start(folder, GroupLaunch.of(3).withSettings(node -> Map.of(key, ports.get(node)))));
+        group = teardown.add(TmGroup.start(
+                folder, GroupLaunch.of(3).withSettings(node -> Map.of(key, ports.get(node), secretKey, file))));
     }
 
     private static List<String> arguments(String warehouse, List<String> settings, List<String> more)

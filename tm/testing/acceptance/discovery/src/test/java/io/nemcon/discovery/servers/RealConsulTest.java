@@ -84,6 +84,7 @@ class RealConsulTest {
 
         both.write("PUT", "/agent/service/maintenance/a?enable=false", "");
         both.write("PUT", "/agent/service/deregister/b", "");
+        both.write("PUT", "/agent/service/deregister/b", "");
         readAll(both);
         both.read("/health/service/stock?index=1&wait=1s", "/health/service/stock?index=999999999999&wait=100ms");
     }
