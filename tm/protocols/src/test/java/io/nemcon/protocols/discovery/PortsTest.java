@@ -6,12 +6,15 @@ import static io.nemcon.protocols.discovery.DiscoveryGroup.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.protocol.Health;
 import io.nemcon.core.protocol.Instance;
 import io.nemcon.core.protocol.InstanceKey;
 import io.nemcon.core.protocol.Life;
 import io.nemcon.protocols.http.Json;
+import io.nemcon.wire.handshake.HttpsCertificate;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -250,7 +253,39 @@ class PortsTest {
             server.stop(0);
         }
         soon().until(() -> node.instances("checked").get(0).health() == Health.DOWN);
+        node.consul("PUT", "/agent/service/deregister/checked", ""); // another test may get the same port
         assertThat(seen).containsExactly("/health?a=b secret key");
+    }
+
+    @Test
+    void anHttpsCheckFailsForAnUntrustedCertificateUnlessItSkipsTheVerification() throws Exception {
+        Path certificate = folder.resolve("certificate.pem");
+        Path key = folder.resolve("key.pem");
+        String command =
+                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=other -out certificate.pem -keyout key.pem";
+        assertThat(new ProcessBuilder(command.split(" "))
+                        .directory(folder.toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
+        HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(HttpsCertificate.context(certificate, key)));
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        server.start();
+        try {
+            String check = "'HTTP':'https://127.0.0.1:" + server.getAddress().getPort() + "','Interval':'1s'";
+            registerConsul("{'Name':'skipping','Check':{" + check + ",'TLSSkipVerify':true}}");
+            awaitCheck("skipping", "passing HTTP status 204");
+            registerConsul("{'Name':'verifying','Check':{" + check + ",'Status':'passing'}}");
+            awaitCheck("verifying", "critical the TLS handshake has failed, or the certificate is not trusted");
+        } finally {
+            node.consul("PUT", "/agent/service/deregister/skipping", "");
+            node.consul("PUT", "/agent/service/deregister/verifying", "");
+            server.stop(0);
+        }
     }
 
     @Test
