@@ -127,10 +127,12 @@ class ArchiveTest {
         for (String secret : List.of("node.pem", "node.key", "ca.pem", "group.secret")) {
             Files.copy(home.resolve(secret), conf.resolve(secret));
         }
-        Files.copy(home.resolve("node.pem"), conf.resolve("http.pem"));
-        Files.copy(home.resolve("node.key"), conf.resolve("http.key"));
-        Files.copy(home.resolve("node.pem"), conf.resolve("zookeeper.pem"));
-        Files.copy(home.resolve("node.key"), conf.resolve("zookeeper.key"));
+        for (String port : List.of("http", "zookeeper", "eureka", "consul")) {
+            Files.copy(home.resolve("node.pem"), conf.resolve(port + ".pem"));
+            Files.copy(home.resolve("node.key"), conf.resolve(port + ".key"));
+        }
+        Files.writeString(conf.resolve("eureka.login"), "shop:wooden bridge\n");
+        Files.writeString(conf.resolve("consul.token"), "silver-kettle\n");
         Files.writeString(conf.resolve("zookeeper.login"), "shop:battery staple\n");
         Files.writeString(conf.resolve("zookeeper.superuser"), "admin:paper lantern\n");
         Files.writeString(conf.resolve("orders.password"), "secret\n");
