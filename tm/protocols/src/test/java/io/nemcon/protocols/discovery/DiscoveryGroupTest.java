@@ -88,21 +88,34 @@ class DiscoveryGroupTest {
     @Test
     void writesAreRefusedUntilEveryNodeIsUpgraded() throws Exception {
         try (DiscoveryGroup group = new DiscoveryGroup(folder, 3)) {
-            Member older = group.members.get(0);
-            older.hasPorts = false;
-            older.versions = new LedgerVersions(LedgerVersions.WITH_FOREIGN_INSTANCES, LedgerVersions.OURS.neededBy());
+            for (Member member : group.members) {
+                member.hasPorts = false;
+                member.versions =
+                        new LedgerVersions(LedgerVersions.WITH_FOREIGN_INSTANCES, LedgerVersions.OURS.neededBy());
+            }
             group.start();
+            soon().until(() -> group.members.stream()
+                    .allMatch(member ->
+                            member.node.ledgerNode().ledgerVersion() == LedgerVersions.WITH_FOREIGN_INSTANCES));
+            upgrade(group.members.get(1));
+            upgrade(group.members.get(2));
             Member newer = group.members.get(1);
 
             HttpResponse<String> refused = newer.consul("PUT", "/agent/service/register", WITH_TTL);
             assertThat(refused.statusCode() + " " + refused.body()).startsWith("503 this port needs ledger version 10");
 
-            older.stop();
-            older.versions = null;
-            older.start();
+            upgrade(group.members.get(0));
             soon().until(() ->
                     newer.consul("PUT", "/agent/service/register", WITH_TTL).statusCode() == 200);
         }
+    }
+
+    private static void upgrade(Member member) throws Exception {
+        member.stop();
+        member.versions = null;
+        member.hasPorts = true;
+        member.start();
+        DiscoveryGroup.awaitReady(member);
     }
 
     @Test

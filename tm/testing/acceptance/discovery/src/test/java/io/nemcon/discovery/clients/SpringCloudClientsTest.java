@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -70,7 +71,10 @@ class SpringCloudClientsTest {
                 "--eureka.instance.lease-expiration-duration-in-seconds=4",
                 "--eureka.instance.metadata-map.warehouse=${warehouse}");
 
-        runScenario(settings, List.of(), "CANCEL_OVERRIDE");
+        runScenario(
+                settings,
+                List.of(),
+                (application, drains) -> setStatus(application, drains ? "OUT_OF_SERVICE" : "CANCEL_OVERRIDE"));
     }
 
     @Test
@@ -90,11 +94,18 @@ class SpringCloudClientsTest {
                 "--spring.cloud.consul.discovery.heartbeat.enabled=true",
                 "--spring.cloud.consul.discovery.heartbeat.ttl=6s");
 
-        runScenario(settings, heartbeats, "UP");
+        // Spring Cloud 2025.0 sends no token when it sets the status, so the test sends that request itself.
+        String maintenance = "http://" + follower + "/v1/agent/service/maintenance/{id}?enable={drains}&token=" + TOKEN;
+        runScenario(settings, heartbeats, (application, drains) -> new RestTemplate()
+                .put(maintenance, null, application.getBean(Registration.class).getInstanceId(), drains));
     }
 
     /** @param ofSouth more settings for the provider that drains */
-    private void runScenario(List<String> settings, List<String> ofSouth, String statusAfterDraining) throws Exception {
+    private void runScenario(
+            List<String> settings,
+            List<String> ofSouth,
+            BiConsumer<ConfigurableApplicationContext, Boolean> setDraining)
+            throws Exception {
         ChildProcess west = teardown.add(ChildProcess.start(
                 "west",
                 folder.resolve("west.log"),
@@ -106,7 +117,7 @@ class SpringCloudClientsTest {
         ConfigurableApplicationContext south = teardown.add(Shop.start(arguments("south", settings, ofSouth)));
         awaitWarehouses(north, "north", "south", "west");
 
-        setStatus(south, "OUT_OF_SERVICE");
+        setDraining.accept(south, true);
         awaitWarehouses(north, "north", "west");
         TmNodeProcess leader = group.awaitLeader();
         leader.process().kill();
@@ -116,7 +127,7 @@ class SpringCloudClientsTest {
         }
         awaitWarehouses(north, "north");
 
-        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> setStatus(south, statusAfterDraining));
+        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> setDraining.accept(south, false));
         awaitWarehouses(north, "north", "south");
         south.close();
         awaitWarehouses(north, "north");
