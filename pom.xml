@@ -63,9 +63,9 @@
     <lint.tests>-g</lint.tests>
     <jspecify.version>1.0.0</jspecify.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.18</logback.version>
+    <logback.version>1.5.38</logback.version>
     <roaringbitmap.version>1.3.0</roaringbitmap.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <!-- Code that protoc 3.25 generates runs with this version of the library and every newer one that an
          application brings. The library's version does without Unsafe, which new JDKs deny. -->
     <protobuf.version>4.37.0</protobuf.version>
@@ -93,7 +93,7 @@
     <embedded-postgres-binaries.version>17.6.0</embedded-postgres-binaries.version>
     <byte-buddy.version>1.18.3</byte-buddy.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>2.20.0</jackson.version>
+    <jackson.version>2.21.10</jackson.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
