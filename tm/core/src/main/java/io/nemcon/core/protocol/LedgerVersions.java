@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
  *     a write to the tree may come from a superuser
  * 10  the registry may have instances of Eureka's and Consul's clients, with their documents; a session may take
  *     locks for a transaction that it has joined ({@link LockCommand.AcquireJoined})
+ * 11  a session may have an owner
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -95,8 +96,11 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version a session may take locks for a transaction that it has joined. */
     public static final int WITH_JOINED_LOCKS = 10;
 
+    /** Since this version the ledger knows which credential has opened a session. */
+    public static final int WITH_OWNERS = 11;
+
     /** The versions that this software knows. */
-    public static final LedgerVersions OURS = new LedgerVersions(WITH_DISCOVERY_PORTS, LedgerVersions::broughtBy);
+    public static final LedgerVersions OURS = new LedgerVersions(WITH_OWNERS, LedgerVersions::broughtBy);
 
     private static int broughtBy(Command command) {
         if (command instanceof Command.FromOperator operator) {
