@@ -12,13 +12,16 @@ import org.jspecify.annotations.Nullable;
  *     needs one
  * @param clientCertificateRequired whether a server takes only clients whose certificate {@code trust} confirms
  * @param secret shared secret: both sides prove that they know it, without sending it; null for none
+ * @param secretFile the file that the secret was read from, if a change of that file should take effect without a
+ *     restart; otherwise null
+ * @param credentialsFile a server's file of named credentials, which it accepts besides its own secret; null for none
  */
 public record WireSecurity(
         @Nullable Path certificate,
         @Nullable Path privateKey,
         @Nullable Path trust,
         boolean clientCertificateRequired,
-        @Nullable String secret) {
+        @Nullable String secret, @Nullable Path secretFile, @Nullable Path credentialsFile) {
 
     /** Length of the shortest secret: a shorter one can be guessed from one recorded handshake. */
     public static final int SECRET_CHARACTERS_MIN = 8;
@@ -39,6 +42,16 @@ public record WireSecurity(
             throw new IllegalArgumentException("the shared secret has " + secret.length() + " characters, but at least "
                     + SECRET_CHARACTERS_MIN + " are needed");
         }
+    }
+
+    /** Creates settings whose secret never changes, without named credentials. */
+    public WireSecurity(@Nullable Path certificate, @Nullable Path privateKey, @Nullable Path trust, boolean clientCertificateRequired, @Nullable String secret) {
+        this(certificate, privateKey, trust, clientCertificateRequired, secret, null, null);
+    }
+
+    /** Returns these settings with another {@link #secretFile} and {@link #credentialsFile}. */
+    public WireSecurity withFiles(@Nullable Path ofSecret, @Nullable Path ofCredentials) {
+        return new WireSecurity(certificate, privateKey, trust, clientCertificateRequired, secret, ofSecret, ofCredentials);
     }
 
     /** Plain text without authentication: for loopback only. */

@@ -1,5 +1,6 @@
 package io.nemcon.wire.client;
 
+import java.util.Objects;
 import io.nemcon.core.text.Durations;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.frame.Claim;
@@ -24,14 +25,16 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Message> {
 
     private final Link link;
     private final Introduction introduction;
-    private final WireLimits limits;
+    private final ClientSecret secret;
+private final WireLimits limits;
     private final Line line;
     private final Hello hello;
 
     private @Nullable Challenge challenge;
     private boolean over;
 
-    ClientHandshake(Link link, Introduction introduction, WireLimits limits, Line line) {
+    ClientHandshake(Link link, Introduction introduction, ClientSecret secret, WireLimits limits, Line line) {
+this.secret = secret;
         this.link = link;
         this.introduction = introduction;
         this.limits = limits;
@@ -89,7 +92,8 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Message> {
             return;
         }
         over = true;
-        ClientCalls session = new ClientCalls(
+        secret.accepted(introduction.secret());
+ClientCalls session = new ClientCalls(
                 link, line.endpoint(), Link.shown(welcome.name()), Link.shown(welcome.group()), limits, line);
         link.owner(this, session);
         link.established();
@@ -102,8 +106,10 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Message> {
         String why = "the node refused: " + Link.shown(refusal.why());
         if (refusal.passing()) {
             line.failed(why);
-        } else {
-            line.refused(why);
+} else if (!Objects.equals(introduction.secret(), secret.accepted())) {
+line.fallBack(why);
+} else {
+line.refused(why);
         }
     }
 

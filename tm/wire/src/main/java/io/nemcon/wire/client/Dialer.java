@@ -38,13 +38,15 @@ final class Dialer implements AutoCloseable {
     private static final long IDLE_SECONDS = 10;
 
     private final WireLimits limits;
-    private final Introduction introduction;
+    private final WireClientConfig config;
+private final ClientSecret secret;
     private final @Nullable SslContext tls;
     private final ThreadPoolExecutor lookups;
 
     Dialer(WireClientConfig config) {
         this.limits = config.limits();
-        this.introduction = new Introduction(config);
+        this.config = config;
+this.secret = new ClientSecret(config.security());
         this.tls = TlsContexts.client(config.security());
         this.lookups = new ThreadPoolExecutor(
                 LOOKUPS_AT_ONCE,
@@ -126,7 +128,8 @@ final class Dialer implements AutoCloseable {
                                 channel,
                                 limits,
                                 tls == null ? null : tls.newHandler(channel.alloc(), endpoint.host(), endpoint.port()));
-                        link.owner(null, new ClientHandshake(link, introduction, limits, line));
+                        Introduction introduction = new Introduction(config, line.takeFallback() ? secret.accepted() : secret.latest());
+link.owner(null, new ClientHandshake(link, introduction, secret, limits, line));
                     }
                 });
     }

@@ -18,15 +18,21 @@ final class Introduction {
     private static final byte[] NOTHING = {};
 
     private final WireClientConfig config;
-    private final @Nullable Proofs proofs;
+    private final @Nullable String secret;
+private final @Nullable Proofs proofs;
 
-    Introduction(WireClientConfig config) {
+    /** @param secret the secret to prove; null for none */
+    Introduction(WireClientConfig config, @Nullable String secret) {
         this.config = config;
-        String secret = config.security().secret();
+        this.secret = secret;
         this.proofs = secret == null ? null : new Proofs(secret);
     }
 
-    Hello hello() {
+    @Nullable String secret() {
+return secret;
+}
+
+Hello hello() {
         return Hello.of(
                 Versions.OURS.min(),
                 Versions.OURS.max(),

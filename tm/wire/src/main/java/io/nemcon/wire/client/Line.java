@@ -64,6 +64,7 @@ final class Line implements WireConnection, ClientCalls.Owner {
     private int attempts;
     private long upSinceNanos;
     private boolean wasUp;
+private boolean fallback;
 
     Line(WireEndpoint endpoint, EventLoop loop, Dialer dialer, WireLimits limits, Consumer<Line> whenClosed) {
         this.endpoint = endpoint;
@@ -113,6 +114,19 @@ final class Line implements WireConnection, ClientCalls.Owner {
         if (state.phase() == Phase.CONNECTING) {
             down(why, false, backoff.nextNanos());
         }
+    }
+
+    /** Ends an attempt whose new secret was refused. The next attempt uses the previous secret. */
+    void fallBack(String why) {
+        fallback = true;
+        failed(why);
+    }
+
+    /** Whether this attempt has to use the previous secret. */
+    boolean takeFallback() {
+        boolean taken = fallback;
+        fallback = false;
+        return taken;
     }
 
     /**

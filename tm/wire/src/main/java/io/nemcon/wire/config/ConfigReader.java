@@ -168,6 +168,12 @@ public final class ConfigReader {
         }
     }
 
+    /** Returns the path of a file that {@link #secret} has read; null if there is no regular file to read again. */
+    public @Nullable Path secretFile(Setting inFile) {
+        Path file = values.get(inFile).isEmpty() ? null : path(inFile, Files::isReadable);
+        return file != null && Files.isRegularFile(file) ? file : null;
+    }
+
     /** Creates the security settings of a side; {@link WireSecurity#none} if the parts don't fit together. */
     public WireSecurity security(
             @Nullable Path certificate,

@@ -36,9 +36,17 @@ public final class TlsContexts {
         return new RenewedContext(security, () -> {
             Identity own = Identity.read(certificate, key);
             SslContextBuilder builder = SslContextBuilder.forServer(own.key(), own.chain())
-                    .clientAuth(security.clientCertificateRequired() ? ClientAuth.REQUIRE : ClientAuth.NONE);
+                    .clientAuth(clientAuth(security));
             return new Made(finish(builder, security), own.chain());
         });
+    }
+
+    private static ClientAuth clientAuth(WireSecurity security) {
+        if (security.clientCertificateRequired()) {
+            return ClientAuth.REQUIRE;
+        }
+        boolean mayNameCredential = security.credentialsFile() != null && OwnCertificate.allowsClientCertificates(security);
+        return mayNameCredential ? ClientAuth.OPTIONAL : ClientAuth.NONE;
     }
 
     /**

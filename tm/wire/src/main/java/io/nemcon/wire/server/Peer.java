@@ -1,5 +1,6 @@
 package io.nemcon.wire.server;
 
+import io.nemcon.wire.Credential;
 import io.nemcon.wire.WireException;
 import io.nemcon.wire.WirePeer;
 import io.nemcon.wire.WireStatus;
@@ -23,12 +24,15 @@ final class Peer implements WirePeer {
     private final Map<Class<?>, Object> attachments = new ConcurrentHashMap<>();
     private volatile boolean open = true;
     private volatile boolean preferred;
+private volatile Credential credential;
+private volatile boolean revoked;
 
     /**
      * @param sending room for large answers
      * @param closer ends the connection for the given reason, called on any thread
      */
-    Peer(Link link, String name, FrameRoom sending, Consumer<String> closer) {
+    Peer(Link link, String name, Credential credential, FrameRoom sending, Consumer<String> closer) {
+this.credential = credential;
         this.sending = sending;
         this.link = link;
         this.name = name;
@@ -38,6 +42,24 @@ final class Peer implements WirePeer {
     @Override
     public String name() {
         return name;
+    }
+
+    @Override
+    public Credential credential() {
+        return credential;
+    }
+
+    void credential(Credential changed) {
+        credential = changed;
+    }
+
+    @Override
+    public boolean isRevoked() {
+        return revoked;
+    }
+
+    void revoked() {
+        revoked = true;
     }
 
     /** Whether it is a node of the group. */
@@ -132,6 +154,6 @@ final class Peer implements WirePeer {
 
     @Override
     public String toString() {
-        return name + " (" + remote() + ")";
+        return name + " (" + remote() + (credential.equals(Credential.SHARED) ? "" : ", credential " + credential.name()) + ")";
     }
 }

@@ -32,11 +32,11 @@ final class Reception extends ChannelInitializer<SocketChannel> {
     private final Places places;
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
 
-    Reception(WireServerConfig config, Services services, @Nullable SslContext tls) {
+    Reception(WireServerConfig config, Services services, @Nullable SslContext tls, CredentialStore credentials) {
         this.config = config;
         this.services = services;
         this.tls = tls;
-        this.admission = new ClientAdmission(config);
+        this.admission = new ClientAdmission(config, credentials);
         this.refusals = new RefusalLog(config.name());
         this.places = new Places(config.limits().connectionsMax());
         WireLimits limits = config.limits();
@@ -51,7 +51,7 @@ final class Reception extends ChannelInitializer<SocketChannel> {
         open.add(channel);
         channel.closeFuture().addListener(gone -> open.remove(channel));
         ServerHandshake handshake = new ServerHandshake(
-                link, admission, refusals, places, name -> new ServerSession(link, name, services, limits, sending));
+                link, admission, refusals, places, client -> new ServerSession(link, client, services, limits, sending));
         link.owner(null, handshake);
         handshake.begin(limits.handshakeTimeout());
     }
@@ -81,6 +81,13 @@ final class Reception extends ChannelInitializer<SocketChannel> {
         }
     }
 
+    /** Has every connection look up its credential again. A handshake that ends later finds the new ones anyway. */
+    void credentialsChanged() {
+        for (Channel channel : open) {
+            channel.pipeline().fireUserEventTriggered(new CredentialsChanged());
+        }
+    }
+
     /** Gives the peers a moment to read why, and to close by themselves. Not for event loops. */
     void awaitEmpty() {
         long end = System.nanoTime() + TIMEOUT.toNanos();
@@ -95,4 +102,7 @@ final class Reception extends ChannelInitializer<SocketChannel> {
 
     /** Event that asks a connection's owner to end it. */
     record Goodbye(String why) {}
+
+/** Event that asks a connection's owner to check its credential. */
+record CredentialsChanged() {}
 }

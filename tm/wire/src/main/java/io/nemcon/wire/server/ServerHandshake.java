@@ -1,5 +1,9 @@
 package io.nemcon.wire.server;
 
+import io.nemcon.wire.Credential;
+import javax.security.auth.x500.X500Principal;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import io.netty.handler.ssl.SslHandler;
 import io.nemcon.core.text.Durations;
 import io.nemcon.wire.WireName;
 import io.nemcon.wire.frame.Claim;
@@ -28,19 +32,19 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Message> {
     private final ClientAdmission admission;
     private final RefusalLog refusals;
     private final Places places;
-    private final Function<String, ServerSession> session;
+    private final Function<ServerSession.Client, ServerSession> session;
 
     private @Nullable Hello hello;
     private @Nullable Challenge challenge;
     private boolean over;
 
-    /** @param session creates the session of a client with this name */
+    /** @param session creates the session of an authenticated client */
     ServerHandshake(
             Link link,
             ClientAdmission admission,
             RefusalLog refusals,
             Places places,
-            Function<String, ServerSession> session) {
+            Function<ServerSession.Client, ServerSession> session) {
         this.link = link;
         this.admission = admission;
         this.refusals = refusals;
@@ -81,7 +85,7 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Message> {
 
     private void onHello(Hello received) {
         hello = received;
-        String refusal = admission.refusalOf(received);
+        String refusal = admission.refusalOf(received, subject());
         if (!refusal.isEmpty()) {
             refuse(refusal, false);
             return;
@@ -92,7 +96,13 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Message> {
     }
 
     private void onProof(Hello said, Challenge asked, Proof proof) {
-        String refusal = admission.refusalOf(said, asked, proof);
+        Authentication proved = admission.authenticate(said, asked, proof, subject());
+        Credential credential = proved == null ? null : admission.credentialOf(proved);
+        if (proved == null || credential == null) {
+            refuse(admission.unknownSecret(), false);
+            return;
+        }
+        String refusal = admission.refusalOfGroup(said);
         if (!refusal.isEmpty()) {
             refuse(refusal, false);
             return;
@@ -105,10 +115,20 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Message> {
         link.channel().closeFuture().addListener(gone -> places.leave());
         over = true;
         places.ended(this);
-        ServerSession next = session.apply(Link.shown(said.name()));
+        ServerSession next = session.apply(new ServerSession.Client(Link.shown(said.name()), credential, () -> admission.credentialOf(proved)));
         link.owner(this, next);
-        link.send(Envelope.of(admission.welcome(said, asked)), Claim.ALWAYS);
+        link.send(Envelope.of(admission.welcome(said, asked, proved)), Claim.ALWAYS);
         next.begin();
+    }
+
+    /** Returns the subject of the client's certificate, which TLS has verified; null if it has presented none. */
+    private @Nullable X500Principal subject() {
+        SslHandler tls = link.channel().pipeline().get(SslHandler.class);
+        try {
+            return tls != null && tls.engine().getSession().getPeerPrincipal() instanceof X500Principal subject ? subject : null;
+        } catch (SSLPeerUnverifiedException noCertificate) {
+            return null;
+        }
     }
 
     /** Ends the handshake, because the client refused this server. */

@@ -1,5 +1,8 @@
 package io.nemcon.wire.server;
 
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import io.nemcon.wire.Credential;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireService;
 import io.nemcon.wire.WireStatus;
@@ -26,7 +29,8 @@ final class ServerSession extends SimpleChannelInboundHandler<Message> {
 
     private final Link link;
     private final Peer peer;
-    private final Services services;
+    private final Supplier<@Nullable Credential> currentCredential;
+private final Services services;
     private final WireLimits limits;
     private final AtomicInteger inFlight = new AtomicInteger();
     private boolean ended;
@@ -34,11 +38,19 @@ final class ServerSession extends SimpleChannelInboundHandler<Message> {
     /** Whether it was logged that the peer has connected. */
     private boolean told;
 
-    ServerSession(Link link, String name, Services services, WireLimits limits, FrameRoom sending) {
+    /**
+     * An authenticated client.
+     *
+     * @param current looks its credential up again; returns null if it has been revoked
+     */
+    record Client(String name, Credential credential, Supplier<@Nullable Credential> current) {}
+
+    ServerSession(Link link, Client client, Services services, WireLimits limits, FrameRoom sending) {
+        this.currentCredential = client.current();
         this.link = link;
         this.services = services;
         this.limits = limits;
-        this.peer = new Peer(link, name, sending, this::endLater);
+        this.peer = new Peer(link, client.name(), client.credential(), sending, this::endLater);
     }
 
     void begin() {
@@ -105,8 +117,20 @@ final class ServerSession extends SimpleChannelInboundHandler<Message> {
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof Reception.Goodbye goodbye) {
             end(goodbye.why(), true);
+ } else if (event instanceof Reception.CredentialsChanged) {
+ checkCredential();
+ } else {
+ context.fireUserEventTriggered(event);
+ }
+ }
+
+    private void checkCredential() {
+        Credential credential = currentCredential.get();
+        if (credential == null) {
+            peer.revoked();
+            end("the secret or certificate of this connection has been revoked", true);
         } else {
-            context.fireUserEventTriggered(event);
+            peer.credential(credential);
         }
     }
 

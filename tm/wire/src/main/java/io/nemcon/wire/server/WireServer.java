@@ -33,6 +33,7 @@ public final class WireServer implements AutoCloseable {
 
     private final WireServerConfig config;
     private final Services services;
+private final CredentialStore credentials;
 
     private volatile @Nullable Reception reception;
     private @Nullable EventLoopGroup loops;
@@ -42,6 +43,12 @@ public final class WireServer implements AutoCloseable {
     public WireServer(WireServerConfig config, List<WireService> services) {
         this.config = config;
         this.services = new Services(services);
+        this.credentials = CredentialStore.ofNode(config.security());
+    }
+
+    /** Returns the credentials that this server accepts. The store is closed with the server. */
+    public CredentialStore credentials() {
+        return credentials;
     }
 
     /**
@@ -81,7 +88,9 @@ public final class WireServer implements AutoCloseable {
         }
         InetSocketAddress address = Exposure.check(config);
         SslContext tls = TlsContexts.server(config.security());
-        Reception connections = new Reception(config, services, tls);
+        Reception connections = new Reception(config, services, tls, credentials);
+        credentials.onChange(connections::credentialsChanged);
+        var unused = credentials.current(); // a fault in their files has to fail the start
         EventLoopGroup group = IoThreads.create(config.name(), config.limits().ioThreads());
         ChannelFuture bound = bootstrap(group, connections).bind(address).awaitUninterruptibly();
         Throwable failure = bound.cause();
@@ -140,6 +149,7 @@ public final class WireServer implements AutoCloseable {
             group = loops;
             loops = null;
         }
+        credentials.close();
         Channel channel = listening;
         Reception connections = reception;
         if (group != null && channel != null && connections != null) {

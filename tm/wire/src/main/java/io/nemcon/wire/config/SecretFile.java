@@ -1,0 +1,26 @@
+package io.nemcon.wire.config;
+
+import io.nemcon.wire.WireSecurity;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import java.io.IOException;
+/** Reads a secret that may be replaced in its file while the process runs. */
+public final class SecretFile {
+
+    private SecretFile() {}
+
+    /** @throws IOException if the file can't be read, or has no usable secret */
+    public static String read(Path file) throws IOException {
+        String secret = TextFile.firstLine(file);
+        if (secret.length() < WireSecurity.SECRET_CHARACTERS_MIN) {
+            throw new IOException("its secret has fewer than " + WireSecurity.SECRET_CHARACTERS_MIN + " characters");
+        }
+        return secret;
+    }
+
+    /** Returns the secret that the file of these settings has now, or their fixed secret if they have no file. */
+    public static @Nullable String current(WireSecurity security) throws IOException {
+        Path file = security.secretFile();
+        return file == null ? security.secret() : read(file);
+    }
+}
