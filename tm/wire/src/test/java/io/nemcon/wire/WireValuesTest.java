@@ -7,8 +7,10 @@ import io.nemcon.wire.client.WireClientConfig;
 import io.nemcon.wire.server.WireServerConfig;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Endpoints, security, limits, names. */
@@ -33,6 +35,36 @@ class WireValuesTest {
         assertThatThrownBy(() -> WireEndpoint.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("\"" + text + "\" is not host:port");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "tm1:7650;tm2:7650 | separate addresses with commas, not semicolons",
+                "tm1;tm2:7650 | separate addresses with commas, not semicolons",
+                "https://tm1:7650 | leave out the scheme https://",
+                "tm1:7650/ | leave out the slash and what follows it",
+                "tm1:7650 tm2:7650 | addresses are separated with commas",
+                "tm1:7650,tm2:7650 | only one address is allowed here",
+                "tm1 | the port is missing, as in tm1:7650",
+                "[::1]: | the port is missing, as in [::1]:7650",
+                "7660 | the host is missing, as in 127.0.0.1:7660",
+                "'' | check for a comma too many"
+            })
+    void aCommonMistakeInAnAddressIsNamed(String text, String advice) {
+        assertThatThrownBy(() -> WireEndpoint.parse(text)).hasMessageEndingWith(advice);
+    }
+
+    @Test
+    void hostNamesAreComparedWithoutCaseAndKeepTheirSpelling() {
+        WireEndpoint upper = WireEndpoint.parse("TM2:7650");
+        WireEndpoint lower = WireEndpoint.parse("tm2:7650");
+
+        assertThat(upper).isEqualTo(lower).hasSameHashCodeAs(lower).hasToString("TM2:7650");
+        assertThat(upper).isNotEqualTo(WireEndpoint.parse("TM2:7651"));
+        assertThat(upper.spelledAsIn(List.of(WireEndpoint.parse("tm1:7650"), lower)))
+                .hasToString("tm2:7650");
     }
 
     @ParameterizedTest

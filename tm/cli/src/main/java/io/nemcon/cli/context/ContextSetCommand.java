@@ -137,7 +137,7 @@ final class ContextSetCommand extends ContextTask {
                 files.get(GroupKey.PRIVATE_KEY),
                 files.get(GroupKey.TRUST),
                 false,
-                secret == null ? null : TextFile.firstLine(secret));
+                secret == null ? null : TextFile.secret(secret));
     }
 
     private static Path checkedFile(UserValue value) {

@@ -117,7 +117,7 @@ public class SecurityOptions {
 
     private String read(Path secret) {
         try {
-            return TextFile.firstLine(secret);
+            return TextFile.secret(secret);
         } catch (IOException unreadable) {
             throw new IllegalArgumentException(
                     Objects.requireNonNull(find(GroupKey.SECRET_FILE, secretFile))

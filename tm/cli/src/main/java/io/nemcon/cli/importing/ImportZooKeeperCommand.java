@@ -12,10 +12,10 @@ import io.nemcon.cli.operator.Text;
 import io.nemcon.core.protocol.OperatorCommand;
 import io.nemcon.protocols.zookeeper.ZooKeeperSource;
 import io.nemcon.wire.WireEndpoint;
+import io.nemcon.wire.config.TextFile;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -100,11 +100,7 @@ final class ImportZooKeeperCommand extends GroupTask {
 
     private List<String> logins() {
         try {
-            return loginFile == null
-                    ? List.of()
-                    : Files.readAllLines(loginFile).stream()
-                            .filter(line -> !line.isBlank())
-                            .toList();
+            return loginFile == null ? List.of() : TextFile.secrets(loginFile);
         } catch (IOException unreadable) {
             throw new IllegalArgumentException("--login-file cannot be read: " + unreadable, unreadable);
         }

@@ -131,7 +131,7 @@ public final class DatabaseLogin {
                     told = true;
                     CommandAnswer.say(command, open);
                 }
-                return TextFile.firstLine(secret.file);
+                return TextFile.secret(secret.file);
             } catch (IOException unreadable) {
                 throw new IllegalArgumentException(
                         "--password-file " + secret.file + " can't be read: " + unreadable.getMessage(), unreadable);

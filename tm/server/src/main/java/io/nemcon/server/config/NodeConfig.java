@@ -8,9 +8,11 @@ import io.nemcon.wire.config.ConfigValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -169,6 +171,7 @@ public record NodeConfig(
             } else {
                 voters = voters.isEmpty() ? List.of(address) : voters;
                 checkMembers(address, voters, observers);
+                address = address.spelledAsIn(voters).spelledAsIn(observers);
             }
             Path folder = folder();
             checkAddresses(address, voters, observers, folder);
@@ -267,6 +270,14 @@ public record NodeConfig(
                         "this node, " + address + ", is neither in group.nodes nor in group.observers; set "
                                 + "node.address if others reach it by another name, or group.join=true if it is to be "
                                 + "added to a running group");
+            }
+            Set<WireEndpoint> members = new HashSet<>();
+            for (WireEndpoint member :
+                    Stream.concat(voters.stream(), observers.stream()).toList()) {
+                if (!members.add(member)) {
+                    values.fault("group.nodes and group.observers list " + member
+                            + " twice; host names are compared without case");
+                }
             }
             if (voters.size() % 2 == 0) {
                 values.fault(

@@ -192,7 +192,7 @@ public final class GroupMembers implements AutoCloseable {
         return switch (asked.verb()) {
             case ADD -> add(rules, node, asked.dryRun());
             case REMOVE -> remove(rules, node, asked.dryRun());
-            case PROMOTE -> promote(rules, node, asked.dryRun());
+            case PROMOTE -> promote(rules, rules.find(node).map(Member::node).orElse(node), asked.dryRun());
             case LIST, TRANSFER ->
                 throw new IllegalStateException(
                         "internal error: LIST and TRANSFER should have been handled" + " earlier");

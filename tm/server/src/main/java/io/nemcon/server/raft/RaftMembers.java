@@ -124,9 +124,13 @@ public final class RaftMembers {
         return change(done -> node.removeLearners(List.of(peer(member)), done));
     }
 
-    private static PeerId peer(WireEndpoint member) {
+    /** JRaft tells upper and lower case apart, so a member has to be named as the group spells it. */
+    private PeerId peer(WireEndpoint member) {
         PeerAddresses.check(member);
-        return new PeerId(PeerAddresses.raft(member), 0);
+        return new PeerId(
+                PeerAddresses.raft(
+                        member.spelledAsIn(list().stream().map(Member::node).toList())),
+                0);
     }
 
     private static CompletableFuture<Void> change(Consumer<Closure> begin) {

@@ -47,6 +47,21 @@ class NodeConfigTest {
     }
 
     @Test
+    void aNodeIsNotCountedTwiceForAnotherSpellingOfItsName() {
+        List<String> settings =
+                List.of("data.folder=x", "node.address=tm1:7650", "group.nodes=tm1:7650,tm2:7650,TM2:7650");
+        assertThatThrownBy(() -> NodeConfig.read(null, Map.of(), settings))
+                .hasMessageContaining("list TM2:7650 twice; host names are compared without case");
+    }
+
+    @Test
+    void aNodeTakesItsAddressAsTheGroupSpellsIt() throws Exception {
+        List<String> settings =
+                List.of("data.folder=x", "node.address=TM1:7650", "group.nodes=tm1:7650,tm2:7650,tm3:7650");
+        assertThat(NodeConfig.read(null, Map.of(), settings).address()).hasToString("tm1:7650");
+    }
+
+    @Test
     void everyFaultIsReportedAtOnceAndNamesItsKey() throws Exception {
         Path file = file(
                 "node.listne=127.0.0.1:7000",

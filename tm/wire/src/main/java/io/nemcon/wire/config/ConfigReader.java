@@ -142,7 +142,7 @@ public final class ConfigReader {
         return endpoints;
     }
 
-    /** Reads a secret from the configuration itself, or from the first line of a file; null if it is in neither. */
+    /** Reads a secret from the configuration itself, or from a file; null if it is in neither. */
     public @Nullable String secret(Setting inline, Setting inFile) {
         String text = text(inline, "");
         if (values.get(inFile).isEmpty()) {
@@ -154,14 +154,14 @@ public final class ConfigReader {
         return secret(inFile);
     }
 
-    /** Reads a secret from the first line of a file; null if there is no file. */
+    /** Reads a secret from a file, as {@link TextFile#secret} does; null if there is no file. */
     public @Nullable String secret(Setting inFile) {
         Path file = file(inFile);
         if (file == null) {
             return null;
         }
         try {
-            return TextFile.firstLine(file);
+            return TextFile.secret(file);
         } catch (IOException unreadable) {
             values.fault(inFile, "can't be read: " + unreadable.getMessage());
             return null;

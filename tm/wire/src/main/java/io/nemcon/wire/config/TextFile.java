@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -19,6 +20,8 @@ public final class TextFile {
 
     private static final int BYTES_MAX = 1 << 20;
     private static final char BYTE_ORDER_MARK = '\uFEFF';
+
+    private static final Pattern SECRET_COMMENT = Pattern.compile("#+(\\s.*)?", Pattern.DOTALL);
 
     private TextFile() {}
 
@@ -34,7 +37,43 @@ public final class TextFile {
         }
     }
 
-    /** Reads the first line, without blanks around it. Used for files that hold a secret. */
+    /**
+     * Reads a secret, token or password: the first line that is neither empty nor a comment, without blanks around it.
+     * Returns an empty text for an empty file.
+     *
+     * <p>A comment begins with {@code #} and a blank. A generated secret may begin with {@code #} too, so such a line
+     * without the blank is the secret if no other line could be. Otherwise the file is refused: either guess could
+     * make a secret of a text that is easy to guess.
+     *
+     * @throws IOException with a sentence that says what is wrong with the file, and quotes nothing of it
+     */
+    public static String secret(Path file) throws IOException {
+        String text = read(file);
+        List<String> lines = withoutComments(text);
+        if (lines.isEmpty() && !text.isBlank()) {
+            throw new IOException("it has only comments; write the secret on a line of its own");
+        }
+        if (lines.size() > 1 && lines.get(0).startsWith("#")) {
+            throw new IOException("a line that begins with # may be a comment or the secret; if it is a comment, put a"
+                    + " space after the #, and if it is the secret, remove the lines after it");
+        }
+        return lines.isEmpty() ? "" : lines.get(0).strip();
+    }
+
+    /** Reads a file with one secret on each line, without empty lines and the comments of {@link #secret}. */
+    public static List<String> secrets(Path file) throws IOException {
+        return withoutComments(read(file));
+    }
+
+    private static List<String> withoutComments(String text) {
+        return text.lines()
+                .filter(line ->
+                        !line.isBlank() && !SECRET_COMMENT.matcher(line.strip()).matches())
+                .map(String::stripLeading)
+                .toList();
+    }
+
+    /** Reads the first line, without blanks around it. For a secret use {@link #secret}, which skips comments. */
     public static String firstLine(Path file) throws IOException {
         return read(file).lines().findFirst().orElse("").strip();
     }

@@ -25,7 +25,7 @@ final class Passwords {
             return Optional.empty();
         }
         try {
-            return Optional.of(TextFile.firstLine(file).toCharArray());
+            return Optional.of(TextFile.secret(file).toCharArray());
         } catch (IOException unreadable) {
             throw encrypted.unusable("its password in " + file + " can't be read: " + unreadable.getMessage());
         }

@@ -196,8 +196,30 @@ class ConfigFileTest {
         Path file = Files.write(
                 folder.resolve("secret"), "\uFEFFcorrect horse \r\nold one\r\n".getBytes(StandardCharsets.UTF_16LE));
 
-        assertThat(TextFile.firstLine(file)).isEqualTo("correct horse");
-        assertThatThrownBy(() -> TextFile.firstLine(folder)).hasMessage("it is a folder");
+        assertThat(TextFile.secret(file)).isEqualTo("correct horse");
+        assertThatThrownBy(() -> TextFile.secret(folder)).hasMessage("it is a folder");
+    }
+
+    @Test
+    void aCommentIsNotTakenAsTheSecret() throws Exception {
+        assertThat(secretIn("# the secret of the group\n####\n\n  correct horse\n"))
+                .isEqualTo("correct horse");
+        assertThatThrownBy(() -> secretIn("# put the secret here\n")).hasMessageContaining("it has only comments");
+        assertThat(TextFile.secrets(Files.writeString(folder.resolve("logins"), "# ours\na:b\n\nc:d\n")))
+                .containsExactly("a:b", "c:d");
+    }
+
+    @Test
+    void aSecretMayBeginWithANumberSignUnlessAnotherLineCouldBeTheSecret() throws Exception {
+        assertThat(secretIn("#kR7v2pQx\n")).isEqualTo("#kR7v2pQx");
+        assertThat(secretIn("# generated\n#kR7v2pQx\n# do not share\n")).isEqualTo("#kR7v2pQx");
+        assertThatThrownBy(() -> secretIn("#kR7v2pQx\ncorrect horse\n"))
+                .hasMessageContaining("may be a comment or the secret")
+                .hasMessageNotContainingAny("kR7v2pQx", "horse");
+    }
+
+    private String secretIn(String text) throws Exception {
+        return TextFile.secret(Files.writeString(folder.resolve("secret"), text));
     }
 
     @Test

@@ -30,7 +30,7 @@ public record GroupLogin(
     public NemconConfig client() throws IOException {
         NemconConfig config = NemconConfig.group(endpoints);
         if (secretFile != null) {
-            config = config.secret(TextFile.firstLine(secretFile));
+            config = config.secret(TextFile.secret(secretFile));
         }
         if (trust != null) {
             config = config.trust(trust);
