@@ -1,5 +1,8 @@
 package io.nemcon.client;
 
+import io.nemcon.wire.config.SecretFile;
+import org.jspecify.annotations.Nullable;
+import java.io.IOException;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.context.Propagation;
 import io.nemcon.client.group.EmbeddedGroup;
@@ -134,10 +137,19 @@ final class NemconClient implements Nemcon {
             return EmbeddedGroup.inMemory(host, config.name(), config.requestTimeout());
         }
         RemoteGroupConfig group = groupConfig(config);
-        WireSecurity security =
-                new WireSecurity(config.certificate(), config.privateKey(), config.trust(), false, config.secret());
+        WireSecurity security = new WireSecurity(
+config.certificate(), config.privateKey(), config.trust(), false, secretOf(config), config.secretFile(), null);
         WireLimits limits = WireLimits.defaults().withInFlightMax(IN_FLIGHT_MAX);
         return new RemoteGroup(host, group, new WireLines(config.name(), security, limits));
+    }
+
+    private static @Nullable String secretOf(NemconConfig config) {
+        Path file = config.secretFile();
+        try {
+            return file == null ? config.secret() : SecretFile.read(file);
+        } catch (IOException unusable) {
+            throw new GroupException(GroupException.Knowledge.REFUSED, "the secret file " + file + " can't be used: " + unusable.getMessage(), unusable);
+        }
     }
 
     /** Settings of the connections to the group. */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param readFrom {@code host:port} of nodes that are preferred for reads that need not be linearizable, in this order,
  *     such as an observer nearby. Others answer while these can't
  * @param folder folder of the embedded ledger's log; null with a group, and for a ledger in memory
- * @param secret shared secret of the group, at least 8 characters; null for none (loopback only)
+ * @param secret secret of this client's credential, at least 8 characters; null for none (loopback only)
  * @param trust PEM file of the certificates that nodes' certificates are checked against; null for plain text
  * @param certificate PEM file of this client's certificate chain, for groups that require one; null for none
  * @param privateKey PEM file of the certificate's private key
@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *     calling thread does it itself
  * @param metrics receives measurements of transactions and locks; default {@link MetricSink#NONE}
  * @param decidedBy what decides transactions that span several databases; default {@link DecidedBy#AUTO}
+ * @param secretFile file with the secret, which is read for each new connection; null for none
  */
 public record NemconConfig(
         SessionKind kind,
@@ -57,9 +58,9 @@ public record NemconConfig(
         int branchesMax,
         int threadsMax,
         MetricSink metrics,
-        DecidedBy decidedBy) {
+        DecidedBy decidedBy, @Nullable Path secretFile) {
 
-    /** Default of {@link #transactionTimeout}. */
+/** Default of {@link #transactionTimeout}. */
     public static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(60);
 
     /** Default of {@link #requestTimeout}. */
@@ -120,6 +121,9 @@ public record NemconConfig(
         if (name.isBlank() || name.length() > NAME_LENGTH_MAX) {
             throw new IllegalArgumentException("a client's name must have 1 to " + NAME_LENGTH_MAX + " characters");
         }
+        if (secret != null && secretFile != null) {
+            throw new IllegalArgumentException("set either the secret or the file of the secret, but not both");
+        }
         if ((certificate == null) != (privateKey == null)) {
             throw new IllegalArgumentException("a client certificate and its private key must both be set");
         }
@@ -132,6 +136,11 @@ public record NemconConfig(
         within("transactionsMax", transactionsMax, Integer.MAX_VALUE);
         within("branchesMax", branchesMax, BRANCHES_LIMIT);
         within("threadsMax", threadsMax, Integer.MAX_VALUE);
+    }
+
+    /** All settings but {@link #secretFile}. */
+    public NemconConfig(SessionKind kind, String name, List<String> endpoints, List<String> readFrom, @Nullable Path folder, @Nullable String secret, @Nullable Path trust, @Nullable Path certificate, @Nullable Path privateKey, Duration transactionTimeout, Duration requestTimeout, Duration sessionTtl, Duration closeTimeout, int transactionsMax, int branchesMax, int threadsMax, MetricSink metrics, DecidedBy decidedBy) {
+        this(kind, name, endpoints, readFrom, folder, secret, trust, certificate, privateKey, transactionTimeout, requestTimeout, sessionTtl, closeTimeout, transactionsMax, branchesMax, threadsMax, metrics, decidedBy, null);
     }
 
     /** All settings but {@link #metrics} and {@link #decidedBy}, which came later and have their defaults here. */
@@ -223,7 +232,15 @@ public record NemconConfig(
         return with(draft -> draft.name = value);
     }
 
-    /** Sets the group's shared secret, at least 8 characters. Default: none, for groups on loopback only. */
+    /**
+     * Sets the file that has the secret, in place of {@link #secret(String)}. The file is read for each new connection,
+     * so the secret can be rotated without a restart. Default: none.
+     */
+    public NemconConfig secretFile(Path file) {
+        return with(draft -> draft.secretFile = file);
+    }
+
+    /** Sets the secret of this client's credential, at least 8 characters. Default: none, for groups on loopback only. */
     public NemconConfig secret(String value) {
         return with(draft -> draft.secret = value);
     }
@@ -302,7 +319,7 @@ public record NemconConfig(
                 + (isInMemory()
                         ? ", in memory"
                         : folder == null ? ", endpoints=" + endpoints + ", readFrom=" + readFrom : ", folder=" + folder)
-                + ", secret=" + (secret == null ? "none" : "***") + ", trust=" + trust + ", certificate=" + certificate
+                + ", secret=" + (secret == null ? "none" : "***") + (secretFile == null ? "" : ", secretFile=" + secretFile) + ", trust=" + trust + ", certificate=" + certificate
                 + ", transactionTimeout=" + text(transactionTimeout) + ", requestTimeout=" + text(requestTimeout)
                 + ", sessionTtl=" + text(sessionTtl) + ", closeTimeout=" + text(closeTimeout)
                 + ", transactionsMax=" + transactionsMax
@@ -339,6 +356,7 @@ public record NemconConfig(
         private int threadsMax;
         private MetricSink metrics;
         private DecidedBy decidedBy;
+private @Nullable Path secretFile;
 
         Draft(NemconConfig from) {
             kind = from.kind;
@@ -359,6 +377,7 @@ public record NemconConfig(
             threadsMax = from.threadsMax;
             metrics = from.metrics;
             decidedBy = from.decidedBy;
+secretFile = from.secretFile;
         }
 
         NemconConfig finish() {
@@ -379,9 +398,8 @@ public record NemconConfig(
                     transactionsMax,
                     branchesMax,
                     threadsMax,
-                    metrics,
-                    decidedBy);
-        }
+                    metrics, decidedBy, secretFile);
+}
     }
 
     private static String text(Duration duration) {

@@ -1,5 +1,9 @@
 package io.nemcon.node;
 
+import java.util.Set;
+import java.util.function.Predicate;
+import io.nemcon.core.ledger.Ownership;
+import java.util.Objects;
 import io.nemcon.core.check.CorruptStateError;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.Gtrid;
@@ -157,7 +161,24 @@ public final class LedgerNode implements AutoCloseable {
 
     /** Opens a channel for one process. */
     public GroupChannel channel(String peer) {
-        return new NodeChannel(this, peer, channels.incrementAndGet());
+        return channel(peer, credential -> true);
+    }
+
+    /**
+     * Opens a channel for a process that may renew only some sessions.
+     *
+     * @param mayUseSessionsOf gets the name of the credential that opened a session, on the apply thread
+     */
+    public GroupChannel channel(String peer, Predicate<String> mayUseSessionsOf) {
+        return new NodeChannel(this, peer, channels.incrementAndGet(), mayUseSessionsOf);
+    }
+
+    /**
+     * Closes a channel of this node whose process is known to be alive. Its sessions keep their whole leases, in which
+     * the process can connect again.
+     */
+    public void dismiss(GroupChannel channel) {
+        ((NodeChannel) channel).dismiss();
     }
 
     /** Returns a snapshot of the ledger that holds all that was acknowledged before this call. */
@@ -288,7 +309,10 @@ public final class LedgerNode implements AutoCloseable {
             alive.complete(false);
         } else if (!duties.leading()) {
             alive.completeExceptionally(new NotLeaderException(log.state().leader()));
-        } else if (duties.leases().renew(session, receivedNs, !channel.isClosed())) {
+        } else if (!channel.mayUseSessionsOf(Objects.requireNonNull(new Ownership(ledger).credentialOf(session)))) {
+            alive.completeExceptionally(new GroupException(
+                    GroupException.Knowledge.REFUSED, "permission denied: session " + session + " belongs to another credential"));
+        } else if (duties.leases().renew(session, receivedNs, !channel.isLost())) {
             attach(session, channel);
             duties.acknowledge(session, alive, () -> renew(session, channel, receivedNs, alive));
         } else {
@@ -300,7 +324,7 @@ public final class LedgerNode implements AutoCloseable {
     /** Notes that a session was opened through this channel. */
     void opened(SessionId session, NodeChannel channel, long receivedNs) {
         soon(() -> {
-            duties.opened(session, receivedNs, !channel.isClosed());
+            duties.opened(session, receivedNs, !channel.isLost());
             attach(session, channel);
         });
     }
@@ -312,7 +336,7 @@ public final class LedgerNode implements AutoCloseable {
     private void attach(SessionId session, NodeChannel channel) {
         if (!channel.isClosed()) {
             attachments.attach(session, channel);
-        } else if (attachments.channelOf(session) == null) {
+        } else if (channel.isLost() && attachments.channelOf(session) == null) {
             duties.leases().disconnected(session, host.nanoTime());
         }
     }
@@ -320,7 +344,10 @@ public final class LedgerNode implements AutoCloseable {
     void channelClosed(NodeChannel channel) {
         soon(() -> {
             long nowNs = host.nanoTime();
-            attachments.closed(channel).forEach(session -> duties.leases().disconnected(session, nowNs));
+            Set<SessionId> sessions = attachments.closed(channel);
+            if (channel.isLost()) {
+                sessions.forEach(session -> duties.leases().disconnected(session, nowNs));
+            }
         });
     }
 

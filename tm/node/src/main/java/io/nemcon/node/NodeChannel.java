@@ -1,5 +1,6 @@
 package io.nemcon.node;
 
+import java.util.function.Predicate;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
@@ -26,11 +27,17 @@ final class NodeChannel implements GroupChannel {
     private final LedgerNode node;
     private final String peer;
     private final long number;
+private final Predicate<String> mayUseSessionsOf;
+private volatile boolean dismissed;
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile @Nullable GroupNews groupListener;
 
-    /** @param number is higher for channels made later */
-    NodeChannel(LedgerNode node, String peer, long number) {
+    /**
+     * @param number is higher for channels made later
+     * @param mayUseSessionsOf whether the process may renew the sessions of the credential with that name
+     */
+    NodeChannel(LedgerNode node, String peer, long number, Predicate<String> mayUseSessionsOf) {
+        this.mayUseSessionsOf = mayUseSessionsOf;
         this.node = node;
         this.peer = peer;
         this.number = number;
@@ -146,6 +153,20 @@ final class NodeChannel implements GroupChannel {
     @Override
     public void onNews(GroupNews listener) {
         groupListener = listener;
+    }
+
+    boolean mayUseSessionsOf(String credential) {
+        return mayUseSessionsOf.test(credential);
+    }
+
+    void dismiss() {
+        dismissed = true;
+        close();
+    }
+
+    /** Whether it was closed in a way that suggests that the process has died. */
+    boolean isLost() {
+        return closed.get() && !dismissed;
     }
 
     boolean isClosed() {

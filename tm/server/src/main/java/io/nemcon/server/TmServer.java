@@ -1,5 +1,7 @@
 package io.nemcon.server;
 
+import io.nemcon.wire.server.CredentialStore;
+import io.nemcon.server.access.AuthorizedService;
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.node.GroupChannel;
@@ -151,8 +153,14 @@ public final class TmServer implements AutoCloseable {
                 Stream.concat(
                                 Stream.of(measured.of(ledgerService), transport.service(), tree.wireService()),
                                 more.stream())
-                        .toList());
+.<WireService>map(service -> new AuthorizedService(host, service, node, () -> credentials().current()))
+.toList());
         measured.opened(config.address(), config.folder(), log, node, wire);
+    }
+
+    /** Returns the credentials that this node accepts, for its HTTP port. Not part of the API. */
+    public CredentialStore credentials() {
+        return wire.credentials();
     }
 
     /** Returns this node's ledger, for the ports that serve the clients of other registries. Not part of the API. */

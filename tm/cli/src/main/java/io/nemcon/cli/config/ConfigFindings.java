@@ -13,7 +13,7 @@ final class ConfigFindings {
         fault,
         /** It works now, and may not do so for ever, or not as intended. */
         warning,
-        /** Something that was not checked, and why. */
+        /** Something to know, such as what was not checked and why. */
         note
     }
 

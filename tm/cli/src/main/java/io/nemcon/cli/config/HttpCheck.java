@@ -1,5 +1,6 @@
 package io.nemcon.cli.config;
 
+import io.nemcon.wire.WireSecurity;
 import io.nemcon.cli.http.HttpPorts;
 import io.nemcon.server.config.HttpConfig;
 import io.nemcon.wire.WireEndpoint;
@@ -7,7 +8,7 @@ import java.io.IOException;
 import java.util.function.Consumer;
 
 /** Finds what would keep the HTTP port of a node or an agent closed. */
-record HttpCheck(HttpConfig http, LocalMachine machine, ConfigFindings findings) {
+record HttpCheck(HttpConfig http, WireSecurity security, LocalMachine machine, ConfigFindings findings) {
 
     /** @param taken receives what is wrong with a port that somebody has chosen */
     void run(Consumer<String> taken) {
@@ -20,7 +21,7 @@ record HttpCheck(HttpConfig http, LocalMachine machine, ConfigFindings findings)
             return;
         }
         try {
-            HttpPorts.check(http);
+            HttpPorts.check(http, security);
         } catch (IOException unusable) {
             findings.fault(String.valueOf(unusable.getMessage()));
             return;

@@ -33,10 +33,11 @@ record NodeCheck(NodeConfig config, LocalMachine machine, ConfigFindings finding
         addresses();
         names();
         new SecurityCheck(config.security(), findings).ofNode(config.address().host());
-        zooKeeperPort(running);
-        config.discovery().ports().forEach(port -> discoveryPort(port, running));
+        new CredentialsCheck(config.security(), findings).run();
+zooKeeperPort(running);
+config.discovery().ports().forEach(port -> discoveryPort(port, running));
         if (!running) {
-            new HttpCheck(config.http(), machine, findings).run(findings::faultIfAny);
+            new HttpCheck(config.http(), config.security(), machine, findings).run(findings::faultIfAny);
         }
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class SecretsCheck {
 
     private static final Pattern FILE = Pattern.compile(
-            "(?m)^(\\S*(?:secretFile|privateKey|passwordFile|loginFile|superuserFile|tokenFile))=(.+)$");
+            "(?m)^(\\S*(?:secretFile|credentialsFile|privateKey|passwordFile|loginFile|superuserFile|tokenFile))=(.+)$");
 
     private static final Pattern INLINE = Pattern.compile("(?m)^\\S+=\\*\\*\\*$");
 

@@ -66,6 +66,8 @@ public final class RemoteGroup implements GroupChannel {
     /** Index of the newest entry that any answer may depend on. */
     private final AtomicLong sawIndex = new AtomicLong();
 
+    private volatile boolean answered;
+
     private volatile GroupNews groupListener = new GroupNews() {};
     private volatile boolean closed;
 
@@ -131,8 +133,14 @@ public final class RemoteGroup implements GroupChannel {
         return request(new ToReader(host, readers, asked), LedgerProtocol.READ, request, config.requestTimeout());
     }
 
+    /** Whether a node has ever answered a request of this client. */
+    boolean wasAnswered() {
+        return answered;
+    }
+
     /** An answer may depend on entries up to this index: what the session reads from now on is at least as new. */
     void saw(long index) {
+answered = true;
         sawIndex.accumulateAndGet(index, Math::max);
     }
 

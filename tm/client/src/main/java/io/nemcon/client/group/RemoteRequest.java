@@ -73,9 +73,8 @@ final class RemoteRequest<T> {
         NodeConnection line = route.choose(avoid);
         if (line == null) {
             if (!maybeDone && group.nodes().refusedByAll()) {
-                fail(
-                        GroupException.Knowledge.REFUSED,
-                        "the group refuses this client: " + group.nodes().describe());
+                // A revoked secret may be restored, and callers take REFUSED as the final answer to their request.
+fail(group.wasAnswered() ? GroupException.Knowledge.NOT_DONE : GroupException.Knowledge.REFUSED, "the group refuses this client: " + group.nodes().describe());
             } else {
                 later(null);
             }

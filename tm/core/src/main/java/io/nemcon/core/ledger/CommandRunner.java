@@ -68,7 +68,8 @@ final class CommandRunner implements Command.Visitor<Result> {
                 command.name(),
                 command.ttlMs(),
                 ledger.timeMs);
-        ledger.sessions.add(session);
+        session.credential = command.credential();
+ledger.sessions.add(session);
         ledger.emit(new Effect.SessionOpened(session.id, session.ttlMs));
         return new Result.SessionOpened(session.id);
     }

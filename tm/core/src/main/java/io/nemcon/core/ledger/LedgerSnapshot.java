@@ -28,7 +28,10 @@ import java.util.zip.CRC32C;
  */
 public final class LedgerSnapshot {
 
-    public static final int FORMAT_VERSION = 15;
+    public static final int FORMAT_VERSION = 16;
+
+/** Format without the credentials of sessions; still written where no session has one. */
+private static final int WITHOUT_CREDENTIALS = 15;
 
     /** Format without log positions, and the reports that {@link ServerRestarts} asks for; only read. */
     private static final int WITHOUT_OWED_REPORTS = 14;
@@ -75,7 +78,8 @@ public final class LedgerSnapshot {
 
     public static byte[] write(Ledger ledger) {
         ByteWriter out = new ByteWriter(4_096);
-        boolean runs = ledger.sessions.all().stream().anyMatch(session -> !session.runs.isEmpty())
+        boolean credentials = ledger.sessions.all().stream().anyMatch(session -> !session.credential.isEmpty());
+boolean runs = credentials || ledger.sessions.all().stream().anyMatch(session -> !session.runs.isEmpty())
                 || ledger.resources.all().stream()
                         .anyMatch(resource ->
                                 !resource.reportsOwed.isEmpty() || !resource.reached.equals(Resources.NOWHERE));
@@ -90,7 +94,8 @@ public final class LedgerSnapshot {
         boolean locks = registry || !ledger.locks.isUntouched();
         boolean marks = locks || ledger.resources.anyMark();
         boolean joins = marks || hasJoins(ledger);
-        int withRanges = runs ? FORMAT_VERSION : WITHOUT_RUNS;
+        int withRuns = credentials ? FORMAT_VERSION : WITHOUT_CREDENTIALS;
+int withRanges = runs ? withRuns : WITHOUT_RUNS;
         int withKeptLocks = ranges ? withRanges : WITHOUT_RANGES;
         int withAudit = keptLocks ? withKeptLocks : WITHOUT_KEPT_LOCKS;
         int withDeciders = audit ? withAudit : WITHOUT_AUDIT;
@@ -163,7 +168,10 @@ public final class LedgerSnapshot {
             ledger.sessions.all().forEach(session -> session.runs.writeTo(out));
             DecidersSnapshot.writeReportsAndPositions(out, ledger);
         }
-        out.writeLong(ledger.hash());
+        if (credentials) {
+ledger.sessions.all().forEach(session -> out.writeString(session.credential));
+}
+out.writeLong(ledger.hash());
         return out.writeInt(checksum(out.toByteArray(), out.length())).toByteArray();
     }
 
@@ -245,7 +253,10 @@ public final class LedgerSnapshot {
             }
             if (version > WITHOUT_OWED_REPORTS) {
                 DecidersSnapshot.readReportsAndPositions(in, ledger);
-            }
+}
+if (version > WITHOUT_CREDENTIALS) {
+ledger.sessions.all().forEach(session -> session.credential = in.readString());
+}
         } catch (IllegalArgumentException badValue) {
             throw new MalformedBytesException("a snapshot has an invalid value: " + badValue.getMessage());
         }

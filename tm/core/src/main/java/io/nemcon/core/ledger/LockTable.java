@@ -418,6 +418,12 @@ final class LockTable {
         return true;
     }
 
+    /** Returns the locks that were granted with this token; empty if they are no longer held or kept. */
+    List<LockWant> withToken(long token) {
+        LedgerClaim claim = byToken.get(token);
+        return claim == null ? List.of() : claim.wants;
+    }
+
     /**
      * Keeps the claims that a committed transaction relied on until it is finished. Those that belonged to it are lost
      * to its session.

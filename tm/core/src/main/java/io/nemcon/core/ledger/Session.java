@@ -33,7 +33,10 @@ final class Session {
     final int ttlMs;
     final long openedMs;
 
-    /** Null while it is alive. */
+    /** Name of the credential that opened it; empty for the shared one. */
+String credential = "";
+
+/** Null while it is alive. */
     @Nullable
     EndReason endReason;
 
@@ -88,7 +91,7 @@ final class Session {
 
     /** Whether the command is a repeat of the one that opened it. */
     boolean isAsIn(Command.OpenSession command) {
-        return kind == command.kind() && name.equals(command.name()) && ttlMs == command.ttlMs();
+        return kind == command.kind() && name.equals(command.name()) && ttlMs == command.ttlMs() && credential.equals(command.credential());
     }
 
     boolean alive() {
@@ -172,6 +175,9 @@ final class Session {
                 .add(name)
                 .add(ttlMs)
                 .add(openedMs);
+if (!credential.isEmpty()) {
+hash.add(credential);
+}
         hash.add(endReason == null ? -1 : endReason.ordinal()).add(endedMs).add(endIndex);
         hash.add(watermark).add(committed.hash()).add(aborted.hash());
         hash.add(acknowledged).add(results.size()).add(unfinished);

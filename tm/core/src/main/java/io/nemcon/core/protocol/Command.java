@@ -41,8 +41,9 @@ public sealed interface Command {
      * Opens a session, or answers with the one that the same key opened and that is still alive.
      *
      * @param keyHigh with {@code keyLow} 128 random bits of the client, so that a repeat opens no second session
+     * @param credential the name of the client's credential, which the node fills in; empty for the shared one
      */
-    record OpenSession(long keyHigh, long keyLow, SessionKind kind, String name, int ttlMs) implements Command {
+    record OpenSession(long keyHigh, long keyLow, SessionKind kind, String name, int ttlMs, String credential) implements Command {
 
         /** Characters in the name of a client. */
         public static final int NAME_LENGTH_MAX = 128;
@@ -52,6 +53,11 @@ public sealed interface Command {
                 throw new IllegalArgumentException(
                         "the session name has " + name.length() + " characters, but the limit is " + NAME_LENGTH_MAX);
             }
+        }
+
+        /** Creates the command as a client sends it, without a credential. */
+        public OpenSession(long keyHigh, long keyLow, SessionKind kind, String name, int ttlMs) {
+            this(keyHigh, keyLow, kind, name, ttlMs, "");
         }
 
         @Override

@@ -106,6 +106,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
         if (command instanceof Command.FromOperator operator) {
             return operator.body() instanceof OperatorCommand.Note ? WITH_AUDIT : FIRST;
         }
+        if (command instanceof Command.OpenSession open) {
+            return open.credential().isEmpty() ? FIRST : WITH_OWNERS;
+        }
         if (command instanceof Command.UpdateForeign update) {
             return update.source().hasDocuments() ? WITH_DISCOVERY_PORTS : WITH_FOREIGN_INSTANCES;
         }

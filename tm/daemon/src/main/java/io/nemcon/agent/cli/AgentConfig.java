@@ -1,5 +1,7 @@
 package io.nemcon.agent.cli;
 
+import java.nio.file.Files;
+import io.nemcon.wire.config.CredentialsFile;
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.core.id.ResourceName;
@@ -35,10 +37,11 @@ import org.jspecify.annotations.Nullable;
  * @param resources the databases to recover; at least one
  * @param health its health check
  * @param http its HTTP port
+ * @param security the certificates, key and secret for its connections to the group, and the credentials of its HTTP port
  * @param described every key with its value, secrets masked
  */
 public record AgentConfig(
-        NemconConfig client, List<ResourceAddress> resources, HealthConfig health, HttpConfig http, String described) {
+        NemconConfig client, List<ResourceAddress> resources, HealthConfig health, HttpConfig http, WireSecurity security, String described) {
 
     private static final WireEndpoint HTTP_DEFAULT = new WireEndpoint("127.0.0.1", 7661);
 
@@ -46,10 +49,7 @@ public record AgentConfig(
         resources = List.copyOf(resources);
     }
 
-    /** Returns the certificates, key and secret for its connections to the group. */
-    public WireSecurity security() {
-        return new WireSecurity(client.certificate(), client.privateKey(), client.trust(), false, client.secret());
-    }
+    
 
     /** @throws ConfigException with every fault at once */
     public static AgentConfig read(@Nullable Path file, Map<String, String> environment, List<String> settings)
@@ -98,7 +98,7 @@ public record AgentConfig(
             HealthConfig health = health();
             HttpConfig http = HttpKeys.read(values, read, HTTP_DEFAULT, security, wanted(client, health));
             values.check();
-            return new AgentConfig(client, resources, health, http, values.describe());
+            return new AgentConfig(client, resources, health, http, security, values.describe());
         }
 
         private static List<WireEndpoint> wanted(NemconConfig client, HealthConfig health) {
@@ -155,8 +155,11 @@ public record AgentConfig(
             Path certificate = read.file(AgentKey.SECURITY_CERTIFICATE);
             Path privateKey = read.file(AgentKey.SECURITY_PRIVATE_KEY);
             boolean byCertificate = certificate != null && trust != null; // nodes may require it
-            security = read.security(certificate, privateKey, trust, byCertificate, secret);
-            if (secret != null) {
+            Path secretFile = secret == null ? null : read.secretFile(AgentKey.SECURITY_SECRET_FILE);
+            security = read.security(certificate, privateKey, trust, byCertificate, secret).withFiles(secretFile, credentialsFile());
+            if (secretFile != null) {
+                config = config.secretFile(secretFile);
+            } else if (secret != null) {
                 config = config.secret(secret);
             }
             if (trust != null) {
@@ -166,6 +169,18 @@ public record AgentConfig(
                 config = config.clientCertificate(certificate, privateKey);
             }
             return config;
+        }
+
+        private @Nullable Path credentialsFile() {
+            Path file = read.file(AgentKey.HTTP_CREDENTIALS_FILE);
+            try {
+                if (file != null && Files.isReadable(file)) {
+                    CredentialsFile.read(file);
+                }
+            } catch (ConfigException unusable) {
+                String.valueOf(unusable.getMessage()).lines().forEach(values::fault);
+            }
+            return file;
         }
 
         private List<ResourceAddress> resources() {

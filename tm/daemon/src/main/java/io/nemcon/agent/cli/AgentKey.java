@@ -12,8 +12,8 @@ enum AgentKey implements Setting {
     AGENT_NAME("agent.name", "agent", "name of this agent in listings and incidents"),
     GROUP_NODES("group.nodes", "127.0.0.1:7650", "nodes of the group, host:port, comma-separated; a subset is enough"),
     SESSION_TTL("session.ttl", "10s", "time without a heartbeat after which the group ends this agent's session"),
-    SECURITY_SECRET("security.secret", "", "the group's shared secret"),
-    SECURITY_SECRET_FILE("security.secretFile", "", "file with the shared secret on its first line"),
+    SECURITY_SECRET("security.secret", "", "secret of this agent's credential"),
+    SECURITY_SECRET_FILE("security.secretFile", "", "file with that secret; it can be replaced while the agent runs"),
     SECURITY_TRUST("security.trust", "", "PEM file of CA certificates that verify the nodes; turns TLS on"),
     SECURITY_CERTIFICATE(
             "security.certificate", "", "PEM file of this agent's certificate chain, if the nodes require one"),
@@ -26,7 +26,8 @@ enum AgentKey implements Setting {
             "http.passwordFile",
             "",
             "file with the password for the HTTP port on its first line (default: the shared secret)"),
-    HTTP_CERTIFICATE(
+    HTTP_CREDENTIALS_FILE("http.credentialsFile", "", "file of named credentials for the HTTP port, reloaded when it changes"),
+HTTP_CERTIFICATE(
             "http.certificate", "", "PEM file of the HTTP port's certificate chain (default: security.certificate)"),
     HTTP_PRIVATE_KEY("http.privateKey", "", "PEM file of the private key of http.certificate"),
     HTTP_NAMES("http.names", "", "more host names by which browsers reach the HTTP port, comma-separated"),

@@ -1,5 +1,6 @@
 package io.nemcon.agent.cli;
 
+import io.nemcon.wire.server.CredentialStore;
 import io.nemcon.agent.VitalSigns;
 import io.nemcon.agent.outbox.OutboxHealth;
 import io.nemcon.cli.http.HttpAccess;
@@ -23,7 +24,8 @@ final class AgentPorts implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentPorts.class);
 
-    private final HttpPorts http;
+    private final CredentialStore credentials;
+private final HttpPorts http;
     private final @Nullable HttpPort health;
     private volatile @Nullable StandingAgent connected;
 
@@ -37,12 +39,14 @@ final class AgentPorts implements AutoCloseable {
             StandingAgent agent = connected;
             return agent == null ? List.of() : agent.outboxes();
         };
-        http = HttpPorts.open(config.http(), AgentRoutes.of(config, vitals, outboxes));
+        credentials = CredentialStore.ofPasswords(config.security());
+http = HttpPorts.open(config.http(), credentials, AgentRoutes.of(config, vitals, outboxes));
         try {
             health = health(config, vitals);
         } catch (IOException taken) {
             http.close();
-            throw taken;
+credentials.close();
+throw taken;
         }
     }
 
@@ -70,6 +74,7 @@ final class AgentPorts implements AutoCloseable {
 
     @Override
     public void close() {
+credentials.close();
         http.close();
         if (health != null) {
             health.close();

@@ -1,6 +1,10 @@
 package io.nemcon.cli.http;
 
-import com.sun.net.httpserver.HttpExchange;
+import io.nemcon.wire.Credential;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import io.nemcon.wire.AccessRole;
+import io.nemcon.protocols.http.ServerExchange;
 import io.nemcon.core.protocol.Command;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -15,9 +19,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out who sends a request. All know the same password, and each gives a name of their own. A program sends both
- * with each request (HTTP Basic). The console logs in once, and its browser keeps a cookie that no script can read.
- * Thread-safe.
+ * Finds out who sends a request. The password determines the credential, and the user name is whatever the caller gives.
+ * A program sends both with each request (HTTP Basic). The console logs in once, and its browser keeps a cookie that no
+ * script can read. Thread-safe.
  */
 final class HttpLogin {
 
@@ -25,72 +29,98 @@ final class HttpLogin {
     private static final Pattern PORT = Pattern.compile(":(\\d{1,5})$");
     private static final int BAD_REQUEST = 400;
     private static final int UNAUTHORIZED = 401;
+    private static final int FORBIDDEN = 403;
     private static final int TOO_MANY_REQUESTS = 429;
 
-    private final byte @Nullable [] password;
+    /**
+     * Somebody who has logged in.
+     *
+     * @param person the name to record with changes; empty if no login is needed
+     * @param isValid checks whether the login is still accepted
+     */
+    record Caller(String person, Credential credential, BooleanSupplier isValid) {}
+
+    private static final Caller ANYBODY = new Caller("", Credential.SHARED, () -> true);
+
+    private final HttpAccess access;
+private final Map<ServerExchange, Caller> streams = new ConcurrentHashMap<>();
     private final int port;
     private final String cookieRules;
     private final WrongPasswords wrong;
     private final HttpSessions sessions;
 
     HttpLogin(HttpAccess access, int port, LongSupplier nanoTime) {
-        this.password = access.password() == null ? null : digest(access.password());
+        this.access = access;
         this.port = port;
         this.cookieRules = "; Path=/; HttpOnly; SameSite=Strict" + (access.tls() == null ? "" : "; Secure");
         this.wrong = new WrongPasswords(nanoTime);
         this.sessions = new HttpSessions(nanoTime);
-    }
-
-    /** Passwords are compared by their digests, whose comparison takes the same time whatever they are. */
-    private static byte[] digest(String password) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(password.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("this JDK does not provide SHA-256", impossible);
+        if (access.credentials() != null) {
+            access.credentials().onChange(this::endStreamsWithoutLogin);
         }
     }
 
-    /**
-     * Returns the name under which the sender has logged in; empty if no login is needed.
-     *
-     * @throws HttpRefusal if he has not
-     */
-    String require(HttpExchange exchange) throws HttpRefusal {
-        String person = person(exchange);
-        if (person == null) {
+    /** @throws HttpRefusal if the sender has not logged in */
+    Caller require(ServerExchange exchange) throws HttpRefusal {
+        Caller caller = caller(exchange);
+        if (caller == null) {
             throw unknown(exchange, "log in first: send the password with any user name, as 'curl -u NAME' does");
         }
-        return person;
+        return caller;
     }
 
     boolean isNeeded() {
-        return password != null;
+        return access.needsLogin();
     }
 
-    /** Returns who has logged in; empty if no login is needed, null if there is none. */
-    @Nullable
-    String person(HttpExchange exchange) throws HttpRefusal {
-        if (password == null) {
-            return "";
+    /** Returns who sends the request; null if a login is needed and there is none. */
+    @Nullable Caller caller(ServerExchange exchange) throws HttpRefusal {
+        if (!isNeeded()) {
+            return ANYBODY;
         }
         String token = token(exchange);
-        String person = token == null ? null : sessions.person(token);
-        return person == null ? basic(exchange) : person;
+        HttpSessions.Login login = token == null ? null : sessions.login(token);
+        Credential credential = login == null ? null : allowed(login.password());
+        if (token == null || login == null || credential == null) {
+            return basic(exchange);
+        }
+        return new Caller(credential.auditName(login.person()), credential, () -> sessions.login(token) != null && allowed(login.password()) != null);
+    }
+
+    /** Returns the credential with this password, if its role may use this port; otherwise null. */
+    private @Nullable Credential allowed(String password) {
+        Credential credential = access.credentialOf(password);
+        return credential == null || credential.role() == AccessRole.APPLICATION ? null : credential;
+    }
+
+    /** Has an event stream ended when its caller logs out, or the caller's credential is revoked. */
+    void endWithLogin(ServerExchange exchange, Caller caller) {
+        streams.put(exchange, caller);
+        exchange.onClose(() -> streams.remove(exchange));
+        endStreamsWithoutLogin(); // the login may have ended since it was checked
+    }
+
+    private void endStreamsWithoutLogin() {
+        streams.forEach((exchange, caller) -> {
+            if (!caller.isValid().getAsBoolean()) {
+                exchange.abort();
+            }
+        });
     }
 
     /**
      * Returns the name of the cookie, with the port that the browser sees. It keeps one cookie for all ports of a
      * machine unless their names differ, and through tunnels all nodes may seem to be on one.
      */
-    private String cookie(HttpExchange exchange) {
-        String host = exchange.getRequestHeaders().getFirst("Host");
+    private String cookie(ServerExchange exchange) {
+        String host = exchange.requestHeaders().getFirst("Host");
         Matcher seen = PORT.matcher(host == null ? "" : host);
         return "nemcon-" + (seen.find() ? seen.group(1) : port);
     }
 
-    private @Nullable String token(HttpExchange exchange) {
+    private @Nullable String token(ServerExchange exchange) {
         String start = cookie(exchange) + "=";
-        for (String line : exchange.getRequestHeaders().getOrDefault("Cookie", List.of())) {
+        for (String line : exchange.requestHeaders().getOrDefault("Cookie", List.of())) {
             for (String one : line.split(";", -1)) {
                 if (one.strip().startsWith(start)) {
                     return one.strip().substring(start.length());
@@ -100,8 +130,8 @@ final class HttpLogin {
         return null;
     }
 
-    private @Nullable String basic(HttpExchange exchange) throws HttpRefusal {
-        String header = exchange.getRequestHeaders().getFirst("Authorization");
+    private @Nullable Caller basic(ServerExchange exchange) throws HttpRefusal {
+        String header = exchange.requestHeaders().getFirst("Authorization");
         if (header == null || !header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
             return null;
         }
@@ -113,27 +143,34 @@ final class HttpLogin {
         } catch (IllegalArgumentException damaged) {
             throw new HttpRefusal(BAD_REQUEST, "the Authorization header is not valid Base64");
         }
-        checkPassword(exchange, parts.length < 2 ? "" : parts[1]);
-        return name(parts[0]);
+        String password = parts.length < 2 ? "" : parts[1];
+        Credential credential = checkPassword(exchange, password);
+        return new Caller(credential.auditName(name(parts[0])), credential, () -> allowed(password) != null);
     }
 
-    void checkPassword(HttpExchange exchange, String given) throws HttpRefusal {
-        InetAddress from = exchange.getRemoteAddress().getAddress();
+    /** Returns the credential with this password. */
+Credential checkPassword(ServerExchange exchange, String given) throws HttpRefusal {
+        InetAddress from = exchange.remoteAddress();
         if (wrong.isLimitReached(from)) {
             throw new HttpRefusal(
                     TOO_MANY_REQUESTS,
                     WrongPasswords.MAX + " wrong passwords came from your address: try again in a minute",
                     Map.of("Retry-After", String.valueOf(WrongPasswords.WINDOW_SECONDS)));
         }
-        if (password != null && !MessageDigest.isEqual(password, digest(given))) {
+        Credential credential = access.credentialOf(given);
+        if (credential == null) {
             wrong.add(from);
             throw unknown(exchange, "wrong password");
         }
+        if (credential.role() == AccessRole.APPLICATION) {
+            throw new HttpRefusal(FORBIDDEN, credential.denial("use the HTTP port"));
+        }
+        return credential;
     }
 
     /** A browser that gets the challenge would open a window of its own over the console. */
-    private static HttpRefusal unknown(HttpExchange exchange, String why) {
-        String mode = exchange.getRequestHeaders().getFirst("Sec-Fetch-Mode");
+    private static HttpRefusal unknown(ServerExchange exchange, String why) {
+        String mode = exchange.requestHeaders().getFirst("Sec-Fetch-Mode");
         boolean byScript = mode != null && !mode.equals("navigate");
         return new HttpRefusal(
                 UNAUTHORIZED, why, Map.of("WWW-Authenticate", byScript ? "Session" : "Basic realm=\"Nemcon\""));
@@ -151,20 +188,21 @@ final class HttpLogin {
     }
 
     /** Opens a session for somebody who has given the password. Returns the cookie for his browser. */
-    String open(HttpExchange exchange, String person) {
-        return cookie(exchange, sessions.open(person), HttpSessions.SECONDS);
+    String open(ServerExchange exchange, HttpSessions.Login login) {
+return cookie(exchange, sessions.open(login), HttpSessions.SECONDS);
     }
 
     /** Ends the sender's session, if there is one. Returns the cookie that replaces his. */
-    String close(HttpExchange exchange) {
+    String close(ServerExchange exchange) {
         String token = token(exchange);
         if (token != null) {
             sessions.close(token);
+endStreamsWithoutLogin();
         }
         return cookie(exchange, "", 0);
     }
 
-    private String cookie(HttpExchange exchange, String token, long seconds) {
+    private String cookie(ServerExchange exchange, String token, long seconds) {
         return cookie(exchange) + "=" + token + "; Max-Age=" + seconds + cookieRules;
     }
 }

@@ -1,5 +1,6 @@
 package io.nemcon.cli.http;
 
+import io.nemcon.protocols.http.ThreadedPort;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -13,29 +14,12 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP port for people, their browsers and their monitoring. It is the JDK's server with limits on all that a caller
- * can use up, so that no request harms the process. Thread-safe.
+ * An HTTP port for people, their browsers and their monitoring. It has limits on all that a caller can use up, so that
+ * no request harms the process. Thread-safe.
  */
 public final class HttpPort implements AutoCloseable {
 
-    private static final int CONNECTIONS_WAITING_MAX = 64;
-
-    /** Limits of the JDK's server. It reads them once in a process, and most of them are off by default. */
-    private static final Map<String, String> LIMITS = Map.of(
-            "jdk.httpserver.maxConnections", "256",
-            "sun.net.httpserver.maxReqHeaders", "100",
-            "sun.net.httpserver.maxReqHeaderSize", "65536",
-            "sun.net.httpserver.nodelay", "true"); // an answer is two packets, and the second one would wait
-
-    static {
-        LIMITS.forEach((key, value) -> {
-            if (System.getProperty(key) == null) {
-                System.setProperty(key, value);
-            }
-        });
-    }
-
-    private final HttpServer http;
+    private final ThreadedPort http;
     private final boolean tls;
     private final HttpThreads threads = new HttpThreads();
     private final HttpRoutes routes;
@@ -50,22 +34,11 @@ public final class HttpPort implements AutoCloseable {
      */
     public HttpPort(InetSocketAddress listen, HttpAccess access, Map<String, HttpRoute> routes) throws IOException {
         this.tls = access.tls() != null;
-        this.http = listening(listen, access.tls());
+        this.http = new ThreadedPort(listen, access.tls(), HttpRequests.BODY_BYTES_MAX);
         this.routes = new HttpRoutes(routes);
-        HttpLogin login = new HttpLogin(access, http.getAddress().getPort(), System::nanoTime);
+        HttpLogin login = new HttpLogin(access, http.address().getPort(), System::nanoTime);
         OtherSites otherSites = new OtherSites(access.names());
-        http.createContext("/", new HttpRequests(otherSites, login, this.routes, threads));
-        http.setExecutor(threads);
-        http.start();
-    }
-
-    private static HttpServer listening(InetSocketAddress listen, @Nullable SSLContext tls) throws IOException {
-        if (tls == null) {
-            return HttpServer.create(listen, CONNECTIONS_WAITING_MAX);
-        }
-        HttpsServer https = HttpsServer.create(listen, CONNECTIONS_WAITING_MAX);
-        https.setHttpsConfigurator(new HttpsConfigurator(tls));
-        return https;
+        http.start(new HttpRequests(otherSites, login, this.routes, threads)::accept);
     }
 
     /** Opens a free port for this machine, without a login. */
@@ -75,7 +48,7 @@ public final class HttpPort implements AutoCloseable {
 
     /** Returns where it listens, with the actual port. */
     public InetSocketAddress address() {
-        return http.getAddress();
+        return http.address();
     }
 
     /** Returns its address for a browser on this machine. */
@@ -92,8 +65,8 @@ public final class HttpPort implements AutoCloseable {
         if (closed.getAndSet(true)) {
             return;
         }
-        threads.close(); // first: a thread that writes to a silent client would keep the server from closing
-        http.stop(0);
+        threads.close();
+http.close();
         routes.close();
     }
 }

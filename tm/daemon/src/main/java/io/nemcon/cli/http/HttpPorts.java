@@ -1,5 +1,8 @@
 package io.nemcon.cli.http;
 
+import io.nemcon.wire.WireSecurity;
+import java.util.Objects;
+import io.nemcon.wire.server.CredentialStore;
 import io.nemcon.server.config.HttpConfig;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
@@ -37,11 +40,11 @@ public final class HttpPorts implements AutoCloseable {
      *
      * @throws IOException if one can't be opened; the message says why, and what to do
      */
-    public static HttpPorts open(HttpConfig config, Map<String, HttpRoute> routes) throws IOException {
+    public static HttpPorts open(HttpConfig config, CredentialStore credentials, Map<String, HttpRoute> routes) throws IOException {
         WireEndpoint listen = config.listen();
         HttpPort main = null;
         try {
-            main = listen == null ? null : listening(config, listen, routes);
+            main = listen == null ? null : listening(config, listen, access(config, listen, credentials), routes);
         } finally {
             if (main == null) {
                 new HttpRoutes(routes).close();
@@ -56,8 +59,7 @@ public final class HttpPorts implements AutoCloseable {
     }
 
     /**
-     * Opens the port that has the health checks alone. A probe that restarts processes has to work while certificates
-     * or the resolution of names don't: the JDK looks up the name of each client that speaks TLS.
+     * Opens the port that has the health checks alone. A probe that restarts processes has to work while certificates don't.
      */
     private static @Nullable HttpPort probes(@Nullable WireEndpoint listen, Map<String, HttpRoute> routes)
             throws IOException {
@@ -91,9 +93,7 @@ public final class HttpPorts implements AutoCloseable {
         close(probes);
     }
 
-    private static @Nullable HttpPort listening(HttpConfig config, WireEndpoint listen, Map<String, HttpRoute> routes)
-            throws IOException {
-        HttpAccess access = access(config, listen);
+    private static @Nullable HttpPort listening(HttpConfig config, WireEndpoint listen, HttpAccess access, Map<String, HttpRoute> routes) throws IOException {
         try {
             HttpPort port = new HttpPort(address("http.listen", listen), access, routes);
             LOG.info("HTTP port: {}", port.uri());
@@ -111,12 +111,12 @@ public final class HttpPorts implements AutoCloseable {
     }
 
     /** @throws IOException if the port could not be opened because of its configuration; the message says why */
-    public static void check(HttpConfig config) throws IOException {
+    public static void check(HttpConfig config, WireSecurity security) throws IOException {
         WireEndpoint listen = config.listen();
         if (listen != null) {
-            access(config, listen);
-        }
-    }
+            access(config, listen, CredentialStore.ofPasswords(security));
+}
+}
 
     private static InetSocketAddress address(String key, WireEndpoint listen) throws IOException {
         try {
@@ -126,24 +126,29 @@ public final class HttpPorts implements AutoCloseable {
         }
     }
 
-    private static HttpAccess access(HttpConfig config, WireEndpoint listen) throws IOException {
+    private static HttpAccess access(HttpConfig config, WireEndpoint listen, CredentialStore store) throws IOException {
+        WireSecurity security = store.security();
+        CredentialStore credentials = security.secret() != null || security.credentialsFile() != null ? store : null;
+        // The configuration has the process's own secret as the default password, and only the store follows its rotation.
+        String password = Objects.equals(config.password(), security.secret()) ? null : config.password();
+        boolean hasLogin = password != null || credentials != null;
         boolean onLoopback = address("http.listen", listen).getAddress().isLoopbackAddress();
         Path certificate = config.certificate();
         Path privateKey = config.privateKey();
         boolean hasTls = certificate != null;
-        if (!onLoopback && !(hasTls && config.password() != null)) {
+        if (!onLoopback && !(hasTls && hasLogin)) {
             throw new IOException("http.listen=" + listen + ": other machines can connect there, so it needs TLS ("
                     + (hasTls ? "configured" : "missing: set http.certificate and http.privateKey")
                     + ") and a password ("
-                    + (config.password() == null ? "missing: set http.passwordFile" : "configured")
+                    + (hasLogin ? "configured" : "missing: set http.passwordFile")
                     + "). Or listen on 127.0.0.1");
         }
         if (certificate != null && privateKey != null && (!onLoopback || config.tlsOnLoopback())) {
-            return new HttpAccess(config.password(), null, tls(certificate, privateKey));
+            return new HttpAccess(password, null, tls(certificate, privateKey), credentials);
         }
         Set<String> names = new HashSet<>(config.names());
         names.add(listen.host());
-        return new HttpAccess(config.password(), names, null);
+        return new HttpAccess(password, names, null, credentials);
     }
 
     private static SSLContext tls(Path certificate, Path privateKey) throws IOException {

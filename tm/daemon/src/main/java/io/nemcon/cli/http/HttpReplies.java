@@ -1,7 +1,7 @@
 package io.nemcon.cli.http;
 
 import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
+import io.nemcon.protocols.http.ServerExchange;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -12,8 +12,6 @@ import java.util.zip.GZIPOutputStream;
 
 /**
  * Sends answers. Their headers tell browsers to trust nothing but what the answer itself allows.
- *
- * <p>An IOException always goes on to the JDK's server, which forgets a connection only then.
  */
 final class HttpReplies {
 
@@ -43,10 +41,7 @@ final class HttpReplies {
     private static final int NOT_MODIFIED = 304;
     private static final int UNAVAILABLE = 503;
 
-    /** Lengths by which the JDK's server knows an empty body, and one of unknown length. */
-    private static final long NO_BODY = -1;
-
-    private static final long CHUNKED = 0;
+    private static final byte[] NO_BODY = {};
 
     private final HttpThreads threads;
 
@@ -54,31 +49,30 @@ final class HttpReplies {
         this.threads = threads;
     }
 
-    void send(HttpExchange exchange, HttpAnswer answer) throws IOException {
-        boolean headersOnly = exchange.getRequestMethod().equals("HEAD");
+    void send(ServerExchange exchange, HttpAnswer answer) throws IOException {
+        boolean headersOnly = exchange.method().equals("HEAD");
         if (answer.length() == HttpAnswer.UNKNOWN && !headersOnly) {
             stream(exchange, answer);
             return;
         }
         Headers headers = headers(exchange, answer);
         if (isKnown(exchange, headers)) {
-            exchange.sendResponseHeaders(NOT_MODIFIED, NO_BODY);
+            exchange.send(NOT_MODIFIED, NO_BODY);
         } else if (headersOnly || answer.length() == 0) {
-            exchange.sendResponseHeaders(answer.status(), NO_BODY);
+            exchange.send(answer.status(), NO_BODY);
         } else if (isCompressed(exchange, answer)) {
             headers.set("Content-Encoding", "gzip");
             headers.set("Vary", "Accept-Encoding");
-            byte[] compressed = compressed(answer);
-            exchange.sendResponseHeaders(answer.status(), compressed.length);
-            write(HttpAnswer.of(answer.status(), answer.type(), compressed), exchange.getResponseBody());
+            exchange.send(answer.status(), compressed(answer));
         } else {
-            exchange.sendResponseHeaders(answer.status(), answer.length());
-            write(answer, exchange.getResponseBody());
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            writeBody(answer, bytes);
+            exchange.send(answer.status(), bytes.toByteArray());
         }
     }
 
-    private static Headers headers(HttpExchange exchange, HttpAnswer answer) {
-        Headers headers = exchange.getResponseHeaders();
+    private static Headers headers(ServerExchange exchange, HttpAnswer answer) {
+        Headers headers = exchange.responseHeaders();
         HEADERS.forEach(headers::set);
         headers.set("Content-Type", answer.type());
         answer.headers().forEach(headers::set);
@@ -86,17 +80,17 @@ final class HttpReplies {
     }
 
     /** Whether the browser has this version already. */
-    private static boolean isKnown(HttpExchange exchange, Headers headers) {
+    private static boolean isKnown(ServerExchange exchange, Headers headers) {
         String version = headers.getFirst("ETag");
-        return version != null && version.equals(exchange.getRequestHeaders().getFirst("If-None-Match"));
+        return version != null && version.equals(exchange.requestHeaders().getFirst("If-None-Match"));
     }
 
-    private static boolean isCompressed(HttpExchange exchange, HttpAnswer answer) {
-        String accepted = exchange.getRequestHeaders().getFirst("Accept-Encoding");
+    private static boolean isCompressed(ServerExchange exchange, HttpAnswer answer) {
+        String accepted = exchange.requestHeaders().getFirst("Accept-Encoding");
         return answer.length() >= COMPRESSED_FROM
                 && accepted != null
                 && accepted.contains("gzip")
-                && !exchange.getResponseHeaders().containsKey("Content-Encoding")
+                && !exchange.responseHeaders().containsKey("Content-Encoding")
                 && COMPRESSIBLE.stream().anyMatch(answer.type()::startsWith);
     }
 
@@ -108,12 +102,6 @@ final class HttpReplies {
         return bytes.toByteArray();
     }
 
-    private static void write(HttpAnswer answer, OutputStream to) throws IOException {
-        writeBody(answer, to);
-        to.flush(); // close() would hide that nobody listens any more
-        to.close();
-    }
-
     private static void writeBody(HttpAnswer answer, OutputStream to) throws IOException {
         try {
             answer.body().writeTo(to);
@@ -122,23 +110,23 @@ final class HttpReplies {
         }
     }
 
-    private void stream(HttpExchange exchange, HttpAnswer answer) throws IOException {
+    private void stream(ServerExchange exchange, HttpAnswer answer) throws IOException {
         if (!threads.streamBegins()) {
             HttpRefusal full = new HttpRefusal(
                     UNAVAILABLE,
                     "limit streamsMax of " + HttpThreads.STREAMS_MAX + " event streams reached: close some browser"
                             + " tabs that show the console",
                     Map.of("Retry-After", "30"));
-            send(exchange, full.answer(exchange.getRequestURI().getPath()));
+            send(exchange, full.answer(exchange.uri().getPath()));
             return;
         }
         try {
             Headers headers = headers(exchange, answer);
-            headers.set("Connection", "close");
             headers.set("X-Accel-Buffering", "no"); // a proxy passes on what it gets at once
-            exchange.sendResponseHeaders(answer.status(), CHUNKED);
-            exchange.getResponseBody().flush();
-            write(answer, exchange.getResponseBody());
+            exchange.onClose(threads.interrupter());
+            OutputStream to = exchange.stream(answer.status());
+            writeBody(answer, to);
+            to.close(); // not after a failure, because it would tell the client that the response is complete
         } finally {
             threads.streamEnded();
         }

@@ -1,6 +1,7 @@
 package io.nemcon.cli.http;
 
-import com.sun.net.httpserver.HttpExchange;
+import java.util.concurrent.RejectedExecutionException;
+import io.nemcon.protocols.http.ServerExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.nemcon.core.id.ForeignText;
 import java.io.IOException;
@@ -13,14 +14,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes each request from the JDK's server, checks it, and has it answered. */
-final class HttpRequests implements HttpHandler {
+/** Takes each request from the port, checks it, and has it answered. */
+final class HttpRequests {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpRequests.class);
 
     static final int BODY_BYTES_MAX = 64 * 1024;
 
+    /** The liveness check, which never blocks. It needs no thread, so it is answered even while all of them are busy. */
+    private static final String LIVENESS = "/livez";
+
     private static final int BAD_REQUEST = 400;
+    private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int METHOD_NOT_ALLOWED = 405;
     private static final int BODY_TOO_LARGE = 413;
@@ -44,9 +49,34 @@ final class HttpRequests implements HttpHandler {
         this.replies = new HttpReplies(threads);
     }
 
-    @Override
-    public void handle(HttpExchange exchange) throws IOException {
-        String path = exchange.getRequestURI().getPath();
+    /** Takes a request on the port's own thread. */
+    void accept(ServerExchange exchange) {
+        String path = exchange.uri().getPath();
+        if (path.equals(LIVENESS) && routes.find(path).filter(HealthRoute.class::isInstance).isPresent()) {
+            answerOrAbort(exchange);
+            return;
+        }
+        try {
+            threads.execute(() -> answerOrAbort(exchange));
+        } catch (RejectedExecutionException full) {
+            exchange.responseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+            exchange.send(UNAVAILABLE, "too many requests are waiting: try again\n".getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private void answerOrAbort(ServerExchange exchange) {
+        try {
+            handle(exchange);
+        } catch (IOException clientGone) {
+            exchange.abort();
+        } catch (RuntimeException failed) { // the outer edge of a request
+            LOG.warn("an HTTP response could not be written", failed);
+            exchange.abort();
+        }
+    }
+
+    private void handle(ServerExchange exchange) throws IOException {
+        String path = exchange.uri().getPath();
         HttpAnswer answer;
         try {
             otherSites.check(exchange);
@@ -64,9 +94,9 @@ final class HttpRequests implements HttpHandler {
      * Refuses a query with any method but GET and HEAD. Those methods take their fields from the body, and a {@code
      * ?dryRun=true} that was ignored would make the change that the caller only wanted to try.
      */
-    private static void refuseQueryOfChange(HttpExchange exchange) throws HttpRefusal {
-        String method = exchange.getRequestMethod();
-        String query = exchange.getRequestURI().getRawQuery();
+    private static void refuseQueryOfChange(ServerExchange exchange) throws HttpRefusal {
+        String method = exchange.method();
+        String query = exchange.uri().getRawQuery();
         if (query != null && !query.isEmpty() && !method.equals("GET") && !method.equals("HEAD")) {
             throw new HttpRefusal(
                     BAD_REQUEST,
@@ -75,20 +105,23 @@ final class HttpRequests implements HttpHandler {
         }
     }
 
-    private HttpAnswer answer(HttpExchange exchange, String path) throws IOException, HttpRefusal {
+    private HttpAnswer answer(ServerExchange exchange, String path) throws IOException, HttpRefusal {
         HttpRoute route =
                 routes.find(path).orElseThrow(() -> new HttpRefusal(NOT_FOUND, "there is nothing at " + path));
-        String method = exchange.getRequestMethod().replace("HEAD", "GET");
+        String method = exchange.method().replace("HEAD", "GET");
         if (route.isPublic() && !method.equals("GET")) {
             throw new HttpRefusal(METHOD_NOT_ALLOWED, "this path allows only GET", Map.of("Allow", "GET"));
         }
-        String person = route.isPublic() ? "" : login.require(exchange);
-        Map<String, String> query = query(exchange.getRequestURI().getRawQuery());
+        HttpLogin.Caller caller = route.isPublic() ? null : authorized(exchange, method);
+        Map<String, String> query = query(exchange.uri().getRawQuery());
         byte[] body = body(exchange);
-        HttpAsk ask = new HttpAsk(method, path, query, body, person);
-        threads.requestRead();
+        HttpAsk ask = new HttpAsk(method, path, query, body, caller == null ? "" : caller.person());
         try {
-            return route.answer(ask);
+            HttpAnswer answer = route.answer(ask);
+            if (caller != null && answer.length() == HttpAnswer.UNKNOWN && exchange.method().equals("GET")) {
+                login.endWithLogin(exchange, caller);
+            }
+            return answer;
         } catch (InterruptedException late) {
             throw new InterruptedIOException("the HTTP request timed out, or the port is closing");
         } catch (IOException cantBeHad) {
@@ -97,24 +130,33 @@ final class HttpRequests implements HttpHandler {
             LOG.warn(
                     "HTTP request failed: {} {}",
                     method,
-                    ForeignText.shown(exchange.getRequestURI().getRawPath()),
+                    ForeignText.shown(exchange.uri().getRawPath()),
                     ForeignText.shown(failed));
             throw new HttpRefusal(FAILED, "the request failed unexpectedly; the log of this process says why");
         }
+    }
+
+    /** Applies the rule of all routes that are not public: readers may use GET, and operators every method. */
+    private HttpLogin.Caller authorized(ServerExchange exchange, String method) throws HttpRefusal {
+        HttpLogin.Caller caller = login.require(exchange);
+        if (!method.equals("GET") && !caller.credential().role().mayOperate()) {
+            throw new HttpRefusal(FORBIDDEN, caller.credential().denial("change anything"));
+        }
+        return caller;
     }
 
     /**
      * Reads the body. It has to be called JSON: a page of another site can't send that without being asked first
      * whether it may.
      */
-    private static byte[] body(HttpExchange exchange) throws IOException, HttpRefusal {
-        byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
+    private static byte[] body(ServerExchange exchange) throws IOException, HttpRefusal {
+        byte[] body = exchange.body();
         if (body.length > BODY_BYTES_MAX) {
             throw new HttpRefusal(
                     BODY_TOO_LARGE, "the body is over the limit bodyBytesMax of " + BODY_BYTES_MAX + " bytes");
         }
-        String type = exchange.getRequestHeaders().getFirst("Content-Type");
-        boolean changes = exchange.getRequestMethod().matches("POST|PUT|PATCH");
+        String type = exchange.requestHeaders().getFirst("Content-Type");
+        boolean changes = exchange.method().matches("POST|PUT|PATCH");
         if ((changes || body.length > 0) && (type == null || !type.startsWith("application/json"))) {
             throw new HttpRefusal(UNSUPPORTED_TYPE, "send JSON, with the header 'Content-Type: application/json'");
         }

@@ -1,9 +1,10 @@
 package io.nemcon.cli.http;
 
+import io.nemcon.wire.Credential;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.sun.net.httpserver.HttpExchange;
+import io.nemcon.protocols.http.ServerExchange;
 import io.nemcon.cli.group.ActionJson;
 import io.nemcon.cli.group.JsonText;
 import java.io.IOException;
@@ -26,9 +27,9 @@ final class HttpSessionRequests {
         this.login = login;
     }
 
-    HttpAnswer answer(HttpExchange exchange, byte[] body) throws IOException, HttpRefusal {
-        return switch (exchange.getRequestMethod()) {
-            case "GET", "HEAD" -> told(login.person(exchange), Map.of());
+    HttpAnswer answer(ServerExchange exchange, byte[] body) throws IOException, HttpRefusal {
+        return switch (exchange.method()) {
+            case "GET", "HEAD" -> told(login.caller(exchange), Map.of());
             case "POST" -> opened(exchange, body);
             case "DELETE" -> told(null, Map.of("Set-Cookie", login.close(exchange)));
             default ->
@@ -39,7 +40,7 @@ final class HttpSessionRequests {
         };
     }
 
-    private HttpAnswer opened(HttpExchange exchange, byte[] body) throws IOException, HttpRefusal {
+    private HttpAnswer opened(ServerExchange exchange, byte[] body) throws IOException, HttpRefusal {
         if (!login.isNeeded()) {
             return told(null, Map.of());
         }
@@ -49,13 +50,21 @@ final class HttpSessionRequests {
             throw new HttpRefusal(
                     BAD_REQUEST, "a name ('person') is required: it is recorded with the changes that" + " you make");
         }
-        login.checkPassword(exchange, fields.getOrDefault("password", ""));
-        return told(person, Map.of("Set-Cookie", login.open(exchange, person)));
+        String password = fields.getOrDefault("password", "");
+        Credential credential = login.checkPassword(exchange, password);
+        String cookie = login.open(exchange, new HttpSessions.Login(person, password));
+        return told(credential.auditName(person), credential, Map.of("Set-Cookie", cookie));
     }
 
-    private HttpAnswer told(@Nullable String person, Map<String, String> headers) throws IOException {
-        String name = person == null || person.isEmpty() ? null : person;
-        HttpAnswer plain = HttpAnswer.json(OK, JsonText.of(new ActionJson.Login(name, login.isNeeded())));
+    private HttpAnswer told(HttpLogin.@Nullable Caller caller, Map<String, String> headers) throws IOException {
+        return caller == null ? told("", Credential.SHARED, headers) : told(caller.person(), caller.credential(), headers);
+    }
+
+    private HttpAnswer told(String person, Credential credential, Map<String, String> headers) throws IOException {
+        boolean named = !credential.equals(Credential.SHARED);
+        ActionJson.Login session = new ActionJson.Login(
+                person.isEmpty() ? null : person, login.isNeeded(), named ? credential.name() : null, named ? credential.role().toString() : null);
+        HttpAnswer plain = HttpAnswer.json(OK, JsonText.of(session));
         return new HttpAnswer(OK, plain.type(), headers, plain.length(), plain.body());
     }
 

@@ -16,7 +16,15 @@ final class HttpSessions {
     private static final int SESSIONS_MAX = 1_000;
     private static final int TOKEN_BYTES = 32;
 
-    private record Session(String person, long sinceNs) {}
+    /** The name and password of a login. The password is kept because its credential may be changed or revoked. */
+    record Login(String person, String password) {
+        @Override
+        public String toString() {
+            return "Login[person=" + person + "]";
+        }
+    }
+
+    private record Session(Login login, long sinceNs) {}
 
     private final LongSupplier nanoTime;
     private final SecureRandom random = new SecureRandom();
@@ -35,16 +43,16 @@ final class HttpSessions {
     }
 
     /** Returns the token of a new session. Nobody can guess it. */
-    synchronized String open(String person) {
+    synchronized String open(Login login) {
         byte[] bytes = new byte[TOKEN_BYTES];
         random.nextBytes(bytes);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-        sessions.put(token, new Session(person, nanoTime.getAsLong()));
+        sessions.put(token, new Session(login, nanoTime.getAsLong()));
         return token;
     }
 
     /** Returns whose session that is; null if it has ended. */
-    synchronized @Nullable String person(String token) {
+    synchronized @Nullable Login login(String token) {
         Session session = sessions.get(token);
         if (session == null) {
             return null;
@@ -53,7 +61,7 @@ final class HttpSessions {
             sessions.remove(token);
             return null;
         }
-        return session.person();
+        return session.login();
     }
 
     synchronized void close(String token) {

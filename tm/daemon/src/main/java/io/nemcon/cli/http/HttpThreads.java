@@ -13,8 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads of an HTTP port. One that takes too long is interrupted, which also closes the connection that it reads
- * or writes. So a slow or silent client holds a thread for a while only. Thread-safe.
+ * The threads that answer the requests of an HTTP port. One that takes too long is interrupted. Thread-safe.
  */
 final class HttpThreads implements Executor, AutoCloseable {
 
@@ -26,7 +25,7 @@ final class HttpThreads implements Executor, AutoCloseable {
     /** Streams have as many threads besides, so that they keep none from other requests. */
     static final int STREAMS_MAX = 64;
 
-    private static final Duration READ_TIME = Duration.ofSeconds(10);
+    
 
     private static final Duration ANSWER_TIME = Duration.ofSeconds(60);
     private static final Duration STREAM_TIME = Duration.ofHours(1);
@@ -38,15 +37,8 @@ final class HttpThreads implements Executor, AutoCloseable {
     private final Semaphore streams = new Semaphore(STREAMS_MAX);
     private final ScheduledThreadPoolExecutor clock;
 
-    private final Duration readTime;
 
     HttpThreads() {
-        this(READ_TIME);
-    }
-
-    /** @param readTime how long a client may take to connect with TLS and to send its whole request */
-    HttpThreads(Duration readTime) {
-        this.readTime = readTime;
         threads = new ThreadPoolExecutor(
                 REQUESTS_MAX + STREAMS_MAX,
                 REQUESTS_MAX + STREAMS_MAX,
@@ -69,11 +61,11 @@ final class HttpThreads implements Executor, AutoCloseable {
         };
     }
 
-    /** Runs what reads a request and answers it. Throws if too many wait, and then the connection is closed. */
+    /** Runs what answers a request. Throws if too many wait. */
     @Override
     public void execute(Runnable request) {
         threads.execute(() -> {
-            TimeLimit ofRequest = new TimeLimit(Thread.currentThread(), readTime);
+            TimeLimit ofRequest = new TimeLimit(Thread.currentThread(), ANSWER_TIME);
             LIMIT.set(ofRequest);
             try {
                 request.run();
@@ -84,9 +76,10 @@ final class HttpThreads implements Executor, AutoCloseable {
         });
     }
 
-    /** Called when the request of this thread was read: now the time for its answer begins. */
-    void requestRead() {
-        extend(ANSWER_TIME);
+    /** Returns an action that interrupts this thread, as long as it still works on its current request. */
+    Runnable interrupter() {
+        TimeLimit ofRequest = LIMIT.get();
+        return ofRequest == null ? () -> {} : ofRequest;
     }
 
     private static void extend(Duration time) {

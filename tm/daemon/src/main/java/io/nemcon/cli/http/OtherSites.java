@@ -1,7 +1,7 @@
 package io.nemcon.cli.http;
 
 import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
+import io.nemcon.protocols.http.ServerExchange;
 import java.net.URI;
 import java.util.Locale;
 import java.util.Set;
@@ -32,8 +32,8 @@ final class OtherSites {
                 : names.stream().map(name -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
     }
 
-    void check(HttpExchange exchange) throws HttpRefusal {
-        Headers headers = exchange.getRequestHeaders();
+    void check(ServerExchange exchange) throws HttpRefusal {
+        Headers headers = exchange.requestHeaders();
         String host = headers.getFirst("Host");
         if (host != null && !isOurs(host.replaceFirst(":\\d*$", "").toLowerCase(Locale.ROOT))) {
             throw new HttpRefusal(
@@ -41,7 +41,7 @@ final class OtherSites {
                     "the Host header " + host + " is not allowed: if this port is reached by that name, add the name"
                             + " to http.names");
         }
-        if (isFromElsewhere(exchange.getRequestMethod(), headers, host)) {
+        if (isFromElsewhere(exchange.method(), headers, host)) {
             throw new HttpRefusal(
                     FORBIDDEN,
                     "cross-site request refused: only pages served by this port may send" + " requests to it");

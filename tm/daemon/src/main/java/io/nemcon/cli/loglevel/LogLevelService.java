@@ -1,5 +1,6 @@
 package io.nemcon.cli.loglevel;
 
+import io.nemcon.wire.Credential;
 import ch.qos.logback.classic.LoggerContext;
 import io.nemcon.cli.group.LevelRequest;
 import io.nemcon.cli.group.LevelRow;
@@ -39,7 +40,14 @@ public final class LogLevelService implements WireService, AutoCloseable {
             return;
         }
         try {
-            call.reply(LevelRow.toBytes(levels.answer(LevelRequest.fromBytes(call.payload()))));
+            LevelRequest sent = LevelRequest.fromBytes(call.payload());
+            Credential credential = call.peer().credential();
+            if (!sent.level().isEmpty() && !credential.role().mayOperate()) {
+                call.fail(WireStatus.REFUSED, credential.denial("change log levels"), "");
+                return;
+            }
+            LevelRequest named = new LevelRequest(credential.auditName(sent.who()), sent.logger(), sent.level(), sent.forMs());
+            call.reply(LevelRow.toBytes(levels.answer(named)));
         } catch (MalformedBytesException | IllegalArgumentException bad) {
             call.fail(WireStatus.REFUSED, String.valueOf(bad.getMessage()), "");
         }

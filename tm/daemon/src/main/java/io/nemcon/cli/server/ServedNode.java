@@ -56,7 +56,7 @@ public final class ServedNode implements AutoCloseable {
         meters.measure(node.tree(), zooKeeper);
         meters.measure(discovery);
         try {
-            HttpPorts ports = HttpPorts.open(config.http(), NodeRoutes.of(node, config, meters));
+            HttpPorts ports = HttpPorts.open(config.http(), node.credentials(), NodeRoutes.of(node, config, meters));
             HttpPort main = ports.main();
             if (main != null) {
                 node.httpAddress(NodeRoutes.addressForOthers(main, config));

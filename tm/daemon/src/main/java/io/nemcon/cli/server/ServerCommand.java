@@ -94,7 +94,7 @@ public class ServerCommand implements Callable<Integer> {
     private int check(NodeConfig node, PrintWriter err) {
         try {
             TlsContexts.server(node.security());
-            HttpPorts.check(node.http());
+            HttpPorts.check(node.http(), node.security());
             ServedNode.zooKeeperTls(node.zooKeeper());
             new DiscoveryPorts(node).close();
         } catch (WireException | IOException unusable) {

@@ -114,10 +114,7 @@ public final class ClientPort {
             return;
         }
         if (tls != null) {
-            SSLEngine engine = tls.createSSLEngine();
-            engine.setUseClientMode(false);
-            engine.setEnabledProtocols(TLS_PROTOCOLS);
-            channel.pipeline().addLast(new SslHandler(engine));
+            channel.pipeline().addLast(tlsHandler(tls));
         }
         Exchanges exchanges = new Exchanges(channel, connections, routes);
         HttpDecoderConfig limits = new HttpDecoderConfig()
@@ -130,6 +127,13 @@ public final class ClientPort {
                         new Aggregator(),
                         new ChunkedWriteHandler(),
                         exchanges);
+    }
+
+    static SslHandler tlsHandler(SSLContext tls) {
+        SSLEngine engine = tls.createSSLEngine();
+        engine.setUseClientMode(false);
+        engine.setEnabledProtocols(TLS_PROTOCOLS);
+        return new SslHandler(engine);
     }
 
     static boolean isAllowed(InetAddress client, Networks allowed) {

@@ -50,7 +50,7 @@ public final class HttpKeys {
         WireEndpoint probes =
                 values.get(ConfigKey.HTTP_PROBES).isEmpty() ? null : read.endpoint(ConfigKey.HTTP_PROBES, byDefault);
         WireEndpoint listen = chosen.equals(NONE) ? null : read.endpoint(ConfigKey.HTTP_LISTEN, byDefault);
-        boolean unguarded = password == null && group.authenticated();
+        boolean unguarded = password == null && group.credentialsFile() == null && group.authenticated();
         boolean taken = Stream.concat(wanted.stream(), Stream.ofNullable(probes))
                 .anyMatch(one -> one.port() == byDefault.port());
         if (chosen.isEmpty() && (unguarded || taken)) {

@@ -1,5 +1,6 @@
 package io.nemcon.server.config;
 
+import io.nemcon.wire.server.Credentials;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.config.ConfigException;
@@ -295,7 +296,26 @@ public record NodeConfig(
             return folder == null ? Path.of("") : folder;
         }
 
+        /**
+         * Only a node with named credentials follows its secret file. Any other would lock out all clients if the file
+         * were replaced in advance of a restart.
+         */
         private WireSecurity security() {
+            WireSecurity fixed = fixedSecurity();
+            Path credentials = read.file(ConfigKey.SECURITY_CREDENTIALS_FILE);
+            if (credentials == null || !Files.isReadable(credentials)) {
+                return fixed;
+            }
+            WireSecurity security = fixed.withFiles(read.secretFile(ConfigKey.SECURITY_SECRET_FILE), credentials);
+            try {
+                Credentials.readForNode(security);
+            } catch (ConfigException unusable) {
+                String.valueOf(unusable.getMessage()).lines().forEach(values::fault);
+            }
+            return security;
+        }
+
+        private WireSecurity fixedSecurity() {
             return read.security(
                     read.file(ConfigKey.SECURITY_CERTIFICATE),
                     read.file(ConfigKey.SECURITY_PRIVATE_KEY),

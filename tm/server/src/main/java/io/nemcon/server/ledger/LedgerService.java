@@ -1,5 +1,6 @@
 package io.nemcon.server.ledger;
 
+import io.nemcon.server.access.SessionOwners;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.protocol.AnswerCodec;
 import io.nemcon.core.protocol.JoinedVote;
@@ -100,7 +101,7 @@ public final class LedgerService implements WireService {
 
     @Override
     public void peerOpened(WirePeer peer) {
-        GroupChannel channel = node.channel(peer.name() + " at " + peer.remote());
+        GroupChannel channel = node.channel(peer.name() + " at " + peer.remote(), opener -> SessionOwners.mayUse(peer.credential(), opener));
         channel.onNews(new PushedNotifications(peer));
         peer.attach(PeerWatches.class, new PeerWatches(peer));
         peer.attach(GroupChannel.class, channel);
@@ -110,7 +111,12 @@ public final class LedgerService implements WireService {
     public void peerClosed(WirePeer peer) {
         copies.closed(peer);
         GroupChannel channel = peer.attachment(GroupChannel.class);
-        if (channel != null && open) {
+        if (channel == null || !open) {
+            return;
+        }
+        if (peer.isRevoked()) {
+            node.dismiss(channel); // the client may come back with its new secret
+        } else {
             channel.close();
         }
     }

@@ -73,7 +73,7 @@ public record MemberRequest(Verb verb, @Nullable WireEndpoint node, boolean dryR
                 .toByteArray();
     }
 
-    static MemberRequest fromBytesWithPerson(byte[] bytes) {
+    public static MemberRequest fromBytesWithPerson(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
         String who = in.readString();
         String why = in.readString();
@@ -90,7 +90,7 @@ public record MemberRequest(Verb verb, @Nullable WireEndpoint node, boolean dryR
                 .toByteArray();
     }
 
-    static MemberRequest fromBytes(byte[] bytes) {
+    public static MemberRequest fromBytes(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
         Verb verb = Enums.read(in, Verb.values());
         String node = in.readString();

@@ -11,7 +11,7 @@ public final class SecretFile {
 
     /** @throws IOException if the file can't be read, or has no usable secret */
     public static String read(Path file) throws IOException {
-        String secret = TextFile.firstLine(file);
+        String secret = TextFile.secret(file);
         if (secret.length() < WireSecurity.SECRET_CHARACTERS_MIN) {
             throw new IOException("its secret has fewer than " + WireSecurity.SECRET_CHARACTERS_MIN + " characters");
         }

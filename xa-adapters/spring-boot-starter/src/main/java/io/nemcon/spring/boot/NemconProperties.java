@@ -40,8 +40,11 @@ public class NemconProperties {
     /** Name of this application in listings and messages. Default: spring.application.name. */
     private @Nullable String name;
 
-    /** Shared secret of the group, at least 8 characters. */
+    /** Secret of this application's credential, at least 8 characters. */
     private @Nullable String secret;
+
+    /** File with the secret, in place of nemcon.secret. It can be replaced while the application runs. */
+    private @Nullable Path secretFile;
 
     /** PEM file of the certificates that the certificates of the group's nodes are checked against. Turns TLS on. */
     private @Nullable Path trust;
@@ -115,6 +118,14 @@ public class NemconProperties {
         this.secret = secret;
     }
 
+    public @Nullable Path getSecretFile() {
+        return secretFile;
+    }
+
+    public void setSecretFile(@Nullable Path secretFile) {
+        this.secretFile = secretFile;
+    }
+
     public @Nullable Path getTrust() {
         return trust;
     }
@@ -177,7 +188,10 @@ public class NemconProperties {
                 .decidedBy(decidedBy);
         if (secret != null) {
             config = config.secret(secret);
-        }
+}
+if (secretFile != null) {
+config = config.secretFile(secretFile);
+}
         if (trust != null) {
             config = config.trust(trust);
         }

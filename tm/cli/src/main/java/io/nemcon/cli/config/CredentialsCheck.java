@@ -1,0 +1,51 @@
+package io.nemcon.cli.config;
+
+import io.nemcon.wire.WireSecurity;
+import io.nemcon.wire.server.Credentials;
+import io.nemcon.wire.Credential;
+import io.nemcon.wire.config.ConfigException;
+import io.nemcon.wire.AccessRole;
+/** Says what the credentials of a node allow, and warns of those that allow more than may be intended. */
+record CredentialsCheck(WireSecurity security, ConfigFindings findings) {
+
+    private static final String ALL_RIGHTS = "can resolve transactions, change the members, close any session and save a backup";
+
+    void run() {
+        if (security.credentialsFile() != null) {
+            named();
+        } else if (security.authenticated()) {
+            findings.note("whoever has " + (security.secret() == null ? "a trusted client certificate " : "the shared secret ")
+                    + ALL_RIGHTS + ". To give applications and monitoring fewer rights, set security.credentialsFile");
+        }
+    }
+
+    private void named() {
+        Credentials credentials;
+        try {
+            credentials = Credentials.readForNode(security);
+        } catch (ConfigException unusable) {
+            String.valueOf(unusable.getMessage()).lines().forEach(findings::fault);
+            return;
+        }
+        if (security.secret() != null) {
+            findings.note("whoever has the nodes' own secret " + ALL_RIGHTS + ", so give it to nodes only");
+        }
+        credentials.named().forEach(this::describe);
+        for (String name : credentials.rotating()) {
+            findings.warning(name + ".oldSecret is still accepted: remove it once all clients have the new secret");
+        }
+    }
+
+    private void describe(Credential credential) {
+        if (credential.role() != AccessRole.APPLICATION) {
+            findings.note("the credential " + credential.name() + " has the role " + credential.role());
+            return;
+        }
+        findings.note("the credential " + credential.name() + " has the role application (resources: " + credential.resources()
+                + "; locks: " + credential.locks() + "; services: " + credential.services() + "; joins: " + credential.joins() + ")");
+        if (credential.resources().matchesAll()) {
+            findings.warning(credential.name() + " may take part in the recovery of every database, and so affect other"
+                    + " applications' transactions: list its databases in " + credential.name() + ".resources");
+        }
+    }
+}

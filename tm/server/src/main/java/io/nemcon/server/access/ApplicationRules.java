@@ -1,0 +1,218 @@
+package io.nemcon.server.access;
+
+import java.util.Set;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.RegistryCommand;
+import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.Outcome;
+import io.nemcon.core.protocol.JoinedVote;
+import io.nemcon.core.protocol.InstanceKey;
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.protocol.Decision;
+import io.nemcon.core.protocol.DeciderQuery;
+import io.nemcon.core.protocol.DeciderCommand;
+import io.nemcon.core.protocol.Command;
+import java.util.stream.Collectors;
+import io.nemcon.core.protocol.LockCommand;
+
+/**
+ * Limits an application to its own sessions and transactions, and to its resources, locks and services. Each method
+ * returns the command to log, or throws a {@link PermissionDeniedException}.
+ *
+ * <p>Every application is also an agent of its resources, so it may finish and report other applications' transactions
+ * as far as they concern those resources.
+ *
+ * <p>An abort or a report must not be refused for a part that is not allowed, because its sender would repeat it for
+ * ever and its branches would stay prepared. That part is removed instead, and the agents of the resource find those
+ * branches in their next scan.
+ */
+final class ApplicationRules implements SessionCommand.Visitor<SessionCommand>, LockCommand.Visitor<SessionCommand> {
+
+    private final Permissions may;
+    private final LedgerFacts facts;
+    private final SessionId sender;
+
+    private ApplicationRules(Permissions may, LedgerFacts facts, SessionId sender) {
+        this.may = may;
+        this.facts = facts;
+        this.sender = sender;
+    }
+
+    /** Checks a command other than {@link Command.OpenSession}. */
+    static Command check(Command command, Permissions may, LedgerFacts facts) {
+        if (command instanceof Command.FromSession request) {
+            SessionId sender = request.header().session();
+            may.requireSession(sender);
+            SessionCommand body = request.body().accept(new ApplicationRules(may, facts, sender));
+            return body.equals(request.body()) ? request : new Command.FromSession(request.header(), body);
+        }
+        if (command instanceof Command.EndSession end) {
+            may.requireSession(end.session());
+            return end;
+        }
+        throw new PermissionDeniedException(may.credential().denial("send the command " + command.name()));
+    }
+
+    static void check(JoinedVote vote, Permissions may) {
+        may.requireSession(vote.session());
+        vote.branches().forEach(branch -> may.requireResource(branch.resource()));
+    }
+
+    /** Denies the queries that an agent sends about a resource, so that a data source does not start there. */
+    static void check(Query query, Permissions may) {
+        if (query instanceof Query.Unfinished about) {
+            may.requireResource(about.resource());
+        } else if (query instanceof Query.Standing about) {
+            may.requireResource(about.resource());
+        } else if (query instanceof DeciderQuery.ToSettle about) {
+            may.requireResource(about.resource());
+        } else if (query instanceof DeciderQuery.ReportsOwed about) {
+            may.requireResource(about.decider());
+        } else if (query instanceof DeciderQuery.ReportsAwaited about) {
+            may.requireResource(about.resource());
+        } else if (query instanceof DeciderQuery.LogPosition about) {
+            may.requireResource(about.resource());
+        }
+    }
+
+    @Override
+    public SessionCommand decide(SessionCommand.Decide command) {
+        requirePartOf(command.gtrid());
+        if (command.decision() == Decision.ABORT) {
+            return new SessionCommand.Decide(
+                    command.gtrid(), Decision.ABORT, command.reason(), may.allowed(command.branches()), command.joins(), command.tokens());
+        }
+        command.branches().forEach(branch -> may.requireResource(branch.resource()));
+        may.requireTokens(command.tokens());
+        return command;
+    }
+
+    /** Requires that the sender has begun or joined a transaction. One that is decided can't be changed any more. */
+    private void requirePartOf(Gtrid gtrid) {
+        if (!may.owns(gtrid)
+                && facts.ledger().outcome(gtrid) == Outcome.PENDING
+                && !facts.ledger().joinsOf(gtrid).contains(sender)) {
+            throw may.notItsOwn(gtrid);
+        }
+    }
+
+    @Override
+    public SessionCommand join(SessionCommand.Join command) {
+        may.requireJoin(command.gtrid());
+        return command;
+    }
+
+    @Override
+    public SessionCommand finished(SessionCommand.Finished command) {
+        if (may.credential().resources().matchesAll()
+                || command.branches().stream().allMatch(one -> may.owns(one.branch().gtrid()))) {
+            return command;
+        }
+        Set<Long> allowed = facts.ownership().resources().stream().filter(may::useResource).map(ResourceName::hash).collect(Collectors.toSet());
+        return new SessionCommand.Finished(command.branches().stream()
+                .filter(one -> allowed.contains(one.branch().resourceHash()) || may.owns(one.branch().gtrid()))
+                .toList());
+    }
+
+    @Override
+    public SessionCommand registerAgent(SessionCommand.RegisterAgent command) {
+        may.requireResource(command.resource());
+        return command;
+    }
+
+    @Override
+    public SessionCommand unregisterAgent(SessionCommand.UnregisterAgent command) {
+        may.requireResource(command.resource()); // it would add an unknown resource to the ledger
+        return command;
+    }
+
+    @Override
+    public SessionCommand scanned(SessionCommand.Scanned command) {
+        may.requireResource(command.resource());
+        return command;
+    }
+
+    @Override
+    public SessionCommand openIncident(SessionCommand.OpenIncident command) {
+        may.requireResource(command.resource());
+        return command;
+    }
+
+    @Override
+    public SessionCommand recognize(SessionCommand.Recognize command) {
+        may.requireResource(command.resource());
+        return command;
+    }
+
+    @Override
+    public SessionCommand decider(DeciderCommand command) {
+        return command.accept(new LastResourceRules(may, facts));
+    }
+
+    @Override
+    public SessionCommand registry(RegistryCommand command) {
+        InstanceKey instance = command.accept(new RegistryCommand.Visitor<InstanceKey>() {
+            @Override
+            public InstanceKey register(RegistryCommand.Register register) {
+                return register.instance().key();
+            }
+
+            @Override
+            public InstanceKey deregister(RegistryCommand.Deregister deregister) {
+                return deregister.instance();
+            }
+
+            @Override
+            public InstanceKey setHealth(RegistryCommand.SetHealth setHealth) {
+                return setHealth.instance();
+            }
+
+            @Override
+            public InstanceKey renew(RegistryCommand.Renew renew) {
+                return renew.instance();
+            }
+        });
+        may.requireService(instance.service());
+        return command;
+    }
+
+    @Override
+    public SessionCommand lock(LockCommand command) {
+        return command.accept((LockCommand.Visitor<SessionCommand>) this);
+    }
+
+    @Override
+    public SessionCommand acquire(LockCommand.Acquire command) {
+        command.wants().forEach(want -> may.requireLock(want.lock()));
+        return command;
+    }
+
+    /** The ledger refuses it unless the sender has joined the transaction. */
+    @Override
+    public SessionCommand acquireJoined(LockCommand.AcquireJoined command) {
+        acquire(command.acquire());
+        return command;
+    }
+
+    /** A session can release only its own claims. */
+    @Override
+    public SessionCommand release(LockCommand.Release command) {
+        return command;
+    }
+
+    @Override
+    public SessionCommand askBack(LockCommand.AskBack command) {
+        may.requireLock(command.lock());
+        return command;
+    }
+
+    @Override
+    public SessionCommand announce(LockCommand.Announce command) {
+        requirePartOf(command.gtrid());
+        command.branches().forEach(branch -> may.requireResource(branch.resource()));
+        may.requireTokens(command.tokens());
+        return command;
+    }
+}

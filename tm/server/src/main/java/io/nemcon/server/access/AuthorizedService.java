@@ -1,0 +1,161 @@
+package io.nemcon.server.access;
+
+import io.nemcon.wire.WireStatus;
+import io.nemcon.wire.WireService;
+import io.nemcon.wire.WireRequest;
+import io.nemcon.wire.WirePeer;
+import io.nemcon.wire.WireCall;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.ResultCodec;
+import io.nemcon.core.protocol.Result;
+import org.jspecify.annotations.Nullable;
+import io.nemcon.node.NotLeaderException;
+import java.util.Map;
+import io.nemcon.core.codec.MalformedBytesException;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.LedgerNode;
+import io.nemcon.core.ledger.Ledger;
+import io.nemcon.node.host.Host;
+import io.nemcon.node.GroupException;
+import java.util.function.Function;
+import io.nemcon.core.id.ForeignText;
+import io.nemcon.wire.server.Credentials;
+import io.nemcon.wire.Credential;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import io.nemcon.wire.AccessRole;
+import io.nemcon.node.Reply;
+
+/** Passes on to a service only the calls that the caller's credential allows. The calls of nodes are not inspected. */
+public final class AuthorizedService implements WireService {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AuthorizedService.class);
+
+    /** A client may repeat a denied request for ever, so a connection causes only one warning in this time. */
+    private static final long WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** What is remembered of a connection. */
+    private record Memory(Map<SessionId, String> sessions, AtomicLong warnedNs) {}
+
+    private final Host host;
+    private final WireService service;
+    private final LedgerNode node;
+    private final Supplier<Credentials> credentials;
+
+    public AuthorizedService(Host host, WireService service, LedgerNode node, Supplier<Credentials> credentials) {
+        this.host = host;
+        this.service = service;
+        this.node = node;
+        this.credentials = credentials;
+    }
+
+    @Override
+    public int number() {
+        return service.number();
+    }
+
+    @Override
+    public void peerOpened(WirePeer peer) {
+        service.peerOpened(peer);
+    }
+
+    @Override
+    public void peerClosed(WirePeer peer) {
+        service.peerClosed(peer);
+    }
+
+    @Override
+    public void handle(WireCall call) {
+        Credential credential = call.peer().credential();
+        if (credential.role() == AccessRole.NODE) {
+            service.handle(call);
+        } else if (!RequestRules.rolesFor(number(), call.method()).contains(credential.role())) {
+            String why = credential.denial("send the " + WireRequest.nameOf(number(), call.method()));
+            warn(call.peer(), why);
+            call.fail(WireStatus.REFUSED, why, "");
+        } else if (number() == LedgerProtocol.SERVICE) {
+            checkContent(call, credential);
+        } else {
+            service.handle(call);
+        }
+    }
+
+    private void checkContent(WireCall call, Credential credential) {
+        Map<SessionId, String> sessions = memoryOf(call.peer()).sessions();
+        Function<@Nullable Ledger, WireCall> check =
+                ledger -> new LedgerRequests(credential, credentials.get(), new LedgerFacts(sessions, ledger)).check(call);
+        WireCall allowed;
+        try {
+            allowed = check.apply(null);
+        } catch (LedgerFacts.LedgerNeededException needed) {
+            checkAtLedger(call, check);
+            return;
+        } catch (PermissionDeniedException | MalformedBytesException | IllegalArgumentException refused) {
+            fail(call, refused);
+            return;
+        }
+        service.handle(allowed);
+    }
+
+    /** Checks the call on the ledger's thread, which must not see an exception of the check. */
+    private void checkAtLedger(WireCall call, Function<@Nullable Ledger, WireCall> check) {
+        node.leaderKnown()
+                .thenCompose(known -> node.lookAsLeader(ledger -> CompletableFuture.completedFuture(ledger).thenApply(check)))
+                .thenCompose(checked -> checked)
+                .whenComplete((allowed, failure) -> {
+                    if (failure == null) {
+                        service.handle(allowed);
+                    } else {
+                        Throwable cause = failure.getCause();
+                        fail(call, failure instanceof CompletionException && cause != null ? cause : failure);
+                    }
+                });
+    }
+
+    private void fail(WireCall call, Throwable failure) {
+        String why = String.valueOf(failure.getMessage());
+        if (failure instanceof PermissionDeniedException) {
+            deny(call, why);
+        } else if (failure instanceof NotLeaderException notLeader) {
+            call.fail(WireStatus.NOT_LEADER, why, notLeader.leader());
+        } else if (failure instanceof GroupException) {
+            call.fail(WireStatus.UNAVAILABLE, why, "");
+        } else {
+            call.fail(WireStatus.REFUSED, "the request is invalid, or this node's version does not support it: " + why, "");
+        }
+    }
+
+    /** A command is denied with the result by which the ledger refuses one, which clients of every release handle. */
+    private void deny(WireCall call, String why) {
+        warn(call.peer(), why);
+        if (call.method() == LedgerProtocol.PROPOSE || call.method() == LedgerProtocol.COMMIT_JOINED) {
+            call.reply(new Reply(node.appliedIndex(), ResultCodec.encode(new Result.Refused(why))).toBytes());
+        } else {
+            call.fail(WireStatus.REFUSED, why, "");
+        }
+    }
+
+    private void warn(WirePeer peer, String why) {
+        long nowNs = host.nanoTime();
+        AtomicLong warnedNs = memoryOf(peer).warnedNs();
+        if (nowNs - warnedNs.get() >= WARNING_INTERVAL_NS) {
+            warnedNs.set(nowNs);
+            LOG.warn("{} at {}: {}", peer.name(), peer.remote(), ForeignText.shown(why));
+        }
+    }
+
+    private Memory memoryOf(WirePeer peer) {
+        Memory memory = peer.attachment(Memory.class);
+        if (memory == null) {
+            memory = new Memory(new ConcurrentHashMap<>(), new AtomicLong(host.nanoTime() - WARNING_INTERVAL_NS));
+            peer.attach(Memory.class, memory);
+        }
+        return memory;
+    }
+}

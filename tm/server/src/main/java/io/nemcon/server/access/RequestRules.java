@@ -1,0 +1,91 @@
+package io.nemcon.server.access;
+
+import io.nemcon.server.tree.service.TreeImport;
+import java.util.Set;
+import io.nemcon.core.protocol.RegistryQuery;
+import io.nemcon.core.protocol.Query;
+import java.util.Map;
+import io.nemcon.core.protocol.LockQuery;
+import io.nemcon.node.LedgerProtocol;
+import io.nemcon.core.protocol.DeciderQuery;
+import io.nemcon.wire.AccessRole;
+import static io.nemcon.wire.AccessRole.APPLICATION;
+import static io.nemcon.wire.AccessRole.NODE;
+import static io.nemcon.wire.AccessRole.OPERATOR;
+import static io.nemcon.wire.AccessRole.READER;
+
+/** Says which roles may send each request. A request without a rule is for nodes only. */
+public final class RequestRules {
+
+    private static final Set<AccessRole> NODES = Set.of(NODE);
+    private static final Set<AccessRole> OPERATORS = Set.of(NODE, OPERATOR);
+    private static final Set<AccessRole> APPLICATIONS = Set.of(NODE, OPERATOR, APPLICATION);
+    private static final Set<AccessRole> READERS = Set.of(NODE, OPERATOR, READER);
+    private static final Set<AccessRole> EVERYBODY = Set.of(AccessRole.values());
+
+    /** The service for log levels, which lets only operators change them. */
+    private static final int LOG_LEVELS = 3;
+
+    private static final Map<Integer, Set<AccessRole>> LEDGER_METHODS = Map.ofEntries(
+            Map.entry(LedgerProtocol.PROPOSE, APPLICATIONS),
+            Map.entry(LedgerProtocol.HEARTBEAT, APPLICATIONS),
+            Map.entry(LedgerProtocol.INQUIRE, APPLICATIONS),
+            Map.entry(LedgerProtocol.COMMIT_JOINED, APPLICATIONS),
+            Map.entry(LedgerProtocol.VOTE, APPLICATIONS),
+            Map.entry(LedgerProtocol.REPORT, APPLICATIONS),
+            Map.entry(LedgerProtocol.QUERY, EVERYBODY),
+            Map.entry(LedgerProtocol.READ, EVERYBODY),
+            Map.entry(LedgerProtocol.WATCH, EVERYBODY),
+            Map.entry(LedgerProtocol.UNWATCH, EVERYBODY),
+            Map.entry(LedgerProtocol.NODE_STATUS, READERS),
+            Map.entry(LedgerProtocol.MEMBERS, READERS),
+            Map.entry(LedgerProtocol.MEMBERS_BY, OPERATORS),
+            Map.entry(LedgerProtocol.EVENTS, READERS),
+            Map.entry(LedgerProtocol.REPORTS, READERS),
+            Map.entry(LedgerProtocol.REPORT_HISTORY, READERS),
+            Map.entry(LedgerProtocol.BACKUP, OPERATORS));
+
+    private static final Map<Class<? extends Query>, Set<AccessRole>> QUERIES = Map.ofEntries(
+            Map.entry(Query.Outcomes.class, EVERYBODY),
+            Map.entry(Query.Status.class, EVERYBODY),
+            Map.entry(Query.Transaction.class, EVERYBODY),
+            Map.entry(Query.Unfinished.class, EVERYBODY),
+            Map.entry(Query.Standing.class, EVERYBODY),
+            Map.entry(DeciderQuery.ToSettle.class, EVERYBODY),
+            Map.entry(DeciderQuery.DecidersOf.class, EVERYBODY),
+            Map.entry(DeciderQuery.ReportsOwed.class, EVERYBODY),
+            Map.entry(DeciderQuery.ReportsAwaited.class, EVERYBODY),
+            Map.entry(DeciderQuery.LogPosition.class, EVERYBODY),
+            Map.entry(LockQuery.Locks.class, EVERYBODY),
+            Map.entry(LockQuery.Claims.class, EVERYBODY),
+            Map.entry(RegistryQuery.Services.class, EVERYBODY),
+            Map.entry(RegistryQuery.Instances.class, EVERYBODY),
+            Map.entry(RegistryQuery.InstancesAgain.class, EVERYBODY),
+            Map.entry(LockQuery.Awaited.class, READERS),
+            Map.entry(Query.Sessions.class, READERS),
+            Map.entry(Query.Incidents.class, READERS),
+            Map.entry(Query.Incident.class, READERS),
+            Map.entry(Query.Transactions.class, READERS),
+            Map.entry(Query.Search.class, READERS),
+            Map.entry(Query.Resources.class, READERS),
+            Map.entry(Query.Resource.class, READERS),
+            Map.entry(Query.Audit.class, READERS),
+            Map.entry(Query.Rehearse.class, OPERATORS));
+
+    private RequestRules() {}
+
+    /** Returns the roles that may call a method. Some methods have further rules for their content. */
+    public static Set<AccessRole> rolesFor(int service, int method) {
+        return switch (service) {
+            case LedgerProtocol.SERVICE -> LEDGER_METHODS.getOrDefault(method, NODES);
+            case LOG_LEVELS -> method == 1 ? READERS : NODES;
+            case TreeImport.SERVICE -> method == TreeImport.METHOD ? OPERATORS : NODES;
+            default -> NODES;
+        };
+    }
+
+    /** Returns the roles that may send a query of this type. */
+    public static Set<AccessRole> rolesFor(Class<? extends Query> query) {
+        return QUERIES.getOrDefault(query, NODES);
+    }
+}
