@@ -104,7 +104,7 @@
     <pitest.version>1.30.1</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <!-- A build leaves out tests with the tag "long", because it has to end within 10 minutes on two cores. The
-         profile "long" runs only those. -->
+         profile "long" runs only those, and leaves the ones that also have the tag "extended" to that profile. -->
     <groups/>
     <excludedGroups>long</excludedGroups>
     <!-- Number of test classes that run at a time, each in a JVM of its own: most of them wait. It is one in
@@ -426,17 +426,27 @@
     <profile>
       <id>long</id>
       <modules>
+        <module>tm/testing/acceptance/zookeeper</module>
+      </modules>
+      <properties>
+        <groups>long</groups>
+        <excludedGroups>extended</excludedGroups>
+        <lint.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:OFF</lint.tests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Tests with other projects' software, and the longer runs of tests that have a short form in another profile. -->
+      <id>extended</id>
+      <modules>
         <module>tm/testing/acceptance/discovery</module>
         <module>tm/testing/acceptance/discovery-boot-4</module>
         <module>tm/testing/acceptance/dubbo</module>
         <module>tm/testing/acceptance/spring-cloud-zookeeper</module>
         <module>tm/testing/acceptance/services-boot-4</module>
-        <module>tm/testing/acceptance/zookeeper</module>
       </modules>
       <properties>
-        <groups>long</groups>
+        <groups>extended</groups>
         <excludedGroups>none</excludedGroups>
-        <lint.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:OFF</lint.tests>
       </properties>
     </profile>
   </profiles>

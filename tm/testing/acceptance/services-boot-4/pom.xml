@@ -77,7 +77,7 @@
 
   <profiles>
     <profile>
-      <id>long</id>
+      <id>extended</id>
       <properties>
         <groups>long</groups>
         <!-- What happens if a service is killed has nothing to do with Spring Boot. -->

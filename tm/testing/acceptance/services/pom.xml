@@ -78,6 +78,13 @@
       <id>long</id>
       <properties>
         <groups>long</groups>
+        <excludedGroups>extended</excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <id>extended</id>
+      <properties>
+        <groups>extended</groups>
         <excludedGroups>none</excludedGroups>
       </properties>
     </profile>

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the machine.
  */
 @Tag("long")
+@Tag("extended")
 class DebianPackageTest {
 
     @TempDir

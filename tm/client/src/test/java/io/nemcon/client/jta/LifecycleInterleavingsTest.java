@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The race for a transaction's end, under the interleavings that Lincheck's model checker goes through. */
 @Tag("long")
+@Tag("extended")
 class LifecycleInterleavingsTest {
 
     private static final RollbackCause TIMEOUT = new RollbackCause(Reason.TIMEOUT, "too late");

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** A listener that is called while more is told, under the interleavings that Lincheck's model checker goes through. */
 @Tag("long")
+@Tag("extended")
 class ListenerCallsInterleavingsTest {
 
     private static final ServiceName ORDERS = new ServiceName("orders");

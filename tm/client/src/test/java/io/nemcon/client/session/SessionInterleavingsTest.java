@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** A session's classes under the interleavings of threads that Lincheck's model checker goes through. */
 @Tag("long")
+@Tag("extended")
 class SessionInterleavingsTest {
 
     private static ModelCheckingOptions small() {

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Every system really commits something, and the result has the form that was promised. What figures say is not tested.
  */
 @Tag("long")
+@Tag("extended")
 class BenchShortTest extends ShortBench {
 
     private static List<String> names(List<SystemName> systems) {

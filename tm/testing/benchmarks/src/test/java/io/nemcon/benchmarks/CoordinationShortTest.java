@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every system really hands out locks and knows services. A class of its own, because it runs beside the others. */
 @Tag("long")
+@Tag("extended")
 class CoordinationShortTest extends ShortBench {
 
     @ParameterizedTest

@@ -13,6 +13,7 @@ class LocalBenchmarkTest {
 
     @Test
     @Tag("long")
+    @Tag("extended")
     void eachKindOfTransactionIsMeasuredWithNemconAndWithoutIt() {
         int exitCode = bench.run("local", "--warmup=1", "--pairs=2", "--millis=20");
 

@@ -13,6 +13,7 @@ class MetricsBenchmarkTest {
 
     @Test
     @Tag("long")
+    @Tag("extended")
     void aLeaderIsMeasuredWithMetricsAndWithoutThem() {
         int exitCode = bench.run("metrics", "--rate=20", "--warmup=1", "--pairs=1", "--seconds=1");
 

@@ -13,6 +13,7 @@ class WritersBenchmarkTest {
 
     @Test
     @Tag("long")
+    @Tag("extended")
     void eachKindOfWriteIsMeasuredWithGuardsAndWithoutThem() {
         int exitCode = bench.run("undo", "writers", "--db=mariadb", "--singles=5", "--bulk=20", "--turns=2");
 

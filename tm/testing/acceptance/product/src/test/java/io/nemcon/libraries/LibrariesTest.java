@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * verify} has made before.
  */
 @Tag("long")
+@Tag("extended")
 class LibrariesTest {
 
     private static final int JARS_MAX = 12;

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * ports are changed. Needs the modules' jars, which {@code mvn verify} has made before.
  */
 @Tag("long")
+@Tag("extended")
 class NewcomerTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Pattern PORT = Pattern.compile("\\b(544[12]|76[56]0|808[0-3])\\b");

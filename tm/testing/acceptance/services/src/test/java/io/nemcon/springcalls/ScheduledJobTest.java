@@ -40,6 +40,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * so nothing but Nemcon prevents a second row.
  */
 @Tag("long")
+@Tag("extended")
 class ScheduledJobTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -62,6 +62,7 @@ import reactor.core.publisher.Flux;
  * cache keeps its entries for a day here, so a test that sees a change has not waited for the cache.
  */
 @Tag("long")
+@Tag("extended")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SpringCloudTest {
 

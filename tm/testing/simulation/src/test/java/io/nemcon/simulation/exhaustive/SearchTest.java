@@ -28,6 +28,7 @@ class SearchTest {
 
     @Test
     @Tag("long")
+    @Tag("extended")
     void everyStateIsSeenAndNothingIsViolated() {
         Set<Cover> covered = EnumSet.noneOf(Cover.class);
         covered.addAll(search("one transaction", 48_702, 182_013));

@@ -53,6 +53,7 @@ class PlantedBugsTest {
     @ParameterizedTest
     @EnumSource
     @Tag("long")
+    @Tag("extended")
     void everyPlantedBugIsFound(Plant plant) {
         isFound(plant);
     }

@@ -32,6 +32,7 @@ class SimulationTest {
 
     @Test
     @Tag("long")
+    @Tag("extended")
     void norInHundredsOfOtherWorlds() {
         live(FIRST_SEED + SEEDS, MORE_SEEDS);
     }

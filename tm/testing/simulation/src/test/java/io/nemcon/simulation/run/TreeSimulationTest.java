@@ -29,6 +29,7 @@ class TreeSimulationTest {
 
     @Test
     @Tag("long")
+    @Tag("extended")
     void noRuleIsViolatedInHundredsOfOtherWorlds() {
         run(FIRST_SEED + SEEDS, MORE_SEEDS);
     }
