@@ -125,8 +125,10 @@ final class AskedGroup {
             return port.host().await(future, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
         } catch (ExecutionException failed) {
             Throwable cause = failed.getCause();
-            boolean refused = cause instanceof GroupException known && known.knowledge() == GroupException.Knowledge.REFUSED;
-            throw new GroupUnreachableException(refused ? "the group refused the request" : "the group did not answer", cause);
+            boolean refused =
+                    cause instanceof GroupException known && known.knowledge() == GroupException.Knowledge.REFUSED;
+            throw new GroupUnreachableException(
+                    refused ? "the group refused the request" : "the group did not answer", cause);
         } catch (TimeoutException silent) {
             throw new GroupUnreachableException(
                     "the group did not answer within " + Durations.exact(timeoutMs), silent);

@@ -1,8 +1,5 @@
 package io.nemcon.client;
 
-import io.nemcon.wire.config.SecretFile;
-import org.jspecify.annotations.Nullable;
-import java.io.IOException;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.context.Propagation;
 import io.nemcon.client.group.EmbeddedGroup;
@@ -31,10 +28,13 @@ import io.nemcon.node.host.Host;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireSecurity;
+import io.nemcon.wire.config.SecretFile;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -138,7 +138,13 @@ final class NemconClient implements Nemcon {
         }
         RemoteGroupConfig group = groupConfig(config);
         WireSecurity security = new WireSecurity(
-config.certificate(), config.privateKey(), config.trust(), false, secretOf(config), config.secretFile(), null);
+                config.certificate(),
+                config.privateKey(),
+                config.trust(),
+                false,
+                secretOf(config),
+                config.secretFile(),
+                null);
         WireLimits limits = WireLimits.defaults().withInFlightMax(IN_FLIGHT_MAX);
         return new RemoteGroup(host, group, new WireLines(config.name(), security, limits));
     }
@@ -148,7 +154,10 @@ config.certificate(), config.privateKey(), config.trust(), false, secretOf(confi
         try {
             return file == null ? config.secret() : SecretFile.read(file);
         } catch (IOException unusable) {
-            throw new GroupException(GroupException.Knowledge.REFUSED, "the secret file " + file + " can't be used: " + unusable.getMessage(), unusable);
+            throw new GroupException(
+                    GroupException.Knowledge.REFUSED,
+                    "the secret file " + file + " can't be used: " + unusable.getMessage(),
+                    unusable);
         }
     }
 

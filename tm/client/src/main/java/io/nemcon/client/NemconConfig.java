@@ -58,9 +58,10 @@ public record NemconConfig(
         int branchesMax,
         int threadsMax,
         MetricSink metrics,
-        DecidedBy decidedBy, @Nullable Path secretFile) {
+        DecidedBy decidedBy,
+        @Nullable Path secretFile) {
 
-/** Default of {@link #transactionTimeout}. */
+    /** Default of {@link #transactionTimeout}. */
     public static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(60);
 
     /** Default of {@link #requestTimeout}. */
@@ -139,8 +140,45 @@ public record NemconConfig(
     }
 
     /** All settings but {@link #secretFile}. */
-    public NemconConfig(SessionKind kind, String name, List<String> endpoints, List<String> readFrom, @Nullable Path folder, @Nullable String secret, @Nullable Path trust, @Nullable Path certificate, @Nullable Path privateKey, Duration transactionTimeout, Duration requestTimeout, Duration sessionTtl, Duration closeTimeout, int transactionsMax, int branchesMax, int threadsMax, MetricSink metrics, DecidedBy decidedBy) {
-        this(kind, name, endpoints, readFrom, folder, secret, trust, certificate, privateKey, transactionTimeout, requestTimeout, sessionTtl, closeTimeout, transactionsMax, branchesMax, threadsMax, metrics, decidedBy, null);
+    public NemconConfig(
+            SessionKind kind,
+            String name,
+            List<String> endpoints,
+            List<String> readFrom,
+            @Nullable Path folder,
+            @Nullable String secret,
+            @Nullable Path trust,
+            @Nullable Path certificate,
+            @Nullable Path privateKey,
+            Duration transactionTimeout,
+            Duration requestTimeout,
+            Duration sessionTtl,
+            Duration closeTimeout,
+            int transactionsMax,
+            int branchesMax,
+            int threadsMax,
+            MetricSink metrics,
+            DecidedBy decidedBy) {
+        this(
+                kind,
+                name,
+                endpoints,
+                readFrom,
+                folder,
+                secret,
+                trust,
+                certificate,
+                privateKey,
+                transactionTimeout,
+                requestTimeout,
+                sessionTtl,
+                closeTimeout,
+                transactionsMax,
+                branchesMax,
+                threadsMax,
+                metrics,
+                decidedBy,
+                null);
     }
 
     /** All settings but {@link #metrics} and {@link #decidedBy}, which came later and have their defaults here. */
@@ -319,7 +357,9 @@ public record NemconConfig(
                 + (isInMemory()
                         ? ", in memory"
                         : folder == null ? ", endpoints=" + endpoints + ", readFrom=" + readFrom : ", folder=" + folder)
-                + ", secret=" + (secret == null ? "none" : "***") + (secretFile == null ? "" : ", secretFile=" + secretFile) + ", trust=" + trust + ", certificate=" + certificate
+                + ", secret=" + (secret == null ? "none" : "***")
+                + (secretFile == null ? "" : ", secretFile=" + secretFile) + ", trust=" + trust + ", certificate="
+                + certificate
                 + ", transactionTimeout=" + text(transactionTimeout) + ", requestTimeout=" + text(requestTimeout)
                 + ", sessionTtl=" + text(sessionTtl) + ", closeTimeout=" + text(closeTimeout)
                 + ", transactionsMax=" + transactionsMax
@@ -356,7 +396,7 @@ public record NemconConfig(
         private int threadsMax;
         private MetricSink metrics;
         private DecidedBy decidedBy;
-private @Nullable Path secretFile;
+        private @Nullable Path secretFile;
 
         Draft(NemconConfig from) {
             kind = from.kind;
@@ -377,7 +417,7 @@ private @Nullable Path secretFile;
             threadsMax = from.threadsMax;
             metrics = from.metrics;
             decidedBy = from.decidedBy;
-secretFile = from.secretFile;
+            secretFile = from.secretFile;
         }
 
         NemconConfig finish() {
@@ -398,8 +438,10 @@ secretFile = from.secretFile;
                     transactionsMax,
                     branchesMax,
                     threadsMax,
-                    metrics, decidedBy, secretFile);
-}
+                    metrics,
+                    decidedBy,
+                    secretFile);
+        }
     }
 
     private static String text(Duration duration) {

@@ -135,6 +135,7 @@ class ArchiveTest {
         Files.writeString(conf.resolve("consul.token"), "silver-kettle\n");
         Files.writeString(conf.resolve("zookeeper.login"), "shop:battery staple\n");
         Files.writeString(conf.resolve("zookeeper.superuser"), "admin:paper lantern\n");
+        Files.writeString(conf.resolve("credentials.properties"), "anna.role=reader\nanna.secret=green teapot\n");
         Files.writeString(conf.resolve("orders.password"), "secret\n");
         Files.writeString(conf.resolve("http.password"), "correct horse\n");
         for (String[] one : new String[][] {{"server", "node"}, {"agent", "agent"}}) {

@@ -1,9 +1,5 @@
 package io.nemcon.node;
 
-import java.util.Set;
-import java.util.function.Predicate;
-import io.nemcon.core.ledger.Ownership;
-import java.util.Objects;
 import io.nemcon.core.check.CorruptStateError;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.Gtrid;
@@ -12,6 +8,7 @@ import io.nemcon.core.ledger.Applied;
 import io.nemcon.core.ledger.Effect;
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.ledger.LedgerSnapshot;
+import io.nemcon.core.ledger.Ownership;
 import io.nemcon.core.protocol.Change;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.Entry;
@@ -34,7 +31,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +41,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -311,7 +311,8 @@ public final class LedgerNode implements AutoCloseable {
             alive.completeExceptionally(new NotLeaderException(log.state().leader()));
         } else if (!channel.mayUseSessionsOf(Objects.requireNonNull(new Ownership(ledger).credentialOf(session)))) {
             alive.completeExceptionally(new GroupException(
-                    GroupException.Knowledge.REFUSED, "permission denied: session " + session + " belongs to another credential"));
+                    GroupException.Knowledge.REFUSED,
+                    "permission denied: session " + session + " belongs to another credential"));
         } else if (duties.leases().renew(session, receivedNs, !channel.isLost())) {
             attach(session, channel);
             duties.acknowledge(session, alive, () -> renew(session, channel, receivedNs, alive));

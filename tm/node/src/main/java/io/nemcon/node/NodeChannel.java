@@ -1,6 +1,5 @@
 package io.nemcon.node;
 
-import java.util.function.Predicate;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
@@ -18,6 +17,7 @@ import io.nemcon.node.watch.WatchPoint;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +27,8 @@ final class NodeChannel implements GroupChannel {
     private final LedgerNode node;
     private final String peer;
     private final long number;
-private final Predicate<String> mayUseSessionsOf;
-private volatile boolean dismissed;
+    private final Predicate<String> mayUseSessionsOf;
+    private volatile boolean dismissed;
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile @Nullable GroupNews groupListener;
 

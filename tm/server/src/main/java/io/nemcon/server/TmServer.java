@@ -1,7 +1,5 @@
 package io.nemcon.server;
 
-import io.nemcon.wire.server.CredentialStore;
-import io.nemcon.server.access.AuthorizedService;
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.node.GroupChannel;
@@ -13,6 +11,7 @@ import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.LogState;
 import io.nemcon.node.recent.Changes;
+import io.nemcon.server.access.AuthorizedService;
 import io.nemcon.server.config.NodeConfig;
 import io.nemcon.server.ledger.LedgerService;
 import io.nemcon.server.ledger.NodeMachine;
@@ -33,6 +32,7 @@ import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireService;
 import io.nemcon.wire.client.WireClient;
 import io.nemcon.wire.client.WireClientConfig;
+import io.nemcon.wire.server.CredentialStore;
 import io.nemcon.wire.server.WireServer;
 import io.nemcon.wire.server.WireServerConfig;
 import java.nio.file.Path;
@@ -153,8 +153,9 @@ public final class TmServer implements AutoCloseable {
                 Stream.concat(
                                 Stream.of(measured.of(ledgerService), transport.service(), tree.wireService()),
                                 more.stream())
-.<WireService>map(service -> new AuthorizedService(host, service, node, () -> credentials().current()))
-.toList());
+                        .<WireService>map(service -> new AuthorizedService(
+                                host, service, node, () -> credentials().current()))
+                        .toList());
         measured.opened(config.address(), config.folder(), log, node, wire);
     }
 

@@ -1,6 +1,7 @@
 package io.nemcon.wire;
 
 import java.util.Locale;
+
 /** The role of a {@link Credential}, which determines what its holder may do. */
 public enum AccessRole {
     /** May do everything, including replication. */

@@ -1,6 +1,7 @@
 package io.nemcon.wire;
 
 import io.nemcon.core.protocol.Command;
+
 /**
  * An authenticated identity and its rights. It does not contain the secret. The four limits apply to applications only.
  *
@@ -10,7 +11,12 @@ import io.nemcon.core.protocol.Command;
  * @param joins the other credentials whose transactions it may join
  */
 public record Credential(
-        String name, AccessRole role, NamePatterns resources, NamePatterns locks, NamePatterns services, NamePatterns joins) {
+        String name,
+        AccessRole role,
+        NamePatterns resources,
+        NamePatterns locks,
+        NamePatterns services,
+        NamePatterns joins) {
 
     /** The identity of everybody who has the nodes' own secret, and of everybody in a group without credentials. */
     public static final Credential SHARED = new Credential(

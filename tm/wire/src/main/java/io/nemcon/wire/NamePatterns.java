@@ -1,7 +1,8 @@
 package io.nemcon.wire;
 
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.stream.Stream;
+
 /** A list of names, in which a name that ends with {@code *} stands for all names with that prefix. Immutable. */
 public record NamePatterns(List<String> patterns) {
 
@@ -22,12 +23,17 @@ public record NamePatterns(List<String> patterns) {
 
     /** Parses a comma-separated list. */
     public static NamePatterns parse(String text) {
-        return new NamePatterns(Stream.of(text.split(",")).map(String::strip).filter(one -> !one.isEmpty()).toList());
+        return new NamePatterns(Stream.of(text.split(","))
+                .map(String::strip)
+                .filter(one -> !one.isEmpty())
+                .toList());
     }
 
     public boolean matches(String name) {
         for (String pattern : patterns) {
-            if (pattern.endsWith(WILDCARD) ? name.regionMatches(0, pattern, 0, pattern.length() - 1) : name.equals(pattern)) {
+            if (pattern.endsWith(WILDCARD)
+                    ? name.regionMatches(0, pattern, 0, pattern.length() - 1)
+                    : name.equals(pattern)) {
                 return true;
             }
         }

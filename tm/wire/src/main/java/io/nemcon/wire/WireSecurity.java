@@ -21,7 +21,9 @@ public record WireSecurity(
         @Nullable Path privateKey,
         @Nullable Path trust,
         boolean clientCertificateRequired,
-        @Nullable String secret, @Nullable Path secretFile, @Nullable Path credentialsFile) {
+        @Nullable String secret,
+        @Nullable Path secretFile,
+        @Nullable Path credentialsFile) {
 
     /** Length of the shortest secret: a shorter one can be guessed from one recorded handshake. */
     public static final int SECRET_CHARACTERS_MIN = 8;
@@ -45,13 +47,19 @@ public record WireSecurity(
     }
 
     /** Creates settings whose secret never changes, without named credentials. */
-    public WireSecurity(@Nullable Path certificate, @Nullable Path privateKey, @Nullable Path trust, boolean clientCertificateRequired, @Nullable String secret) {
+    public WireSecurity(
+            @Nullable Path certificate,
+            @Nullable Path privateKey,
+            @Nullable Path trust,
+            boolean clientCertificateRequired,
+            @Nullable String secret) {
         this(certificate, privateKey, trust, clientCertificateRequired, secret, null, null);
     }
 
     /** Returns these settings with another {@link #secretFile} and {@link #credentialsFile}. */
     public WireSecurity withFiles(@Nullable Path ofSecret, @Nullable Path ofCredentials) {
-        return new WireSecurity(certificate, privateKey, trust, clientCertificateRequired, secret, ofSecret, ofCredentials);
+        return new WireSecurity(
+                certificate, privateKey, trust, clientCertificateRequired, secret, ofSecret, ofCredentials);
     }
 
     /** Plain text without authentication: for loopback only. */

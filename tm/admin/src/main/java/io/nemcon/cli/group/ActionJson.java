@@ -99,7 +99,12 @@ public final class ActionJson {
             @Optional String person, @Optional String password) {}
 
     public record Login(
-            @Doc("Null if nobody has logged in.") @Nullable String person, boolean loginNeeded,
-@Doc("The name of the credential; null unless a named credential has logged in.") @Nullable String name,
-@Doc("Its role: node, operator or reader; null likewise.") @Nullable String role) {}
+            @Doc("Null if nobody has logged in.") @Nullable String person,
+            boolean loginNeeded,
+
+            @Doc("The name of the credential; null unless a named credential has logged in.") @Nullable
+            String name,
+
+            @Doc("Its role: node, operator or reader; null likewise.") @Nullable
+            String role) {}
 }

@@ -32,7 +32,8 @@ record AgentCheck(AgentConfig config, LocalMachine machine, ConfigFindings findi
             findings.warningIfAny(
                     machine.whyNotFree("health.port", new WireEndpoint(health.getHostString(), health.getPort())));
         }
-        new HttpCheck(config.http(), config.security(), machine, findings).run(findings::warningIfAny); // this agent may have the port
+        new HttpCheck(config.http(), config.security(), machine, findings)
+                .run(findings::warningIfAny); // this agent may have the port
         findings.note("the databases were not contacted: 'nemcon doctor' checks a database and its user's privileges");
     }
 }

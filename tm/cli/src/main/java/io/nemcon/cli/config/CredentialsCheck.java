@@ -1,21 +1,24 @@
 package io.nemcon.cli.config;
 
-import io.nemcon.wire.WireSecurity;
-import io.nemcon.wire.server.Credentials;
-import io.nemcon.wire.Credential;
-import io.nemcon.wire.config.ConfigException;
 import io.nemcon.wire.AccessRole;
+import io.nemcon.wire.Credential;
+import io.nemcon.wire.WireSecurity;
+import io.nemcon.wire.config.ConfigException;
+import io.nemcon.wire.server.Credentials;
+
 /** Says what the credentials of a node allow, and warns of those that allow more than may be intended. */
 record CredentialsCheck(WireSecurity security, ConfigFindings findings) {
 
-    private static final String ALL_RIGHTS = "can resolve transactions, change the members, close any session and save a backup";
+    private static final String ALL_RIGHTS =
+            "can resolve transactions, change the members, close any session and save a backup";
 
     void run() {
         if (security.credentialsFile() != null) {
             named();
         } else if (security.authenticated()) {
-            findings.note("whoever has " + (security.secret() == null ? "a trusted client certificate " : "the shared secret ")
-                    + ALL_RIGHTS + ". To give applications and monitoring fewer rights, set security.credentialsFile");
+            findings.note("whoever has "
+                    + (security.secret() == null ? "a trusted client certificate " : "the shared secret ") + ALL_RIGHTS
+                    + ". To give applications and monitoring fewer rights, set security.credentialsFile");
         }
     }
 
@@ -41,8 +44,9 @@ record CredentialsCheck(WireSecurity security, ConfigFindings findings) {
             findings.note("the credential " + credential.name() + " has the role " + credential.role());
             return;
         }
-        findings.note("the credential " + credential.name() + " has the role application (resources: " + credential.resources()
-                + "; locks: " + credential.locks() + "; services: " + credential.services() + "; joins: " + credential.joins() + ")");
+        findings.note("the credential " + credential.name() + " has the role application (resources: "
+                + credential.resources() + "; locks: " + credential.locks() + "; services: " + credential.services()
+                + "; joins: " + credential.joins() + ")");
         if (credential.resources().matchesAll()) {
             findings.warning(credential.name() + " may take part in the recovery of every database, and so affect other"
                     + " applications' transactions: list its databases in " + credential.name() + ".resources");

@@ -1,9 +1,9 @@
 package io.nemcon.cli.config;
 
-import io.nemcon.wire.WireSecurity;
 import io.nemcon.cli.http.HttpPorts;
 import io.nemcon.server.config.HttpConfig;
 import io.nemcon.wire.WireEndpoint;
+import io.nemcon.wire.WireSecurity;
 import java.io.IOException;
 import java.util.function.Consumer;
 

@@ -34,8 +34,8 @@ record NodeCheck(NodeConfig config, LocalMachine machine, ConfigFindings finding
         names();
         new SecurityCheck(config.security(), findings).ofNode(config.address().host());
         new CredentialsCheck(config.security(), findings).run();
-zooKeeperPort(running);
-config.discovery().ports().forEach(port -> discoveryPort(port, running));
+        zooKeeperPort(running);
+        config.discovery().ports().forEach(port -> discoveryPort(port, running));
         if (!running) {
             new HttpCheck(config.http(), config.security(), machine, findings).run(findings::faultIfAny);
         }

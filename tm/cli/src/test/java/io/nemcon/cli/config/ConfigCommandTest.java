@@ -64,6 +64,28 @@ class ConfigCommandTest {
     }
 
     @Test
+    void theCheckSaysWhatTheSharedSecretAndEachCredentialAllow() throws Exception {
+        String[] node = {node(freePort()), "http.listen=off", "data.folder=data", "security.secret=correct horse"};
+        assertThat(run("check", file(node).toString())).as("%s", out).isZero();
+        assertThat(out.toString())
+                .contains("whoever has the shared secret can resolve transactions", "security.credentialsFile");
+
+        Files.write(
+                folder.resolve("credentials"),
+                List.of(
+                        "shop.role=application",
+                        "shop.secret=battery staple",
+                        "shop.oldSecret=an older staple",
+                        "shop.locks=shop/*"));
+        Path file = file(node[0], node[1], node[2], node[3], "security.credentialsFile=credentials");
+        assertThat(run("check", file.toString())).as("%s", out).isZero();
+        assertThat(out.toString())
+                .contains("shop has the role application (resources: *; locks: shop/*; services: *; joins: none)")
+                .contains("list its databases in shop.resources", "shop.oldSecret is still accepted")
+                .doesNotContain("staple");
+    }
+
+    @Test
     void aTakenPortAndAFolderOfSomethingElseAreFaults() throws Exception {
         Files.writeString(folder.resolve("letter"), "dear");
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

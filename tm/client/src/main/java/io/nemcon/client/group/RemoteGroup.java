@@ -140,7 +140,7 @@ public final class RemoteGroup implements GroupChannel {
 
     /** An answer may depend on entries up to this index: what the session reads from now on is at least as new. */
     void saw(long index) {
-answered = true;
+        answered = true;
         sawIndex.accumulateAndGet(index, Math::max);
     }
 

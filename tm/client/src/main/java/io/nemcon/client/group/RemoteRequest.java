@@ -74,7 +74,9 @@ final class RemoteRequest<T> {
         if (line == null) {
             if (!maybeDone && group.nodes().refusedByAll()) {
                 // A revoked secret may be restored, and callers take REFUSED as the final answer to their request.
-fail(group.wasAnswered() ? GroupException.Knowledge.NOT_DONE : GroupException.Knowledge.REFUSED, "the group refuses this client: " + group.nodes().describe());
+                fail(
+                        group.wasAnswered() ? GroupException.Knowledge.NOT_DONE : GroupException.Knowledge.REFUSED,
+                        "the group refuses this client: " + group.nodes().describe());
             } else {
                 later(null);
             }

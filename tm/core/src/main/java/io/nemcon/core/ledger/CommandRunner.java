@@ -69,7 +69,7 @@ final class CommandRunner implements Command.Visitor<Result> {
                 command.ttlMs(),
                 ledger.timeMs);
         session.credential = command.credential();
-ledger.sessions.add(session);
+        ledger.sessions.add(session);
         ledger.emit(new Effect.SessionOpened(session.id, session.ttlMs));
         return new Result.SessionOpened(session.id);
     }

@@ -30,8 +30,8 @@ public final class LedgerSnapshot {
 
     public static final int FORMAT_VERSION = 16;
 
-/** Format without the credentials of sessions; still written where no session has one. */
-private static final int WITHOUT_CREDENTIALS = 15;
+    /** Format without the credentials of sessions; still written where no session has one. */
+    private static final int WITHOUT_CREDENTIALS = 15;
 
     /** Format without log positions, and the reports that {@link ServerRestarts} asks for; only read. */
     private static final int WITHOUT_OWED_REPORTS = 14;
@@ -79,7 +79,8 @@ private static final int WITHOUT_CREDENTIALS = 15;
     public static byte[] write(Ledger ledger) {
         ByteWriter out = new ByteWriter(4_096);
         boolean credentials = ledger.sessions.all().stream().anyMatch(session -> !session.credential.isEmpty());
-boolean runs = credentials || ledger.sessions.all().stream().anyMatch(session -> !session.runs.isEmpty())
+        boolean runs = credentials
+                || ledger.sessions.all().stream().anyMatch(session -> !session.runs.isEmpty())
                 || ledger.resources.all().stream()
                         .anyMatch(resource ->
                                 !resource.reportsOwed.isEmpty() || !resource.reached.equals(Resources.NOWHERE));
@@ -95,7 +96,7 @@ boolean runs = credentials || ledger.sessions.all().stream().anyMatch(session ->
         boolean marks = locks || ledger.resources.anyMark();
         boolean joins = marks || hasJoins(ledger);
         int withRuns = credentials ? FORMAT_VERSION : WITHOUT_CREDENTIALS;
-int withRanges = runs ? withRuns : WITHOUT_RUNS;
+        int withRanges = runs ? withRuns : WITHOUT_RUNS;
         int withKeptLocks = ranges ? withRanges : WITHOUT_RANGES;
         int withAudit = keptLocks ? withKeptLocks : WITHOUT_KEPT_LOCKS;
         int withDeciders = audit ? withAudit : WITHOUT_AUDIT;
@@ -169,9 +170,9 @@ int withRanges = runs ? withRuns : WITHOUT_RUNS;
             DecidersSnapshot.writeReportsAndPositions(out, ledger);
         }
         if (credentials) {
-ledger.sessions.all().forEach(session -> out.writeString(session.credential));
-}
-out.writeLong(ledger.hash());
+            ledger.sessions.all().forEach(session -> out.writeString(session.credential));
+        }
+        out.writeLong(ledger.hash());
         return out.writeInt(checksum(out.toByteArray(), out.length())).toByteArray();
     }
 
@@ -253,10 +254,10 @@ out.writeLong(ledger.hash());
             }
             if (version > WITHOUT_OWED_REPORTS) {
                 DecidersSnapshot.readReportsAndPositions(in, ledger);
-}
-if (version > WITHOUT_CREDENTIALS) {
-ledger.sessions.all().forEach(session -> session.credential = in.readString());
-}
+            }
+            if (version > WITHOUT_CREDENTIALS) {
+                ledger.sessions.all().forEach(session -> session.credential = in.readString());
+            }
         } catch (IllegalArgumentException badValue) {
             throw new MalformedBytesException("a snapshot has an invalid value: " + badValue.getMessage());
         }

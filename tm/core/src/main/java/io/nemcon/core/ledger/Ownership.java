@@ -1,14 +1,15 @@
 package io.nemcon.core.ledger;
 
-import java.util.Set;
-import io.nemcon.core.id.SessionId;
-import io.nemcon.core.id.ResourceName;
-import org.jspecify.annotations.Nullable;
-import io.nemcon.core.protocol.LockWant;
-import io.nemcon.core.id.LockName;
-import java.util.List;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.LockName;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.LockWant;
 import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /** Answers the questions about a ledger that a node needs to authorize a request. Only for the ledger's thread. */
 public final class Ownership {
 

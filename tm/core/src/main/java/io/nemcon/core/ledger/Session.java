@@ -34,9 +34,9 @@ final class Session {
     final long openedMs;
 
     /** Name of the credential that opened it; empty for the shared one. */
-String credential = "";
+    String credential = "";
 
-/** Null while it is alive. */
+    /** Null while it is alive. */
     @Nullable
     EndReason endReason;
 
@@ -91,7 +91,10 @@ String credential = "";
 
     /** Whether the command is a repeat of the one that opened it. */
     boolean isAsIn(Command.OpenSession command) {
-        return kind == command.kind() && name.equals(command.name()) && ttlMs == command.ttlMs() && credential.equals(command.credential());
+        return kind == command.kind()
+                && name.equals(command.name())
+                && ttlMs == command.ttlMs()
+                && credential.equals(command.credential());
     }
 
     boolean alive() {
@@ -175,9 +178,9 @@ String credential = "";
                 .add(name)
                 .add(ttlMs)
                 .add(openedMs);
-if (!credential.isEmpty()) {
-hash.add(credential);
-}
+        if (!credential.isEmpty()) {
+            hash.add(credential);
+        }
         hash.add(endReason == null ? -1 : endReason.ordinal()).add(endedMs).add(endIndex);
         hash.add(watermark).add(committed.hash()).add(aborted.hash());
         hash.add(acknowledged).add(results.size()).add(unfinished);

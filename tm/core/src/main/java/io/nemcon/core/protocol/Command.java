@@ -43,7 +43,8 @@ public sealed interface Command {
      * @param keyHigh with {@code keyLow} 128 random bits of the client, so that a repeat opens no second session
      * @param credential the name of the client's credential, which the node fills in; empty for the shared one
      */
-    record OpenSession(long keyHigh, long keyLow, SessionKind kind, String name, int ttlMs, String credential) implements Command {
+    record OpenSession(long keyHigh, long keyLow, SessionKind kind, String name, int ttlMs, String credential)
+            implements Command {
 
         /** Characters in the name of a client. */
         public static final int NAME_LENGTH_MAX = 128;

@@ -41,7 +41,7 @@ public final class CommandCodec {
     private static final int NOTE_HASH = 6;
     private static final int COMPARE_HASH = 7;
     private static final int RAISE_VERSION = 8;
-private static final int OPEN_SESSION_WITH_CREDENTIAL = 13;
+    private static final int OPEN_SESSION_WITH_CREDENTIAL = 13;
     private static final int DECIDE = 16;
     private static final int FINISHED = 22; // 17 was a form of it that named the transaction with every branch
     private static final int REGISTER_AGENT = 24; // 18 and 19 were these two without a number
@@ -103,8 +103,10 @@ private static final int OPEN_SESSION_WITH_CREDENTIAL = 13;
                         in.readLong(),
                         in.readLong(),
                         Enums.read(in, SessionKind.values()),
-                        in.readString(), in.readInt(), tag == OPEN_SESSION ? "" : in.readString());
-case END_SESSION ->
+                        in.readString(),
+                        in.readInt(),
+                        tag == OPEN_SESSION ? "" : in.readString());
+            case END_SESSION ->
                 new Command.EndSession(new SessionId(in.readVar()), Enums.read(in, EndReason.values()), in.readVar());
             case FORGET_EXPIRED -> new Command.ForgetExpired(in.readVar());
             case NOTE_HASH -> new Command.NoteHash();
@@ -287,10 +289,12 @@ case END_SESSION ->
         @Override
         public ByteWriter openSession(Command.OpenSession command) {
             boolean named = !command.credential().isEmpty();
-out.writeByte(named ? OPEN_SESSION_WITH_CREDENTIAL : OPEN_SESSION).writeLong(command.keyHigh()).writeLong(command.keyLow());
+            out.writeByte(named ? OPEN_SESSION_WITH_CREDENTIAL : OPEN_SESSION)
+                    .writeLong(command.keyHigh())
+                    .writeLong(command.keyLow());
             Enums.write(out, command.kind());
             out.writeString(command.name()).writeInt(command.ttlMs());
-return named ? out.writeString(command.credential()) : out;
+            return named ? out.writeString(command.credential()) : out;
         }
 
         @Override

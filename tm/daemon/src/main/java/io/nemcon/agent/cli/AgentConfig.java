@@ -1,7 +1,5 @@
 package io.nemcon.agent.cli;
 
-import java.nio.file.Files;
-import io.nemcon.wire.config.CredentialsFile;
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.core.id.ResourceName;
@@ -12,9 +10,11 @@ import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.config.ConfigException;
 import io.nemcon.wire.config.ConfigReader;
 import io.nemcon.wire.config.ConfigValues;
+import io.nemcon.wire.config.CredentialsFile;
 import io.nemcon.wire.config.KnownSettings;
 import io.nemcon.wire.config.Setting;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,15 +41,18 @@ import org.jspecify.annotations.Nullable;
  * @param described every key with its value, secrets masked
  */
 public record AgentConfig(
-        NemconConfig client, List<ResourceAddress> resources, HealthConfig health, HttpConfig http, WireSecurity security, String described) {
+        NemconConfig client,
+        List<ResourceAddress> resources,
+        HealthConfig health,
+        HttpConfig http,
+        WireSecurity security,
+        String described) {
 
     private static final WireEndpoint HTTP_DEFAULT = new WireEndpoint("127.0.0.1", 7661);
 
     public AgentConfig {
         resources = List.copyOf(resources);
     }
-
-    
 
     /** @throws ConfigException with every fault at once */
     public static AgentConfig read(@Nullable Path file, Map<String, String> environment, List<String> settings)
@@ -156,7 +159,8 @@ public record AgentConfig(
             Path privateKey = read.file(AgentKey.SECURITY_PRIVATE_KEY);
             boolean byCertificate = certificate != null && trust != null; // nodes may require it
             Path secretFile = secret == null ? null : read.secretFile(AgentKey.SECURITY_SECRET_FILE);
-            security = read.security(certificate, privateKey, trust, byCertificate, secret).withFiles(secretFile, credentialsFile());
+            security = read.security(certificate, privateKey, trust, byCertificate, secret)
+                    .withFiles(secretFile, credentialsFile());
             if (secretFile != null) {
                 config = config.secretFile(secretFile);
             } else if (secret != null) {

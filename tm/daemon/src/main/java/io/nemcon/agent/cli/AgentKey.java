@@ -26,8 +26,9 @@ enum AgentKey implements Setting {
             "http.passwordFile",
             "",
             "file with the password for the HTTP port on its first line (default: the shared secret)"),
-    HTTP_CREDENTIALS_FILE("http.credentialsFile", "", "file of named credentials for the HTTP port, reloaded when it changes"),
-HTTP_CERTIFICATE(
+    HTTP_CREDENTIALS_FILE(
+            "http.credentialsFile", "", "file of named credentials for the HTTP port, reloaded when it changes"),
+    HTTP_CERTIFICATE(
             "http.certificate", "", "PEM file of the HTTP port's certificate chain (default: security.certificate)"),
     HTTP_PRIVATE_KEY("http.privateKey", "", "PEM file of the private key of http.certificate"),
     HTTP_NAMES("http.names", "", "more host names by which browsers reach the HTTP port, comma-separated"),

@@ -1,12 +1,12 @@
 package io.nemcon.agent.cli;
 
-import io.nemcon.wire.server.CredentialStore;
 import io.nemcon.agent.VitalSigns;
 import io.nemcon.agent.outbox.OutboxHealth;
 import io.nemcon.cli.http.HttpAccess;
 import io.nemcon.cli.http.HttpPort;
 import io.nemcon.cli.http.HttpPorts;
 import io.nemcon.cli.http.HttpRoute;
+import io.nemcon.wire.server.CredentialStore;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -25,7 +25,7 @@ final class AgentPorts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentPorts.class);
 
     private final CredentialStore credentials;
-private final HttpPorts http;
+    private final HttpPorts http;
     private final @Nullable HttpPort health;
     private volatile @Nullable StandingAgent connected;
 
@@ -40,13 +40,13 @@ private final HttpPorts http;
             return agent == null ? List.of() : agent.outboxes();
         };
         credentials = CredentialStore.ofPasswords(config.security());
-http = HttpPorts.open(config.http(), credentials, AgentRoutes.of(config, vitals, outboxes));
+        http = HttpPorts.open(config.http(), credentials, AgentRoutes.of(config, vitals, outboxes));
         try {
             health = health(config, vitals);
         } catch (IOException taken) {
             http.close();
-credentials.close();
-throw taken;
+            credentials.close();
+            throw taken;
         }
     }
 
@@ -74,7 +74,7 @@ throw taken;
 
     @Override
     public void close() {
-credentials.close();
+        credentials.close();
         http.close();
         if (health != null) {
             health.close();

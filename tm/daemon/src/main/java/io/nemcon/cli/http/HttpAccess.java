@@ -1,8 +1,8 @@
 package io.nemcon.cli.http;
 
-import java.nio.charset.StandardCharsets;
-import io.nemcon.wire.server.CredentialStore;
 import io.nemcon.wire.Credential;
+import io.nemcon.wire.server.CredentialStore;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 public record HttpAccess(
         @Nullable String password,
         @Nullable Set<String> names,
-        @Nullable SSLContext tls, @Nullable CredentialStore credentials) {
+        @Nullable SSLContext tls,
+        @Nullable CredentialStore credentials) {
 
     /** Anybody on this machine, without a login. */
     public static final HttpAccess LOCAL = new HttpAccess(null, Set.of(), null);
@@ -36,8 +37,11 @@ public record HttpAccess(
     }
 
     /** Returns the credential with this password; null if there is none. */
-    @Nullable Credential credentialOf(String given) {
-        if (password != null && MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), password.getBytes(StandardCharsets.UTF_8))) {
+    @Nullable
+    Credential credentialOf(String given) {
+        if (password != null
+                && MessageDigest.isEqual(
+                        given.getBytes(StandardCharsets.UTF_8), password.getBytes(StandardCharsets.UTF_8))) {
             return Credential.SHARED;
         }
         Credential found = credentials == null ? null : credentials.current().withPassword(given);

@@ -1,18 +1,16 @@
 package io.nemcon.cli.http;
 
-import io.nemcon.wire.Credential;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
-import io.nemcon.wire.AccessRole;
-import io.nemcon.protocols.http.ServerExchange;
 import io.nemcon.core.protocol.Command;
+import io.nemcon.protocols.http.ServerExchange;
+import io.nemcon.wire.AccessRole;
+import io.nemcon.wire.Credential;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,7 +41,7 @@ final class HttpLogin {
     private static final Caller ANYBODY = new Caller("", Credential.SHARED, () -> true);
 
     private final HttpAccess access;
-private final Map<ServerExchange, Caller> streams = new ConcurrentHashMap<>();
+    private final Map<ServerExchange, Caller> streams = new ConcurrentHashMap<>();
     private final int port;
     private final String cookieRules;
     private final WrongPasswords wrong;
@@ -74,7 +72,8 @@ private final Map<ServerExchange, Caller> streams = new ConcurrentHashMap<>();
     }
 
     /** Returns who sends the request; null if a login is needed and there is none. */
-    @Nullable Caller caller(ServerExchange exchange) throws HttpRefusal {
+    @Nullable
+    Caller caller(ServerExchange exchange) throws HttpRefusal {
         if (!isNeeded()) {
             return ANYBODY;
         }
@@ -84,7 +83,10 @@ private final Map<ServerExchange, Caller> streams = new ConcurrentHashMap<>();
         if (token == null || login == null || credential == null) {
             return basic(exchange);
         }
-        return new Caller(credential.auditName(login.person()), credential, () -> sessions.login(token) != null && allowed(login.password()) != null);
+        return new Caller(
+                credential.auditName(login.person()),
+                credential,
+                () -> sessions.login(token) != null && allowed(login.password()) != null);
     }
 
     /** Returns the credential with this password, if its role may use this port; otherwise null. */
@@ -149,7 +151,7 @@ private final Map<ServerExchange, Caller> streams = new ConcurrentHashMap<>();
     }
 
     /** Returns the credential with this password. */
-Credential checkPassword(ServerExchange exchange, String given) throws HttpRefusal {
+    Credential checkPassword(ServerExchange exchange, String given) throws HttpRefusal {
         InetAddress from = exchange.remoteAddress();
         if (wrong.isLimitReached(from)) {
             throw new HttpRefusal(
@@ -189,7 +191,7 @@ Credential checkPassword(ServerExchange exchange, String given) throws HttpRefus
 
     /** Opens a session for somebody who has given the password. Returns the cookie for his browser. */
     String open(ServerExchange exchange, HttpSessions.Login login) {
-return cookie(exchange, sessions.open(login), HttpSessions.SECONDS);
+        return cookie(exchange, sessions.open(login), HttpSessions.SECONDS);
     }
 
     /** Ends the sender's session, if there is one. Returns the cookie that replaces his. */
@@ -197,7 +199,7 @@ return cookie(exchange, sessions.open(login), HttpSessions.SECONDS);
         String token = token(exchange);
         if (token != null) {
             sessions.close(token);
-endStreamsWithoutLogin();
+            endStreamsWithoutLogin();
         }
         return cookie(exchange, "", 0);
     }

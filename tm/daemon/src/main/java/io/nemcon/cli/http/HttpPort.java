@@ -1,17 +1,12 @@
 package io.nemcon.cli.http;
 
 import io.nemcon.protocols.http.ThreadedPort;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import javax.net.ssl.SSLContext;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP port for people, their browsers and their monitoring. It has limits on all that a caller can use up, so that
@@ -66,7 +61,7 @@ public final class HttpPort implements AutoCloseable {
             return;
         }
         threads.close();
-http.close();
+        http.close();
         routes.close();
     }
 }

@@ -1,12 +1,11 @@
 package io.nemcon.cli.http;
 
-import io.nemcon.wire.WireSecurity;
-import java.util.Objects;
-import io.nemcon.wire.server.CredentialStore;
 import io.nemcon.server.config.HttpConfig;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
+import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.handshake.HttpsCertificate;
+import io.nemcon.wire.server.CredentialStore;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,8 @@ public final class HttpPorts implements AutoCloseable {
      *
      * @throws IOException if one can't be opened; the message says why, and what to do
      */
-    public static HttpPorts open(HttpConfig config, CredentialStore credentials, Map<String, HttpRoute> routes) throws IOException {
+    public static HttpPorts open(HttpConfig config, CredentialStore credentials, Map<String, HttpRoute> routes)
+            throws IOException {
         WireEndpoint listen = config.listen();
         HttpPort main = null;
         try {
@@ -93,7 +94,9 @@ public final class HttpPorts implements AutoCloseable {
         close(probes);
     }
 
-    private static @Nullable HttpPort listening(HttpConfig config, WireEndpoint listen, HttpAccess access, Map<String, HttpRoute> routes) throws IOException {
+    private static @Nullable HttpPort listening(
+            HttpConfig config, WireEndpoint listen, HttpAccess access, Map<String, HttpRoute> routes)
+            throws IOException {
         try {
             HttpPort port = new HttpPort(address("http.listen", listen), access, routes);
             LOG.info("HTTP port: {}", port.uri());
@@ -115,8 +118,8 @@ public final class HttpPorts implements AutoCloseable {
         WireEndpoint listen = config.listen();
         if (listen != null) {
             access(config, listen, CredentialStore.ofPasswords(security));
-}
-}
+        }
+    }
 
     private static InetSocketAddress address(String key, WireEndpoint listen) throws IOException {
         try {
@@ -129,7 +132,8 @@ public final class HttpPorts implements AutoCloseable {
     private static HttpAccess access(HttpConfig config, WireEndpoint listen, CredentialStore store) throws IOException {
         WireSecurity security = store.security();
         CredentialStore credentials = security.secret() != null || security.credentialsFile() != null ? store : null;
-        // The configuration has the process's own secret as the default password, and only the store follows its rotation.
+        // The configuration has the process's own secret as the default password, and only the store follows its
+        // rotation.
         String password = Objects.equals(config.password(), security.secret()) ? null : config.password();
         boolean hasLogin = password != null || credentials != null;
         boolean onLoopback = address("http.listen", listen).getAddress().isLoopbackAddress();

@@ -1,15 +1,14 @@
 package io.nemcon.cli.http;
 
-import java.util.concurrent.RejectedExecutionException;
-import io.nemcon.protocols.http.ServerExchange;
-import com.sun.net.httpserver.HttpHandler;
 import io.nemcon.core.id.ForeignText;
+import io.nemcon.protocols.http.ServerExchange;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +51,8 @@ final class HttpRequests {
     /** Takes a request on the port's own thread. */
     void accept(ServerExchange exchange) {
         String path = exchange.uri().getPath();
-        if (path.equals(LIVENESS) && routes.find(path).filter(HealthRoute.class::isInstance).isPresent()) {
+        if (path.equals(LIVENESS)
+                && routes.find(path).filter(HealthRoute.class::isInstance).isPresent()) {
             answerOrAbort(exchange);
             return;
         }
@@ -118,7 +118,9 @@ final class HttpRequests {
         HttpAsk ask = new HttpAsk(method, path, query, body, caller == null ? "" : caller.person());
         try {
             HttpAnswer answer = route.answer(ask);
-            if (caller != null && answer.length() == HttpAnswer.UNKNOWN && exchange.method().equals("GET")) {
+            if (caller != null
+                    && answer.length() == HttpAnswer.UNKNOWN
+                    && exchange.method().equals("GET")) {
                 login.endWithLogin(exchange, caller);
             }
             return answer;

@@ -1,12 +1,12 @@
 package io.nemcon.cli.http;
 
-import io.nemcon.wire.Credential;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.nemcon.protocols.http.ServerExchange;
 import io.nemcon.cli.group.ActionJson;
 import io.nemcon.cli.group.JsonText;
+import io.nemcon.protocols.http.ServerExchange;
+import io.nemcon.wire.Credential;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -57,13 +57,18 @@ final class HttpSessionRequests {
     }
 
     private HttpAnswer told(HttpLogin.@Nullable Caller caller, Map<String, String> headers) throws IOException {
-        return caller == null ? told("", Credential.SHARED, headers) : told(caller.person(), caller.credential(), headers);
+        return caller == null
+                ? told("", Credential.SHARED, headers)
+                : told(caller.person(), caller.credential(), headers);
     }
 
     private HttpAnswer told(String person, Credential credential, Map<String, String> headers) throws IOException {
         boolean named = !credential.equals(Credential.SHARED);
         ActionJson.Login session = new ActionJson.Login(
-                person.isEmpty() ? null : person, login.isNeeded(), named ? credential.name() : null, named ? credential.role().toString() : null);
+                person.isEmpty() ? null : person,
+                login.isNeeded(),
+                named ? credential.name() : null,
+                named ? credential.role().toString() : null);
         HttpAnswer plain = HttpAnswer.json(OK, JsonText.of(session));
         return new HttpAnswer(OK, plain.type(), headers, plain.length(), plain.body());
     }

@@ -25,8 +25,6 @@ final class HttpThreads implements Executor, AutoCloseable {
     /** Streams have as many threads besides, so that they keep none from other requests. */
     static final int STREAMS_MAX = 64;
 
-    
-
     private static final Duration ANSWER_TIME = Duration.ofSeconds(60);
     private static final Duration STREAM_TIME = Duration.ofHours(1);
     private static final long IDLE_SECONDS = 10;
@@ -36,7 +34,6 @@ final class HttpThreads implements Executor, AutoCloseable {
     private final ThreadPoolExecutor threads;
     private final Semaphore streams = new Semaphore(STREAMS_MAX);
     private final ScheduledThreadPoolExecutor clock;
-
 
     HttpThreads() {
         threads = new ThreadPoolExecutor(

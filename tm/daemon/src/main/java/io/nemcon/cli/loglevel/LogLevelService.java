@@ -1,10 +1,10 @@
 package io.nemcon.cli.loglevel;
 
-import io.nemcon.wire.Credential;
 import ch.qos.logback.classic.LoggerContext;
 import io.nemcon.cli.group.LevelRequest;
 import io.nemcon.cli.group.LevelRow;
 import io.nemcon.core.codec.MalformedBytesException;
+import io.nemcon.wire.Credential;
 import io.nemcon.wire.WireCall;
 import io.nemcon.wire.WireService;
 import io.nemcon.wire.WireStatus;
@@ -46,7 +46,8 @@ public final class LogLevelService implements WireService, AutoCloseable {
                 call.fail(WireStatus.REFUSED, credential.denial("change log levels"), "");
                 return;
             }
-            LevelRequest named = new LevelRequest(credential.auditName(sent.who()), sent.logger(), sent.level(), sent.forMs());
+            LevelRequest named =
+                    new LevelRequest(credential.auditName(sent.who()), sent.logger(), sent.level(), sent.forMs());
             call.reply(LevelRow.toBytes(levels.answer(named)));
         } catch (MalformedBytesException | IllegalArgumentException bad) {
             call.fail(WireStatus.REFUSED, String.valueOf(bad.getMessage()), "");

@@ -56,7 +56,8 @@ class HttpLoginTest {
 
     @Test
     void theConsoleLogsInAndOut() throws Exception {
-        assertThat(caller.get(SESSION).body()).isEqualTo("{\"person\":null,\"loginNeeded\":true}");
+        assertThat(caller.get(SESSION).body())
+                .isEqualTo("{\"person\":null,\"loginNeeded\":true,\"name\":null,\"role\":null}");
         assertThat(caller.get("/who", "Sec-Fetch-Mode", "cors", "Sec-Fetch-Site", "same-origin")
                         .headers()
                         .firstValue("WWW-Authenticate"))
@@ -71,7 +72,7 @@ class HttpLoginTest {
 
         HttpResponse<String> opened =
                 caller.send("POST", SESSION, "{\"person\":\"anna\",\"password\":\"correct horse\"}");
-        assertThat(opened.body()).isEqualTo("{\"person\":\"anna\",\"loginNeeded\":true}");
+        assertThat(opened.body()).isEqualTo("{\"person\":\"anna\",\"loginNeeded\":true,\"name\":null,\"role\":null}");
         String cookie = opened.headers().firstValue("Set-Cookie").orElseThrow();
         assertThat(cookie).contains("HttpOnly", "SameSite=Strict");
         String kept = "other=1; " + cookie.split(";", 2)[0];
@@ -115,9 +116,9 @@ class HttpLoginTest {
         assertThat(wrong.isLimitReached(eve)).isFalse();
 
         HttpSessions sessions = new HttpSessions(clock::get);
-        String token = sessions.open("anna");
-        assertThat(sessions.person(token)).isEqualTo("anna");
+        String token = sessions.open(new HttpSessions.Login("anna", "correct horse"));
+        assertThat(sessions.login(token).person()).isEqualTo("anna");
         clock.addAndGet(TimeUnit.SECONDS.toNanos(HttpSessions.SECONDS));
-        assertThat(sessions.person(token)).isNull();
+        assertThat(sessions.login(token)).isNull();
     }
 }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.server.config.HttpConfig;
 import io.nemcon.wire.WireEndpoint;
+import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.handshake.HttpsCertificate;
+import io.nemcon.wire.server.CredentialStore;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -48,6 +50,8 @@ class HttpPortsTest {
         }
     };
 
+    private static final CredentialStore NO_SECRET = CredentialStore.ofPasswords(WireSecurity.none());
+
     @TempDir
     Path folder;
 
@@ -67,11 +71,12 @@ class HttpPortsTest {
 
     @Test
     void beyondThisMachineItNeedsTlsAndAPassword() {
-        assertThatThrownBy(() -> HttpPorts.check(config("0.0.0.0", 7660, false, null, null)))
+        assertThatThrownBy(() -> HttpPorts.check(config("0.0.0.0", 7660, false, null, null), WireSecurity.none()))
                 .hasMessageContaining("http.listen=0.0.0.0:7660: other machines can connect there")
                 .hasMessageContaining("set http.certificate and http.privateKey")
                 .hasMessageContaining("set http.passwordFile");
-        assertThatThrownBy(() -> HttpPorts.check(config("0.0.0.0", 7660, false, folder.resolve("none.pem"), "secret")))
+        assertThatThrownBy(() -> HttpPorts.check(
+                        config("0.0.0.0", 7660, false, folder.resolve("none.pem"), "secret"), WireSecurity.none()))
                 .hasMessageContaining("none.pem");
     }
 
@@ -79,14 +84,14 @@ class HttpPortsTest {
     void anOccupiedPortMattersOnlyToWhomChoseIt() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
-            assertThat(HttpPorts.open(config("127.0.0.1", port, true, null, null), Map.of())
+            assertThat(HttpPorts.open(config("127.0.0.1", port, true, null, null), NO_SECRET, Map.of())
                             .main())
                     .isNull();
-            assertThatThrownBy(() -> HttpPorts.open(config("127.0.0.1", port, false, null, null), Map.of()))
+            assertThatThrownBy(() -> HttpPorts.open(config("127.0.0.1", port, false, null, null), NO_SECRET, Map.of()))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("http.listen=127.0.0.1:" + port);
         }
-        assertThat(HttpPorts.open(HttpConfig.OFF, Map.of()).main()).isNull();
+        assertThat(HttpPorts.open(HttpConfig.OFF, NO_SECRET, Map.of()).main()).isNull();
     }
 
     @Test
@@ -97,7 +102,8 @@ class HttpPortsTest {
         }
         HttpConfig config = new HttpConfig(null, false, null, null, false, "correct horse", List.of(), probes);
         HttpRoute page = ask -> HttpAnswer.text(200, "the page");
-        try (HttpPorts ports = HttpPorts.open(config, Map.of("/livez", new HealthRoute(Map.of()), "/", page))) {
+        try (HttpPorts ports =
+                HttpPorts.open(config, NO_SECRET, Map.of("/livez", new HealthRoute(Map.of()), "/", page))) {
             URI at = URI.create("http://" + probes);
             assertThat(statusOf(at.resolve("/livez"))).isEqualTo(200);
             assertThat(statusOf(at.resolve("/"))).isEqualTo(404);
@@ -109,7 +115,7 @@ class HttpPortsTest {
         WireEndpoint probes = new WireEndpoint("no.such.host.invalid", 7661);
         HttpConfig config = new HttpConfig(null, false, null, null, false, null, List.of(), probes);
 
-        assertThatThrownBy(() -> HttpPorts.open(config, Map.of()))
+        assertThatThrownBy(() -> HttpPorts.open(config, NO_SECRET, Map.of()))
                 .hasMessage("http.probes=no.such.host.invalid:7661: unknown host");
     }
 

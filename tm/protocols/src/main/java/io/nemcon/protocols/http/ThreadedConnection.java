@@ -1,11 +1,5 @@
 package io.nemcon.protocols.http;
 
-import java.net.URISyntaxException;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Consumer;
-import java.io.ByteArrayOutputStream;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -14,18 +8,24 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import java.io.ByteArrayOutputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the requests of one connection of a {@link ThreadedPort}, one at a time. If a client sends a request before it
@@ -46,7 +46,8 @@ final class ThreadedConnection extends SimpleChannelInboundHandler<HttpObject> {
     private boolean closing;
     private volatile boolean streaming;
 
-    ThreadedConnection(Channel channel, OpenConnections connections, int bodyBytesMax, Consumer<ServerExchange> handler) {
+    ThreadedConnection(
+            Channel channel, OpenConnections connections, int bodyBytesMax, Consumer<ServerExchange> handler) {
         this.channel = channel;
         this.connections = connections;
         this.bodyBytesMax = bodyBytesMax;
@@ -88,7 +89,8 @@ final class ThreadedConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
         if (part instanceof HttpContent piece) {
             int taken = Math.min(piece.content().readableBytes(), bodyBytesMax + 1 - body.size());
-            body.writeBytes(ByteBufUtil.getBytes(piece.content(), piece.content().readerIndex(), taken));
+            body.writeBytes(
+                    ByteBufUtil.getBytes(piece.content(), piece.content().readerIndex(), taken));
         }
         if (part instanceof LastHttpContent && request != null) {
             dispatch(request);
@@ -122,7 +124,8 @@ final class ThreadedConnection extends SimpleChannelInboundHandler<HttpObject> {
         stopReading();
         connections.logRefusal(channel, why);
         byte[] text = (why + "\n").getBytes(StandardCharsets.UTF_8);
-        HttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.BAD_REQUEST, Unpooled.wrappedBuffer(text));
+        HttpResponse response = new DefaultFullHttpResponse(
+                HttpVersion.HTTP_1_1, HttpResponseStatus.BAD_REQUEST, Unpooled.wrappedBuffer(text));
         response.headers().set(HttpHeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8");
         HttpUtil.setContentLength(response, text.length);
         HttpUtil.setKeepAlive(response, false);

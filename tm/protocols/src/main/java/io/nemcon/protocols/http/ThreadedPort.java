@@ -1,27 +1,25 @@
 package io.nemcon.protocols.http;
 
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
-import java.net.InetSocketAddress;
-import java.io.IOException;
-import java.util.function.Consumer;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerExpectContinueHandler;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP port whose requests are answered by threads that may block, as those of operators and probes are. A request
@@ -41,8 +39,10 @@ public final class ThreadedPort implements AutoCloseable {
     private static final int REQUEST_LINE_BYTES_MAX = 16 * 1024;
     private static final long CLOSE_TIMEOUT_SECONDS = 2;
 
-    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("nemcon-http-io", true), NioIoHandler.newFactory());
-    private final OpenConnections connections = new OpenConnections("HTTP", Math.min(CONNECTIONS_MAX, OpenConnections.limitOfThisProcess()));
+    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("nemcon-http-io", true), NioIoHandler.newFactory());
+    private final OpenConnections connections =
+            new OpenConnections("HTTP", Math.min(CONNECTIONS_MAX, OpenConnections.limitOfThisProcess()));
     private final @Nullable SSLContext tls;
     private final int bodyBytesMax;
     private final Channel listening;
@@ -95,8 +95,15 @@ public final class ThreadedPort implements AutoCloseable {
             channel.pipeline().addLast(ClientPort.tlsHandler(tls));
         }
         ThreadedConnection connection = new ThreadedConnection(channel, connections, bodyBytesMax, handler);
-        HttpDecoderConfig limits = new HttpDecoderConfig().setMaxInitialLineLength(REQUEST_LINE_BYTES_MAX).setMaxHeaderSize(HEADER_BYTES_MAX);
-        channel.pipeline().addLast(connection.firstBytes(), new HttpServerCodec(limits), new HttpServerExpectContinueHandler(), connection);
+        HttpDecoderConfig limits = new HttpDecoderConfig()
+                .setMaxInitialLineLength(REQUEST_LINE_BYTES_MAX)
+                .setMaxHeaderSize(HEADER_BYTES_MAX);
+        channel.pipeline()
+                .addLast(
+                        connection.firstBytes(),
+                        new HttpServerCodec(limits),
+                        new HttpServerExpectContinueHandler(),
+                        connection);
     }
 
     /** Returns where it listens, with the actual port. */
@@ -107,6 +114,7 @@ public final class ThreadedPort implements AutoCloseable {
     /** Closes the port and all of its connections. */
     @Override
     public void close() {
-        loop.shutdownGracefully(0, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        loop.shutdownGracefully(0, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .awaitUninterruptibly(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 }

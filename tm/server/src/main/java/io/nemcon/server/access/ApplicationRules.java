@@ -1,21 +1,21 @@
 package io.nemcon.server.access;
 
-import java.util.Set;
-import io.nemcon.core.id.SessionId;
-import io.nemcon.core.protocol.SessionCommand;
-import io.nemcon.core.id.ResourceName;
-import io.nemcon.core.protocol.RegistryCommand;
-import io.nemcon.core.protocol.Query;
-import io.nemcon.core.protocol.Outcome;
-import io.nemcon.core.protocol.JoinedVote;
-import io.nemcon.core.protocol.InstanceKey;
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.core.protocol.Decision;
-import io.nemcon.core.protocol.DeciderQuery;
-import io.nemcon.core.protocol.DeciderCommand;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Command;
-import java.util.stream.Collectors;
+import io.nemcon.core.protocol.DeciderCommand;
+import io.nemcon.core.protocol.DeciderQuery;
+import io.nemcon.core.protocol.Decision;
+import io.nemcon.core.protocol.InstanceKey;
+import io.nemcon.core.protocol.JoinedVote;
 import io.nemcon.core.protocol.LockCommand;
+import io.nemcon.core.protocol.Outcome;
+import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.RegistryCommand;
+import io.nemcon.core.protocol.SessionCommand;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Limits an application to its own sessions and transactions, and to its resources, locks and services. Each method
@@ -82,7 +82,12 @@ final class ApplicationRules implements SessionCommand.Visitor<SessionCommand>, 
         requirePartOf(command.gtrid());
         if (command.decision() == Decision.ABORT) {
             return new SessionCommand.Decide(
-                    command.gtrid(), Decision.ABORT, command.reason(), may.allowed(command.branches()), command.joins(), command.tokens());
+                    command.gtrid(),
+                    Decision.ABORT,
+                    command.reason(),
+                    may.allowed(command.branches()),
+                    command.joins(),
+                    command.tokens());
         }
         command.branches().forEach(branch -> may.requireResource(branch.resource()));
         may.requireTokens(command.tokens());
@@ -107,12 +112,17 @@ final class ApplicationRules implements SessionCommand.Visitor<SessionCommand>, 
     @Override
     public SessionCommand finished(SessionCommand.Finished command) {
         if (may.credential().resources().matchesAll()
-                || command.branches().stream().allMatch(one -> may.owns(one.branch().gtrid()))) {
+                || command.branches().stream()
+                        .allMatch(one -> may.owns(one.branch().gtrid()))) {
             return command;
         }
-        Set<Long> allowed = facts.ownership().resources().stream().filter(may::useResource).map(ResourceName::hash).collect(Collectors.toSet());
+        Set<Long> allowed = facts.ownership().resources().stream()
+                .filter(may::useResource)
+                .map(ResourceName::hash)
+                .collect(Collectors.toSet());
         return new SessionCommand.Finished(command.branches().stream()
-                .filter(one -> allowed.contains(one.branch().resourceHash()) || may.owns(one.branch().gtrid()))
+                .filter(one -> allowed.contains(one.branch().resourceHash())
+                        || may.owns(one.branch().gtrid()))
                 .toList());
     }
 

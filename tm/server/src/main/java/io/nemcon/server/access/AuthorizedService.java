@@ -1,36 +1,36 @@
 package io.nemcon.server.access;
 
-import io.nemcon.wire.WireStatus;
-import io.nemcon.wire.WireService;
-import io.nemcon.wire.WireRequest;
-import io.nemcon.wire.WirePeer;
-import io.nemcon.wire.WireCall;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import io.nemcon.core.id.SessionId;
-import io.nemcon.core.protocol.ResultCodec;
-import io.nemcon.core.protocol.Result;
-import org.jspecify.annotations.Nullable;
-import io.nemcon.node.NotLeaderException;
-import java.util.Map;
 import io.nemcon.core.codec.MalformedBytesException;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import io.nemcon.node.LedgerProtocol;
-import io.nemcon.node.LedgerNode;
-import io.nemcon.core.ledger.Ledger;
-import io.nemcon.node.host.Host;
-import io.nemcon.node.GroupException;
-import java.util.function.Function;
 import io.nemcon.core.id.ForeignText;
-import io.nemcon.wire.server.Credentials;
-import io.nemcon.wire.Credential;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
-import io.nemcon.wire.AccessRole;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.ledger.Ledger;
+import io.nemcon.core.protocol.Result;
+import io.nemcon.core.protocol.ResultCodec;
+import io.nemcon.node.GroupException;
+import io.nemcon.node.LedgerNode;
+import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.NotLeaderException;
 import io.nemcon.node.Reply;
+import io.nemcon.node.host.Host;
+import io.nemcon.wire.AccessRole;
+import io.nemcon.wire.Credential;
+import io.nemcon.wire.WireCall;
+import io.nemcon.wire.WirePeer;
+import io.nemcon.wire.WireRequest;
+import io.nemcon.wire.WireService;
+import io.nemcon.wire.WireStatus;
+import io.nemcon.wire.server.Credentials;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Passes on to a service only the calls that the caller's credential allows. The calls of nodes are not inspected. */
 public final class AuthorizedService implements WireService {
@@ -88,8 +88,8 @@ public final class AuthorizedService implements WireService {
 
     private void checkContent(WireCall call, Credential credential) {
         Map<SessionId, String> sessions = memoryOf(call.peer()).sessions();
-        Function<@Nullable Ledger, WireCall> check =
-                ledger -> new LedgerRequests(credential, credentials.get(), new LedgerFacts(sessions, ledger)).check(call);
+        Function<@Nullable Ledger, WireCall> check = ledger ->
+                new LedgerRequests(credential, credentials.get(), new LedgerFacts(sessions, ledger)).check(call);
         WireCall allowed;
         try {
             allowed = check.apply(null);
@@ -106,7 +106,8 @@ public final class AuthorizedService implements WireService {
     /** Checks the call on the ledger's thread, which must not see an exception of the check. */
     private void checkAtLedger(WireCall call, Function<@Nullable Ledger, WireCall> check) {
         node.leaderKnown()
-                .thenCompose(known -> node.lookAsLeader(ledger -> CompletableFuture.completedFuture(ledger).thenApply(check)))
+                .thenCompose(known -> node.lookAsLeader(
+                        ledger -> CompletableFuture.completedFuture(ledger).thenApply(check)))
                 .thenCompose(checked -> checked)
                 .whenComplete((allowed, failure) -> {
                     if (failure == null) {
@@ -127,7 +128,10 @@ public final class AuthorizedService implements WireService {
         } else if (failure instanceof GroupException) {
             call.fail(WireStatus.UNAVAILABLE, why, "");
         } else {
-            call.fail(WireStatus.REFUSED, "the request is invalid, or this node's version does not support it: " + why, "");
+            call.fail(
+                    WireStatus.REFUSED,
+                    "the request is invalid, or this node's version does not support it: " + why,
+                    "");
         }
     }
 

@@ -1,8 +1,9 @@
 package io.nemcon.server.access;
 
-import io.nemcon.wire.WireStatus;
-import io.nemcon.wire.WirePeer;
 import io.nemcon.wire.WireCall;
+import io.nemcon.wire.WirePeer;
+import io.nemcon.wire.WireStatus;
+
 /** A call with another method and payload than those that arrived. */
 record ChangedCall(WireCall call, int method, byte[] payload) implements WireCall {
 

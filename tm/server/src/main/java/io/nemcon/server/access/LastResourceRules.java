@@ -1,13 +1,14 @@
 package io.nemcon.server.access;
 
-import io.nemcon.core.id.SessionId;
-import io.nemcon.core.protocol.SessionCommand;
-import io.nemcon.core.protocol.Outcome;
-import java.util.List;
-import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.DeciderTag;
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.DeciderCommand;
+import io.nemcon.core.protocol.Outcome;
+import io.nemcon.core.protocol.SessionCommand;
 import java.util.ArrayList;
+import java.util.List;
+
 /**
  * The part of {@link ApplicationRules} for last resource commit. The ledger believes a report that a database has
  * committed a transaction, so such a report about another credential's transaction is accepted only from an
@@ -79,7 +80,9 @@ record LastResourceRules(Permissions may, LedgerFacts facts) implements DeciderC
     @Override
     public SessionCommand settled(DeciderCommand.Settled command) {
         may.requireResource(command.decider());
-        List<Gtrid> committed = command.committed().stream().filter(gtrid -> may.owns(gtrid) || isNews(gtrid)).toList();
+        List<Gtrid> committed = command.committed().stream()
+                .filter(gtrid -> may.owns(gtrid) || isNews(gtrid))
+                .toList();
         return new DeciderCommand.Settled(command.decider(), committed, command.not());
     }
 

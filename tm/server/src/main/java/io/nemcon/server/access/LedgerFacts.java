@@ -1,12 +1,13 @@
 package io.nemcon.server.access;
 
-import io.nemcon.core.id.SessionId;
-import io.nemcon.core.ledger.Ownership;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.ledger.Ledger;
+import io.nemcon.core.ledger.Ownership;
 import io.nemcon.node.GroupException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /** What {@link ApplicationRules} need to know about sessions and transactions. */
 final class LedgerFacts {
 
@@ -47,7 +48,8 @@ final class LedgerFacts {
     }
 
     /** Like {@link #credentialOf(SessionId)}, and remembers the answer for the connection. */
-    @Nullable String credentialOfSender(SessionId session) {
+    @Nullable
+    String credentialOfSender(SessionId session) {
         String credential = credentialOf(session);
         if (credential != null && !known.containsKey(session)) {
             if (known.size() >= KNOWN_SESSIONS_MAX) {
@@ -59,7 +61,8 @@ final class LedgerFacts {
     }
 
     /** Returns the name that the ledger has for the credential of a session; null if it will never know the session. */
-    @Nullable String credentialOf(SessionId session) {
+    @Nullable
+    String credentialOf(SessionId session) {
         String credential = known.get(session);
         if (credential != null) {
             return credential;
@@ -71,7 +74,8 @@ final class LedgerFacts {
     }
 
     /** Returns the same for the session that began a transaction. */
-    @Nullable String credentialOf(Gtrid gtrid) {
+    @Nullable
+    String credentialOf(Gtrid gtrid) {
         String credential = known.get(gtrid.session());
         if (credential != null) {
             return credential;

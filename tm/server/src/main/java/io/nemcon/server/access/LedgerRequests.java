@@ -1,18 +1,19 @@
 package io.nemcon.server.access;
 
-import io.nemcon.wire.WireCall;
-import io.nemcon.node.ReadCodec;
-import io.nemcon.core.protocol.QueryCodec;
-import io.nemcon.core.protocol.Query;
-import io.nemcon.server.members.MemberRequest;
-import io.nemcon.node.LedgerProtocol;
-import io.nemcon.core.protocol.JoinedVote;
-import io.nemcon.wire.server.Credentials;
-import io.nemcon.wire.Credential;
-import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.CommandCodec;
+import io.nemcon.core.protocol.JoinedVote;
+import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.QueryCodec;
+import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.ReadCodec;
 import io.nemcon.node.recent.AgentReport;
+import io.nemcon.server.members.MemberRequest;
 import io.nemcon.wire.AccessRole;
+import io.nemcon.wire.Credential;
+import io.nemcon.wire.WireCall;
+import io.nemcon.wire.server.Credentials;
+
 /** Checks the content of a request to the ledger's service, from a role that may call its method. */
 record LedgerRequests(Credential credential, Permissions may, LedgerFacts facts) {
 
@@ -42,13 +43,15 @@ record LedgerRequests(Credential credential, Permissions may, LedgerFacts facts)
             }
             case LedgerProtocol.QUERY -> check(QueryCodec.decode(payload));
             case LedgerProtocol.READ -> check(ReadCodec.decode(payload).query());
-            case LedgerProtocol.COMMIT_JOINED -> check(LedgerProtocol.decodeCommitJoined(payload).decide());
+            case LedgerProtocol.COMMIT_JOINED ->
+                check(LedgerProtocol.decodeCommitJoined(payload).decide());
             case LedgerProtocol.VOTE -> {
                 if (isApplication()) {
                     ApplicationRules.check(JoinedVote.fromBytes(payload), may);
                 }
             }
-            case LedgerProtocol.REPORT -> may.requireResource(AgentReport.fromBytes(payload).resource());
+            case LedgerProtocol.REPORT ->
+                may.requireResource(AgentReport.fromBytes(payload).resource());
             default -> {} // the role is enough; the node itself checks whose session a heartbeat is for
         }
         return call;
@@ -61,7 +64,12 @@ record LedgerRequests(Credential credential, Permissions may, LedgerFacts facts)
     private Command check(Command command) {
         if (command instanceof Command.OpenSession open) {
             return new Command.OpenSession(
-                    open.keyHigh(), open.keyLow(), open.kind(), open.name(), open.ttlMs(), SessionOwners.storedName(credential));
+                    open.keyHigh(),
+                    open.keyLow(),
+                    open.kind(),
+                    open.name(),
+                    open.ttlMs(),
+                    SessionOwners.storedName(credential));
         }
         if (isApplication()) {
             return ApplicationRules.check(command, may, facts);
@@ -74,7 +82,9 @@ record LedgerRequests(Credential credential, Permissions may, LedgerFacts facts)
     private void check(Query query) {
         if (!RequestRules.rolesFor(query.getClass()).contains(credential.role())) {
             throw new PermissionDeniedException(credential.denial(
-                    query instanceof Query.Rehearse ? "change anything, not even in a dry run" : "send the query " + query.getClass().getSimpleName()));
+                    query instanceof Query.Rehearse
+                            ? "change anything, not even in a dry run"
+                            : "send the query " + query.getClass().getSimpleName()));
         }
         ApplicationRules.check(query, may);
     }
@@ -86,7 +96,8 @@ record LedgerRequests(Credential credential, Permissions may, LedgerFacts facts)
         if (!credential.role().mayOperate()) {
             throw new PermissionDeniedException(credential.denial("change the members or the leader"));
         }
-        MemberRequest named = new MemberRequest(request.verb(), request.node(), request.dryRun(), credential.auditName(who), request.why());
+        MemberRequest named = new MemberRequest(
+                request.verb(), request.node(), request.dryRun(), credential.auditName(who), request.why());
         return new ChangedCall(call, LedgerProtocol.MEMBERS_BY, named.toBytesWithPerson());
     }
 }

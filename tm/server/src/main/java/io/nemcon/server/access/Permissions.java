@@ -1,17 +1,18 @@
 package io.nemcon.server.access;
 
-import io.nemcon.core.protocol.Topics;
-import io.nemcon.core.id.SessionId;
-import io.nemcon.core.id.ServiceName;
-import io.nemcon.core.id.ResourceName;
-import org.jspecify.annotations.Nullable;
-import io.nemcon.wire.NamePatterns;
-import io.nemcon.core.id.LockName;
-import java.util.List;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.LockName;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.ServiceName;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.DecidedBranch;
-import io.nemcon.wire.server.Credentials;
+import io.nemcon.core.protocol.Topics;
 import io.nemcon.wire.Credential;
+import io.nemcon.wire.NamePatterns;
+import io.nemcon.wire.server.Credentials;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The permissions of one application, for one request.
  *
@@ -40,12 +41,14 @@ record Permissions(Credential credential, Credentials all, LedgerFacts facts) {
     /** Requires that the sender may act for a session. One that has ended has nothing left to change. */
     void requireSession(SessionId session) {
         if (!isOwn(facts.credentialOfSender(session)) && facts.ledger().isAlive(session)) {
-            throw new PermissionDeniedException(denied("may not act for session " + session + ", which belongs to another credential"));
+            throw new PermissionDeniedException(
+                    denied("may not act for session " + session + ", which belongs to another credential"));
         }
     }
 
     PermissionDeniedException notItsOwn(Gtrid gtrid) {
-        return new PermissionDeniedException(denied("may not act on tx " + gtrid + ", which belongs to another credential"));
+        return new PermissionDeniedException(
+                denied("may not act on tx " + gtrid + ", which belongs to another credential"));
     }
 
     void requireJoin(Gtrid gtrid) {
@@ -68,16 +71,19 @@ record Permissions(Credential credential, Credentials all, LedgerFacts facts) {
 
     /** Returns those of the branches that are in its resources. */
     List<DecidedBranch> allowed(List<DecidedBranch> branches) {
-        return branches.stream().filter(branch -> useResource(branch.resource())).toList();
+        return branches.stream()
+                .filter(branch -> useResource(branch.resource()))
+                .toList();
     }
 
     /** Whether the credential that began a transaction has a list of resources, and this one is in it. */
     boolean isListedForOwner(Gtrid gtrid, ResourceName resource) {
         String stored = facts.credentialOf(gtrid);
         return stored != null
-                && all.named().stream().anyMatch(owner -> owner.name().equals(SessionOwners.credentialName(stored))
-                        && !owner.resources().matchesAll()
-                        && owner.resources().matches(resource.value()));
+                && all.named().stream()
+                        .anyMatch(owner -> owner.name().equals(SessionOwners.credentialName(stored))
+                                && !owner.resources().matchesAll()
+                                && owner.resources().matches(resource.value()));
     }
 
     void requireService(ServiceName service) {
@@ -86,11 +92,17 @@ record Permissions(Credential credential, Credentials all, LedgerFacts facts) {
 
     void requireLock(LockName lock) {
         String name = lock.value();
-        Gtrid called = name.startsWith(CALL_LOCKS) ? Gtrid.parse(name.substring(CALL_LOCKS.length()).split("/", 2)[0]) : null;
+        Gtrid called = name.startsWith(CALL_LOCKS)
+                ? Gtrid.parse(name.substring(CALL_LOCKS.length()).split("/", 2)[0])
+                : null;
         if (called != null) {
             requireJoin(called);
         } else if (name.startsWith(OUTBOX_ELECTIONS)) {
-            require(credential.resources(), name.substring(OUTBOX_ELECTIONS.length()), "deliver the outbox of", "resources");
+            require(
+                    credential.resources(),
+                    name.substring(OUTBOX_ELECTIONS.length()),
+                    "deliver the outbox of",
+                    "resources");
         } else if (name.startsWith(Topics.ELECTIONS)) {
             require(credential.locks(), name.substring(Topics.ELECTIONS.length()), "stand in the election", "locks");
         } else {

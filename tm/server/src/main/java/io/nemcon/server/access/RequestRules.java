@@ -1,18 +1,19 @@
 package io.nemcon.server.access;
 
-import io.nemcon.server.tree.service.TreeImport;
-import java.util.Set;
-import io.nemcon.core.protocol.RegistryQuery;
-import io.nemcon.core.protocol.Query;
-import java.util.Map;
-import io.nemcon.core.protocol.LockQuery;
-import io.nemcon.node.LedgerProtocol;
-import io.nemcon.core.protocol.DeciderQuery;
-import io.nemcon.wire.AccessRole;
 import static io.nemcon.wire.AccessRole.APPLICATION;
 import static io.nemcon.wire.AccessRole.NODE;
 import static io.nemcon.wire.AccessRole.OPERATOR;
 import static io.nemcon.wire.AccessRole.READER;
+
+import io.nemcon.core.protocol.DeciderQuery;
+import io.nemcon.core.protocol.LockQuery;
+import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.RegistryQuery;
+import io.nemcon.node.LedgerProtocol;
+import io.nemcon.server.tree.service.TreeImport;
+import io.nemcon.wire.AccessRole;
+import java.util.Map;
+import java.util.Set;
 
 /** Says which roles may send each request. A request without a rule is for nodes only. */
 public final class RequestRules {

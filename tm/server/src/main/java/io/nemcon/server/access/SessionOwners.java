@@ -1,7 +1,8 @@
 package io.nemcon.server.access;
 
-import io.nemcon.wire.Credential;
 import io.nemcon.wire.AccessRole;
+import io.nemcon.wire.Credential;
+
 /** Relates credentials to the name that the ledger keeps with each session. */
 public final class SessionOwners {
 
@@ -12,7 +13,9 @@ public final class SessionOwners {
      * as it is for sessions from before there were credentials.
      */
     static String storedName(Credential credential) {
-        return credential.role() == AccessRole.NODE || credential.name().equals(Credential.SHARED.name()) ? "" : credential.name();
+        return credential.role() == AccessRole.NODE || credential.name().equals(Credential.SHARED.name())
+                ? ""
+                : credential.name();
     }
 
     static String credentialName(String stored) {

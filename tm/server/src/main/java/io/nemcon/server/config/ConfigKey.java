@@ -25,8 +25,9 @@ public enum ConfigKey implements Setting {
     DATA_FOLDER("data.folder", "", "folder for the log and snapshots of this node, used by no other node"),
     SECURITY_SECRET("security.secret", "", "shared secret that nodes and clients authenticate with"),
     SECURITY_SECRET_FILE("security.secretFile", "", "file with the shared secret on its first line"),
-    SECURITY_CREDENTIALS_FILE("security.credentialsFile", "", "file of named credentials with their roles, reloaded when it changes"),
-SECURITY_CERTIFICATE("security.certificate", "", "PEM file of this node's certificate chain; turns TLS on"),
+    SECURITY_CREDENTIALS_FILE(
+            "security.credentialsFile", "", "file of named credentials with their roles, reloaded when it changes"),
+    SECURITY_CERTIFICATE("security.certificate", "", "PEM file of this node's certificate chain; turns TLS on"),
     SECURITY_PRIVATE_KEY("security.privateKey", "", "PEM file of the private key for security.certificate"),
     SECURITY_TRUST("security.trust", "", "PEM file of CA certificates that verify nodes and clients"),
     SECURITY_CLIENT_CERTIFICATE(

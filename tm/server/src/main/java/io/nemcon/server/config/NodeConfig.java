@@ -1,11 +1,11 @@
 package io.nemcon.server.config;
 
-import io.nemcon.wire.server.Credentials;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.config.ConfigException;
 import io.nemcon.wire.config.ConfigReader;
 import io.nemcon.wire.config.ConfigValues;
+import io.nemcon.wire.server.Credentials;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.nemcon.server.ledger;
 
-import io.nemcon.server.access.SessionOwners;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.protocol.AnswerCodec;
 import io.nemcon.core.protocol.JoinedVote;
@@ -21,6 +20,7 @@ import io.nemcon.node.recent.AgentReport;
 import io.nemcon.node.recent.ReportHistory;
 import io.nemcon.node.recent.TransactionEvent;
 import io.nemcon.node.watch.WatchCodec;
+import io.nemcon.server.access.SessionOwners;
 import io.nemcon.server.backup.BackupPiece;
 import io.nemcon.server.backup.StateCopies;
 import io.nemcon.wire.WireCall;
@@ -101,7 +101,8 @@ public final class LedgerService implements WireService {
 
     @Override
     public void peerOpened(WirePeer peer) {
-        GroupChannel channel = node.channel(peer.name() + " at " + peer.remote(), opener -> SessionOwners.mayUse(peer.credential(), opener));
+        GroupChannel channel = node.channel(
+                peer.name() + " at " + peer.remote(), opener -> SessionOwners.mayUse(peer.credential(), opener));
         channel.onNews(new PushedNotifications(peer));
         peer.attach(PeerWatches.class, new PeerWatches(peer));
         peer.attach(GroupChannel.class, channel);

@@ -61,16 +61,16 @@ public abstract class EndToEnd {
     /** Starts an application that transfers money between these accounts from now on. */
     protected final TransferProcess startTransfers(
             String name, TmGroup group, BankDatabases databases, int accounts, DecidedBy decidedBy) throws Exception {
+        return startTransfers(name, GroupLogin.plain(group.endpoints()), databases, accounts, decidedBy);
+    }
+
+    /** Starts such an application with this login. */
+    protected final TransferProcess startTransfers(
+            String name, GroupLogin login, BankDatabases databases, int accounts, DecidedBy decidedBy)
+            throws Exception {
         List<BankLogin> logins = databases.logins(name);
-        TransferConfig config = new TransferConfig(
-                name,
-                GroupLogin.plain(group.endpoints()),
-                logins.get(0),
-                logins.get(1),
-                8,
-                accounts,
-                folder,
-                decidedBy);
+        TransferConfig config =
+                new TransferConfig(name, login, logins.get(0), logins.get(1), 8, accounts, folder, decidedBy);
         TransferProcess app = teardown.add(TransferProcess.start(config, folder));
         app.awaitReady(TIMEOUT);
         app.go();

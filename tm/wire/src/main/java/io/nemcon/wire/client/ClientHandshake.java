@@ -1,6 +1,5 @@
 package io.nemcon.wire.client;
 
-import java.util.Objects;
 import io.nemcon.core.text.Durations;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.frame.Claim;
@@ -14,6 +13,7 @@ import io.nemcon.wire.message.Refusal;
 import io.nemcon.wire.message.Welcome;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Message> {
     private final Link link;
     private final Introduction introduction;
     private final ClientSecret secret;
-private final WireLimits limits;
+    private final WireLimits limits;
     private final Line line;
     private final Hello hello;
 
@@ -34,7 +34,7 @@ private final WireLimits limits;
     private boolean over;
 
     ClientHandshake(Link link, Introduction introduction, ClientSecret secret, WireLimits limits, Line line) {
-this.secret = secret;
+        this.secret = secret;
         this.link = link;
         this.introduction = introduction;
         this.limits = limits;
@@ -93,7 +93,7 @@ this.secret = secret;
         }
         over = true;
         secret.accepted(introduction.secret());
-ClientCalls session = new ClientCalls(
+        ClientCalls session = new ClientCalls(
                 link, line.endpoint(), Link.shown(welcome.name()), Link.shown(welcome.group()), limits, line);
         link.owner(this, session);
         link.established();
@@ -106,10 +106,10 @@ ClientCalls session = new ClientCalls(
         String why = "the node refused: " + Link.shown(refusal.why());
         if (refusal.passing()) {
             line.failed(why);
-} else if (!Objects.equals(introduction.secret(), secret.accepted())) {
-line.fallBack(why);
-} else {
-line.refused(why);
+        } else if (!Objects.equals(introduction.secret(), secret.accepted())) {
+            line.fallBack(why);
+        } else {
+            line.refused(why);
         }
     }
 

@@ -39,14 +39,14 @@ final class Dialer implements AutoCloseable {
 
     private final WireLimits limits;
     private final WireClientConfig config;
-private final ClientSecret secret;
+    private final ClientSecret secret;
     private final @Nullable SslContext tls;
     private final ThreadPoolExecutor lookups;
 
     Dialer(WireClientConfig config) {
         this.limits = config.limits();
         this.config = config;
-this.secret = new ClientSecret(config.security());
+        this.secret = new ClientSecret(config.security());
         this.tls = TlsContexts.client(config.security());
         this.lookups = new ThreadPoolExecutor(
                 LOOKUPS_AT_ONCE,
@@ -128,8 +128,9 @@ this.secret = new ClientSecret(config.security());
                                 channel,
                                 limits,
                                 tls == null ? null : tls.newHandler(channel.alloc(), endpoint.host(), endpoint.port()));
-                        Introduction introduction = new Introduction(config, line.takeFallback() ? secret.accepted() : secret.latest());
-link.owner(null, new ClientHandshake(link, introduction, secret, limits, line));
+                        Introduction introduction =
+                                new Introduction(config, line.takeFallback() ? secret.accepted() : secret.latest());
+                        link.owner(null, new ClientHandshake(link, introduction, secret, limits, line));
                     }
                 });
     }

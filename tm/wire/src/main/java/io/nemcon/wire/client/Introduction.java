@@ -19,7 +19,7 @@ final class Introduction {
 
     private final WireClientConfig config;
     private final @Nullable String secret;
-private final @Nullable Proofs proofs;
+    private final @Nullable Proofs proofs;
 
     /** @param secret the secret to prove; null for none */
     Introduction(WireClientConfig config, @Nullable String secret) {
@@ -28,11 +28,12 @@ private final @Nullable Proofs proofs;
         this.proofs = secret == null ? null : new Proofs(secret);
     }
 
-    @Nullable String secret() {
-return secret;
-}
+    @Nullable
+    String secret() {
+        return secret;
+    }
 
-Hello hello() {
+    Hello hello() {
         return Hello.of(
                 Versions.OURS.min(),
                 Versions.OURS.max(),

@@ -64,7 +64,7 @@ final class Line implements WireConnection, ClientCalls.Owner {
     private int attempts;
     private long upSinceNanos;
     private boolean wasUp;
-private boolean fallback;
+    private boolean fallback;
 
     Line(WireEndpoint endpoint, EventLoop loop, Dialer dialer, WireLimits limits, Consumer<Line> whenClosed) {
         this.endpoint = endpoint;

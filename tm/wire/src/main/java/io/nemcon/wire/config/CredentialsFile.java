@@ -1,22 +1,22 @@
 package io.nemcon.wire.config;
 
-import io.nemcon.wire.WireSecurity;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Matcher;
-import java.util.Map;
-import java.util.List;
-import java.io.IOException;
-import java.util.HashMap;
-import java.util.function.Function;
-import java.util.ArrayList;
 import io.nemcon.wire.AccessRole;
 import io.nemcon.wire.Credential;
 import io.nemcon.wire.NamePatterns;
+import io.nemcon.wire.WireSecurity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses a credentials file, a properties file with keys of the form {@code NAME.role}. Its messages quote no value of
@@ -31,7 +31,8 @@ public final class CredentialsFile {
     private static final List<String> SECRETS = List.of("secret", "oldSecret");
     private static final List<String> LIMITS = List.of("resources", "locks", "services", "joins");
     private static final List<String> FIELDS = Stream.of(List.of("role", "certificate"), SECRETS, LIMITS)
-            .flatMap(List::stream).toList();
+            .flatMap(List::stream)
+            .toList();
 
     /** A credential, with the secrets and the subjects of client certificates that prove it. */
     public record Entry(Credential credential, List<String> secrets, List<X500Principal> subjects) {
@@ -51,7 +52,10 @@ public final class CredentialsFile {
         CredentialsFile parser = new CredentialsFile();
         List<Entry> entries = parser.entries(file);
         if (!parser.faults.isEmpty()) {
-            throw new ConfigException(parser.faults.stream().distinct().map(fault -> file + ": " + fault).toList());
+            throw new ConfigException(parser.faults.stream()
+                    .distinct()
+                    .map(fault -> file + ": " + fault)
+                    .toList());
         }
         return entries;
     }
@@ -132,7 +136,8 @@ public final class CredentialsFile {
         for (String field : SECRETS) {
             String secret = fields.get(field);
             if (secret != null && secret.length() < WireSecurity.SECRET_CHARACTERS_MIN) {
-                faults.add(name + "." + field + " must have at least " + WireSecurity.SECRET_CHARACTERS_MIN + " characters");
+                faults.add(name + "." + field + " must have at least " + WireSecurity.SECRET_CHARACTERS_MIN
+                        + " characters");
             } else if (secret != null) {
                 secrets.add(requireBare(name + "." + field, secret));
             }
@@ -150,7 +155,9 @@ public final class CredentialsFile {
 
     private List<X500Principal> subjects(String name, @Nullable String text) {
         try {
-            List<X500Principal> subjects = text == null ? List.of() : Stream.of(text.split(";", -1)).map(X500Principal::new).toList();
+            List<X500Principal> subjects = text == null
+                    ? List.of()
+                    : Stream.of(text.split(";", -1)).map(X500Principal::new).toList();
             if (subjects.stream().noneMatch(subject -> subject.getName().isEmpty())) {
                 return subjects;
             }

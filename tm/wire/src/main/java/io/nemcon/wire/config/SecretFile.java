@@ -1,9 +1,10 @@
 package io.nemcon.wire.config;
 
 import io.nemcon.wire.WireSecurity;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import java.io.IOException;
+
 /** Reads a secret that may be replaced in its file while the process runs. */
 public final class SecretFile {
 

@@ -1,11 +1,12 @@
 package io.nemcon.wire.handshake;
 
 import static java.util.Objects.requireNonNull;
+
 import io.nemcon.wire.WireSecurity;
-import java.util.Set;
-import java.util.List;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Set;
 import javax.security.auth.x500.X500Principal;
 
 /** Inspects a node's own certificate. The methods throw a {@link WireException} if its files are not usable. */
@@ -38,6 +39,7 @@ public final class OwnCertificate {
     }
 
     private static X509Certificate read(WireSecurity security) {
-        return TlsContexts.Identity.read(requireNonNull(security.certificate()), requireNonNull(security.privateKey())).chain()[0];
+        return TlsContexts.Identity.read(requireNonNull(security.certificate()), requireNonNull(security.privateKey()))
+                .chain()[0];
     }
 }

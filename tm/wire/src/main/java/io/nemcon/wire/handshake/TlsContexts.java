@@ -35,8 +35,8 @@ public final class TlsContexts {
         }
         return new RenewedContext(security, () -> {
             Identity own = Identity.read(certificate, key);
-            SslContextBuilder builder = SslContextBuilder.forServer(own.key(), own.chain())
-                    .clientAuth(clientAuth(security));
+            SslContextBuilder builder =
+                    SslContextBuilder.forServer(own.key(), own.chain()).clientAuth(clientAuth(security));
             return new Made(finish(builder, security), own.chain());
         });
     }
@@ -45,7 +45,8 @@ public final class TlsContexts {
         if (security.clientCertificateRequired()) {
             return ClientAuth.REQUIRE;
         }
-        boolean mayNameCredential = security.credentialsFile() != null && OwnCertificate.allowsClientCertificates(security);
+        boolean mayNameCredential =
+                security.credentialsFile() != null && OwnCertificate.allowsClientCertificates(security);
         return mayNameCredential ? ClientAuth.OPTIONAL : ClientAuth.NONE;
     }
 

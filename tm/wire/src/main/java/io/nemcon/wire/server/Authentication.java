@@ -1,9 +1,9 @@
 package io.nemcon.wire.server;
 
-import io.nemcon.wire.WireSecurity;
-import org.jspecify.annotations.Nullable;
 import io.nemcon.wire.Credential;
+import io.nemcon.wire.WireSecurity;
 import javax.security.auth.x500.X500Principal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a client has proved in its handshake. It is kept, so that its credential can be looked up again after a change.
@@ -14,7 +14,8 @@ import javax.security.auth.x500.X500Principal;
 record Authentication(@Nullable String secret, @Nullable X500Principal subject) {
 
     /** Returns the client's credential; null if it has none. A secret counts before a certificate. */
-    @Nullable Credential credentialIn(CredentialStore store) {
+    @Nullable
+    Credential credentialIn(CredentialStore store) {
         if (secret != null) {
             return store.current().withSecret(secret);
         }

@@ -74,7 +74,8 @@ final class ClientAdmission {
      * Returns what the client has proved; null if its proof fits no secret. The client does not name its credential, so
      * those of every release can use one, and each secret is tried.
      */
-    @Nullable Authentication authenticate(Hello hello, Challenge challenge, Proof proof, @Nullable X500Principal subject) {
+    @Nullable
+    Authentication authenticate(Hello hello, Challenge challenge, Proof proof, @Nullable X500Principal subject) {
         if (!hello.secret()) {
             return new Authentication(null, subject);
         }
@@ -87,7 +88,8 @@ final class ClientAdmission {
     }
 
     /** Returns the credential that the client has now; null if it has none, or none any more. */
-    @Nullable Credential credentialOf(Authentication proved) {
+    @Nullable
+    Credential credentialOf(Authentication proved) {
         return proved.credentialIn(credentials);
     }
 
@@ -114,6 +116,7 @@ final class ClientAdmission {
         if (secret == null) {
             return welcome;
         }
-        return welcome.withProof(new Proofs(secret).prove(Proofs.Role.SERVER, hello.said(), challenge.said(), welcome.said()));
+        return welcome.withProof(
+                new Proofs(secret).prove(Proofs.Role.SERVER, hello.said(), challenge.said(), welcome.said()));
     }
 }

@@ -1,18 +1,19 @@
 package io.nemcon.wire.server;
 
-import io.nemcon.wire.WireStatus;
-import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.WireException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ScheduledExecutorService;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.List;
-import io.nemcon.wire.frame.IoThreads;
-import java.util.concurrent.Executors;
-import java.util.concurrent.CopyOnWriteArrayList;
+import io.nemcon.wire.WireSecurity;
+import io.nemcon.wire.WireStatus;
 import io.nemcon.wire.config.ConfigException;
+import io.nemcon.wire.frame.IoThreads;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Holds the current {@link Credentials} of a process, and reads them again when their files change. A change takes
  * effect only after two reads in a row have found the same content, so a file that is being written revokes nothing. A
@@ -111,7 +112,9 @@ public final class CredentialStore implements AutoCloseable {
             lastFault = "";
             if (now.isSameAs(before) && !now.isSameAs(current)) {
                 current = now;
-                LOG.info("reloaded the credentials; the credentials file has {} of them", now.named().size());
+                LOG.info(
+                        "reloaded the credentials; the credentials file has {} of them",
+                        now.named().size());
                 listeners.forEach(Runnable::run);
             }
         } catch (ConfigException unusable) {

@@ -1,26 +1,26 @@
 package io.nemcon.wire.server;
 
-import io.nemcon.wire.config.SecretFile;
-import io.nemcon.wire.WireSecurity;
+import io.nemcon.wire.AccessRole;
+import io.nemcon.wire.Credential;
 import io.nemcon.wire.WireException;
+import io.nemcon.wire.WireSecurity;
+import io.nemcon.wire.config.ConfigException;
+import io.nemcon.wire.config.CredentialsFile;
+import io.nemcon.wire.config.CredentialsFile.Entry;
+import io.nemcon.wire.config.SecretFile;
+import io.nemcon.wire.handshake.OwnCertificate;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.io.IOException;
-import java.util.HashMap;
-import io.nemcon.wire.config.CredentialsFile;
-import io.nemcon.wire.Credential;
-import io.nemcon.wire.config.ConfigException;
-import java.util.Collection;
-import io.nemcon.wire.AccessRole;
-import io.nemcon.wire.config.CredentialsFile.Entry;
-import io.nemcon.wire.handshake.OwnCertificate;
 import java.security.MessageDigest;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import javax.security.auth.x500.X500Principal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The credentials that a process accepts at one moment: its own secret, and those in its credentials file. Immutable.
@@ -79,7 +79,8 @@ public final class Credentials {
     private String faultForNode(WireSecurity security) {
         for (Entry entry : entries) {
             if (entry.credential().role() != AccessRole.NODE && entry.secrets().contains(ownSecret)) {
-                return entry.credential().name() + " has this node's own secret, which gives all rights: give it another"
+                return entry.credential().name()
+                        + " has this node's own secret, which gives all rights: give it another"
                         + " one, or rotate the nodes' secret first";
             }
         }
@@ -113,7 +114,10 @@ public final class Credentials {
 
     /** Returns the names of the credentials that still accept an old secret. */
     public List<String> rotating() {
-        return entries.stream().filter(entry -> entry.secrets().size() > 1).map(entry -> entry.credential().name()).toList();
+        return entries.stream()
+                .filter(entry -> entry.secrets().size() > 1)
+                .map(entry -> entry.credential().name())
+                .toList();
     }
 
     /** Returns the credential with this password; null if there is none. The time taken reveals no secret. */
@@ -133,11 +137,13 @@ public final class Credentials {
     }
 
     /** Returns the credential with a secret that has been proved already. */
-    @Nullable Credential withSecret(String secret) {
+    @Nullable
+    Credential withSecret(String secret) {
         return bySecret.get(secret);
     }
 
-    @Nullable Credential withSubject(@Nullable X500Principal subject) {
+    @Nullable
+    Credential withSubject(@Nullable X500Principal subject) {
         return bySubject.get(subject);
     }
 

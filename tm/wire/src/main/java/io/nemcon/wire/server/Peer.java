@@ -24,15 +24,15 @@ final class Peer implements WirePeer {
     private final Map<Class<?>, Object> attachments = new ConcurrentHashMap<>();
     private volatile boolean open = true;
     private volatile boolean preferred;
-private volatile Credential credential;
-private volatile boolean revoked;
+    private volatile Credential credential;
+    private volatile boolean revoked;
 
     /**
      * @param sending room for large answers
      * @param closer ends the connection for the given reason, called on any thread
      */
     Peer(Link link, String name, Credential credential, FrameRoom sending, Consumer<String> closer) {
-this.credential = credential;
+        this.credential = credential;
         this.sending = sending;
         this.link = link;
         this.name = name;
@@ -154,6 +154,7 @@ this.credential = credential;
 
     @Override
     public String toString() {
-        return name + " (" + remote() + (credential.equals(Credential.SHARED) ? "" : ", credential " + credential.name()) + ")";
+        return name + " (" + remote()
+                + (credential.equals(Credential.SHARED) ? "" : ", credential " + credential.name()) + ")";
     }
 }

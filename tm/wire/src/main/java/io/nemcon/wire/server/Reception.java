@@ -51,7 +51,11 @@ final class Reception extends ChannelInitializer<SocketChannel> {
         open.add(channel);
         channel.closeFuture().addListener(gone -> open.remove(channel));
         ServerHandshake handshake = new ServerHandshake(
-                link, admission, refusals, places, client -> new ServerSession(link, client, services, limits, sending));
+                link,
+                admission,
+                refusals,
+                places,
+                client -> new ServerSession(link, client, services, limits, sending));
         link.owner(null, handshake);
         handshake.begin(limits.handshakeTimeout());
     }
@@ -103,6 +107,6 @@ final class Reception extends ChannelInitializer<SocketChannel> {
     /** Event that asks a connection's owner to end it. */
     record Goodbye(String why) {}
 
-/** Event that asks a connection's owner to check its credential. */
-record CredentialsChanged() {}
+    /** Event that asks a connection's owner to check its credential. */
+    record CredentialsChanged() {}
 }

@@ -1,10 +1,7 @@
 package io.nemcon.wire.server;
 
-import io.nemcon.wire.Credential;
-import javax.security.auth.x500.X500Principal;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import io.netty.handler.ssl.SslHandler;
 import io.nemcon.core.text.Durations;
+import io.nemcon.wire.Credential;
 import io.nemcon.wire.WireName;
 import io.nemcon.wire.frame.Claim;
 import io.nemcon.wire.frame.Faults;
@@ -17,9 +14,12 @@ import io.nemcon.wire.message.Proof;
 import io.nemcon.wire.message.Refusal;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.ssl.SslHandler;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,7 +115,8 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Message> {
         link.channel().closeFuture().addListener(gone -> places.leave());
         over = true;
         places.ended(this);
-        ServerSession next = session.apply(new ServerSession.Client(Link.shown(said.name()), credential, () -> admission.credentialOf(proved)));
+        ServerSession next = session.apply(
+                new ServerSession.Client(Link.shown(said.name()), credential, () -> admission.credentialOf(proved)));
         link.owner(this, next);
         link.send(Envelope.of(admission.welcome(said, asked, proved)), Claim.ALWAYS);
         next.begin();
@@ -125,7 +126,9 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Message> {
     private @Nullable X500Principal subject() {
         SslHandler tls = link.channel().pipeline().get(SslHandler.class);
         try {
-            return tls != null && tls.engine().getSession().getPeerPrincipal() instanceof X500Principal subject ? subject : null;
+            return tls != null && tls.engine().getSession().getPeerPrincipal() instanceof X500Principal subject
+                    ? subject
+                    : null;
         } catch (SSLPeerUnverifiedException noCertificate) {
             return null;
         }

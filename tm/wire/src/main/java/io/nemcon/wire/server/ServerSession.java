@@ -1,7 +1,5 @@
 package io.nemcon.wire.server;
 
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import io.nemcon.wire.Credential;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireService;
@@ -16,6 +14,8 @@ import io.nemcon.wire.message.Message;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -30,7 +30,7 @@ final class ServerSession extends SimpleChannelInboundHandler<Message> {
     private final Link link;
     private final Peer peer;
     private final Supplier<@Nullable Credential> currentCredential;
-private final Services services;
+    private final Services services;
     private final WireLimits limits;
     private final AtomicInteger inFlight = new AtomicInteger();
     private boolean ended;
@@ -117,12 +117,12 @@ private final Services services;
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof Reception.Goodbye goodbye) {
             end(goodbye.why(), true);
- } else if (event instanceof Reception.CredentialsChanged) {
- checkCredential();
- } else {
- context.fireUserEventTriggered(event);
- }
- }
+        } else if (event instanceof Reception.CredentialsChanged) {
+            checkCredential();
+        } else {
+            context.fireUserEventTriggered(event);
+        }
+    }
 
     private void checkCredential() {
         Credential credential = currentCredential.get();

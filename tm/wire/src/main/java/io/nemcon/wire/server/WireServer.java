@@ -33,7 +33,7 @@ public final class WireServer implements AutoCloseable {
 
     private final WireServerConfig config;
     private final Services services;
-private final CredentialStore credentials;
+    private final CredentialStore credentials;
 
     private volatile @Nullable Reception reception;
     private @Nullable EventLoopGroup loops;

@@ -188,10 +188,10 @@ public class NemconProperties {
                 .decidedBy(decidedBy);
         if (secret != null) {
             config = config.secret(secret);
-}
-if (secretFile != null) {
-config = config.secretFile(secretFile);
-}
+        }
+        if (secretFile != null) {
+            config = config.secretFile(secretFile);
+        }
         if (trust != null) {
             config = config.trust(trust);
         }

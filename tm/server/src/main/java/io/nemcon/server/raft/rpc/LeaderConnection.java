@@ -25,10 +25,13 @@ final class LeaderConnection {
         }
     }
 
-    /** Notes that a connection is closed, and tells the listener the term if it was the leader's. */
+    /**
+     * Notes that a connection is closed, and tells the listener the term if it was the leader's. A leader whose old
+     * secret was revoked is still alive, and connects again with its new one.
+     */
     void closed(WirePeer peer, LongConsumer listener) {
         Line known = last;
-        if (known != null && known.leader == peer && !known.lost) {
+        if (known != null && known.leader == peer && !known.lost && !peer.isRevoked()) {
             last = new Line(peer, known.term, true);
             listener.accept(known.term);
         }

@@ -1,6 +1,10 @@
 package io.nemcon.harness.group;
 
 import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.wire.WireSecurity;
+import io.nemcon.wire.config.SecretFile;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.IntFunction;
 
@@ -48,6 +52,16 @@ public record GroupLaunch(
 
     public GroupLaunch withZooKeeperPorts() {
         return new GroupLaunch(voters, observers, jvm, main, settings, true);
+    }
+
+    /** Returns the settings for asking the nodes: the secret file of the first one, if it has one. */
+    WireSecurity security() throws IOException {
+        String name = settings.apply(0).get("security.secretFile");
+        if (name == null) {
+            return WireSecurity.none();
+        }
+        Path file = Path.of(name);
+        return new WireSecurity(null, null, null, false, SecretFile.read(file), file, null);
     }
 
     int nodes() {

@@ -1,7 +1,6 @@
 package io.nemcon.harness.group;
 
 import io.nemcon.client.NemconConfig;
-import io.nemcon.wire.config.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +29,7 @@ public record GroupLogin(
     public NemconConfig client() throws IOException {
         NemconConfig config = NemconConfig.group(endpoints);
         if (secretFile != null) {
-            config = config.secret(TextFile.secret(secretFile));
+            config = config.secretFile(secretFile);
         }
         if (trust != null) {
             config = config.trust(trust);

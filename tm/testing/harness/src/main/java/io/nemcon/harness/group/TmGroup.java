@@ -3,6 +3,7 @@ package io.nemcon.harness.group;
 import io.nemcon.harness.process.ChildProcess;
 import io.nemcon.harness.process.JvmLaunch;
 import io.nemcon.wire.WireEndpoint;
+import io.nemcon.wire.WireSecurity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +21,10 @@ public final class TmGroup implements AutoCloseable {
 
     private final List<TmNodeProcess> nodes;
     private final int voters;
-    private final Leaders leaders = new Leaders();
+    private final Leaders leaders;
 
-    private TmGroup(List<TmNodeProcess> nodes, int voters) {
+    private TmGroup(List<TmNodeProcess> nodes, int voters, WireSecurity security) {
+        this.leaders = new Leaders(security);
         this.nodes = List.copyOf(nodes);
         this.voters = voters;
     }
@@ -42,7 +44,9 @@ public final class TmGroup implements AutoCloseable {
 
     public static TmGroup start(Path folder, GroupLaunch launch) throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
-            TmGroup group = new TmGroup(processes(folder.resolve("group-" + attempt), launch), launch.voters());
+            WireSecurity security = launch.security();
+            TmGroup group =
+                    new TmGroup(processes(folder.resolve("group-" + attempt), launch), launch.voters(), security);
             try {
                 group.awaitLeader();
                 return group;
