@@ -1,49 +1,42 @@
 # Alerts for Prometheus. docs/monitoring.md says what to do for each.
 # Metrics of nodes have the label "group", those of applications and agents have none.
 groups:
-  - name: nemcon-group
+  # The nodes apply the rules, as they do for the console and for --check. Only the leader has a value while there is
+  # one; min lets it overrule a node that is cut off.
+  - name: nemcon-problems
     rules:
-      - alert: NemconNoLeader
-        expr: max by (group) (nemcon_raft_has_leader) == 0
-        for: 10s
+      - alert: NemconCritical
+        expr: min by (group, rule) (nemcon_problems{severity="critical"}) > 0
+        for: 15s
         labels: {severity: critical}
         annotations:
-          summary: Group {{ $labels.group }} has no leader
+          summary: Group {{ $labels.group }} has the problem {{ $labels.rule }}; nemcon status describes it
+      - alert: NemconWarning
+        expr: min by (group, rule) (nemcon_problems{severity="warning"}) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Group {{ $labels.group }} has the problem {{ $labels.rule }}; nemcon status describes it
+
+  - name: nemcon-group
+    rules:
       - alert: NemconNodeNotScraped
         expr: up{job="nemcon"} == 0
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} gives no metrics"
-      - alert: NemconNodeUnreachable
-        expr: nemcon_raft_peer_up == 0
-        for: 30s
-        labels: {severity: critical}
-        annotations:
-          summary: The leader of group {{ $labels.group }} does not hear from {{ $labels.peer }}
       - alert: NemconElections
         expr: max by (group) (increase(nemcon_raft_leader_changes_total[15m])) > 3
         labels: {severity: warning}
         annotations:
           summary: Group {{ $labels.group }} changes its leader again and again
-      - alert: NemconNodeBehind
-        expr: nemcon_raft_peer_lag > 5000 or nemcon_raft_applied_lag > 5000
-        for: 2m
-        labels: {severity: warning}
-        annotations:
-          summary: A node of group {{ $labels.group }} is {{ $value }} entries behind
       - alert: NemconSlowDisk
         expr: histogram_quantile(0.99, sum by (group, instance, le) (rate(nemcon_raft_fsync_seconds_bucket[5m]))) > 0.1
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: One in a hundred writes to the disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }}
-      - alert: NemconDiskFull
-        expr: nemcon_disk_free_bytes / nemcon_disk_total_bytes < 0.1
-        for: 1m
-        labels: {severity: critical}
-        annotations:
-          summary: The disk of {{ $labels.instance }} has {{ $value | humanizePercentage }} left
       - alert: NemconDiskFillsUp
         expr: predict_linear(nemcon_disk_free_bytes[1h], 4 * 3600) < 0
         for: 10m
@@ -91,23 +84,6 @@ groups:
 
   - name: nemcon-transactions
     rules:
-      - alert: NemconIncident
-        expr: max by (group, kind) (nemcon_incidents{group!=""}) > 0
-        labels: {severity: critical}
-        annotations:
-          summary: Group {{ $labels.group }} has {{ $value }} open incidents of kind {{ $labels.kind }}
-      - alert: NemconUnfinished
-        expr: max by (group) (nemcon_transactions_unfinished_age_seconds) > 60
-        for: 30s
-        labels: {severity: warning}
-        annotations:
-          summary: A transaction that was decided {{ $value | humanizeDuration }} ago is not finished everywhere
-      - alert: NemconInDoubt
-        expr: max by (group) (nemcon_transactions_in_doubt{group!=""}) > 0
-        for: 2m
-        labels: {severity: critical}
-        annotations:
-          summary: "{{ $value }} transactions wait for a database that decides them"
       - alert: NemconDeadlocks
         expr: sum by (group) (increase(nemcon_locks_deadlocks_total{group!=""}[10m])) > 10
         labels: {severity: warning}
@@ -122,27 +98,6 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The agent {{ $labels.instance }} has a problem with database {{ $labels.resource }}
-      - alert: NemconNoAgent
-        expr: max by (resource) (nemcon_recovery_active) == 0
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: No standalone agent works for database {{ $labels.resource }}
-      - alert: NemconPreparedLong
-        expr: max by (resource) (nemcon_prepared_age_seconds) > 60
-        labels: {severity: critical}
-        annotations:
-          summary: A branch in {{ $labels.resource }} has kept its locks for {{ $value | humanizeDuration }}
-      - alert: NemconPreparedNearLimit
-        expr: max by (resource) (nemcon_prepared / nemcon_prepared_limit) > 0.8
-        labels: {severity: critical}
-        annotations:
-          summary: "{{ $value | humanizePercentage }} of the prepared transactions that {{ $labels.resource }} allows are in use"
-      - alert: NemconRedoBehind
-        expr: min by (resource) (nemcon_redo_lag_seconds) > 60
-        labels: {severity: warning}
-        annotations:
-          summary: The redo log of {{ $labels.resource }} lacks the last {{ $value | humanizeDuration }}
 
   - name: nemcon-outboxes
     rules:

@@ -10,6 +10,8 @@ module io.nemcon.node {
     exports io.nemcon.node;
     exports io.nemcon.node.log;
     exports io.nemcon.node.watch;
+    exports io.nemcon.node.health to
+            io.nemcon.agent;
     exports io.nemcon.node.host to
             io.nemcon.agent,
             io.nemcon.client,

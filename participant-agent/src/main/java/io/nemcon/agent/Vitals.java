@@ -2,8 +2,7 @@ package io.nemcon.agent;
 
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
-import io.nemcon.core.text.Durations;
-import java.util.ArrayList;
+import io.nemcon.node.health.AgentRules;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -17,17 +16,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Vitals {
 
-    /** Time without a scan after which an active agent counts as stuck: ten rounds. */
-    static final long SCAN_AGE_MAX_MS = 30_000;
-
-    /** Age of an unfinished decision that counts as a fault: decisions are carried out within seconds. */
-    static final long DECISION_AGE_MAX_MS = 60_000;
-
-    /**
-     * Age of a prepared branch that counts as a fault: it waits for other votes and the decision, normally for
-     * milliseconds.
-     */
-    static final long PREPARED_AGE_MAX_MS = 60_000;
+    /** Time without a scan after which an active agent counts as stuck. */
+    static final long SCAN_AGE_MAX_MS = AgentRules.SCAN_AGE_MAX_MS;
 
     private static final Logger LOG = LoggerFactory.getLogger(Vitals.class);
 
@@ -159,7 +149,7 @@ final class Vitals {
         String damage = damageOf(use);
         undo = use;
         if (!damage.isEmpty() && !damage.equals(before)) {
-            LOG.warn("resource {}: {}", resource, damaged(damage));
+            LOG.warn("resource {}: {}", resource, AgentRules.damaged(damage));
         } else if (damage.isEmpty() && !before.isEmpty()) {
             LOG.info("resource {}: its undo log is intact again", resource);
         }
@@ -192,15 +182,8 @@ final class Vitals {
         return use == null ? "" : use.damage();
     }
 
-    private static String damaged(String damage) {
-        return "its undo log is damaged, so transactions can neither begin nor be undone there: " + damage;
-    }
-
     private String tooManyPrepared(PreparedUse use) {
-        return use + " prepared transactions of its server are in use, and the warning threshold is "
-                + watching.preparedWarningPercent()
-                + " %; at the limit every prepare fails: see which branches wait (nemcon tx list), and raise the"
-                + " server's limit";
+        return AgentRules.nearLimit(use.prepared(), use.limit(), watching.preparedWarningPercent());
     }
 
     /** Makes what was recorded so far visible to {@link #signs}. */
@@ -252,40 +235,18 @@ final class Vitals {
     }
 
     private List<String> faults(Seen now, long nowNanos) {
-        List<String> faults = new ArrayList<>();
-        if (!now.groupSilent.isEmpty()) {
-            faults.add("the group did not answer: " + now.groupSilent);
-        }
-        if (!now.resourceSilent.isEmpty()) {
-            faults.add(now.resourceSilent);
-        }
-        long idleMs = idleMs(now, nowNanos);
-        if (idleMs > SCAN_AGE_MAX_MS) {
-            faults.add("this agent is active, but has not scanned the database for " + Durations.rounded(idleMs));
-        }
-        long oldestMs = ageMs(now.oldestNanos, nowNanos);
-        if (oldestMs > DECISION_AGE_MAX_MS) {
-            faults.add(now.unfinished + " branches of decided transactions are not finished, the oldest decided "
-                    + Durations.rounded(oldestMs) + " ago");
-        }
-        long preparedMs = ageMs(now.preparedNanos, nowNanos);
-        if (preparedMs > PREPARED_AGE_MAX_MS) {
-            faults.add("a branch has been prepared for " + Durations.rounded(preparedMs) + ", and holds its locks: its"
-                    + " application has not decided to commit or roll back, or the decision can't be carried out"
-                    + " (nemcon tx list)");
-        }
         PreparedUse use = now.prepared;
-        if (use != null && use.reaches(watching.preparedWarningPercent())) {
-            faults.add(tooManyPrepared(use));
-        }
-        String stopped = notCopied;
-        if (!stopped.isEmpty()) {
-            faults.add("committed changes are not being copied to the redo log: " + stopped);
-        }
-        if (!damageOf(now.undo).isEmpty()) {
-            faults.add(damaged(damageOf(now.undo)));
-        }
-        return faults;
+        return AgentRules.faults(new AgentRules.Observation(
+                now.groupSilent,
+                now.resourceSilent,
+                idleMs(now, nowNanos),
+                now.unfinished,
+                ageMs(now.oldestNanos, nowNanos),
+                ageMs(now.preparedNanos, nowNanos),
+                use != null && use.reaches(watching.preparedWarningPercent()) ? tooManyPrepared(use) : "",
+                notCopied,
+                Math.min(ageMs(copiedNanos, nowNanos), ageMs(now.activeSinceNanos, nowNanos)),
+                damageOf(now.undo)));
     }
 
     /**

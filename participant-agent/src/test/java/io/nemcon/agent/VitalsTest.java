@@ -15,6 +15,7 @@ import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Witness;
+import io.nemcon.node.health.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -111,7 +112,7 @@ class VitalsTest {
     void aDecisionThatIsLeftForMoreThanAMinuteIsAFault() {
         vitals.registered(true);
         vitals.scanned();
-        vitals.unfinished(unfinished(1, Vitals.DECISION_AGE_MAX_MS));
+        vitals.unfinished(unfinished(1, Rule.WAIT_MAX_MS));
         assertThat(published().isHealthy()).isTrue();
 
         passes(1);
@@ -126,7 +127,7 @@ class VitalsTest {
     void aBranchThatStaysPreparedForMoreThanAMinuteIsAFault() {
         vitals.registered(true);
         vitals.scanned();
-        vitals.oldestPrepared(Vitals.PREPARED_AGE_MAX_MS);
+        vitals.oldestPrepared(Rule.WAIT_MAX_MS);
         assertThat(published().isHealthy()).isTrue();
 
         passes(1);

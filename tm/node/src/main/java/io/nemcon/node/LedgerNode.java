@@ -214,7 +214,7 @@ public final class LedgerNode implements AutoCloseable {
 
     /** Returns the events of a transaction that the leader remembers, the oldest first. */
     public CompletableFuture<List<TransactionEvent>> events(Gtrid gtrid) {
-        return atLeader(answer -> answer.complete(recent.eventsOf(gtrid, ledger::nameOf)));
+        return atLeader(answer -> answer.complete(recent.eventsOf(gtrid, ledger)));
     }
 
     /** Returns the changes of the ledger since this node was started. */

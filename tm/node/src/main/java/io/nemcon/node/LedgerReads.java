@@ -2,6 +2,8 @@ package io.nemcon.node;
 
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.ledger.LedgerSnapshot;
+import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.LockAnswer;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.text.Durations;
 import io.nemcon.node.host.Host;
@@ -53,6 +55,11 @@ final class LedgerReads {
     private volatile boolean refreshing;
 
     private volatile long index;
+
+    /** The newest entry at the last tick, and when a tick first saw it. */
+    private long tickedIndex = -1;
+
+    private long tickedNs;
 
     LedgerReads(Host host, GuardedLog log, Supplier<Ledger> ledger) {
         this.host = host;
@@ -182,6 +189,10 @@ final class LedgerReads {
     }
 
     void tick(long nowNs) {
+        if (tickedIndex != index) {
+            tickedIndex = index;
+            tickedNs = nowNs;
+        }
         giveUp(
                 nowNs - TIMEOUT_NS,
                 atLeast -> "the read needs log entry " + atLeast + ", but this node has applied only up to"
@@ -224,7 +235,14 @@ final class LedgerReads {
                 .run(
                         answer,
                         GroupException.Knowledge.REFUSED,
-                        () -> answer.complete(new ReadAnswer(now.answer(query), now.index(), asOfNs)));
+                        () -> answer.complete(new ReadAnswer(withPresentAges(now.answer(query)), now.index(), asOfNs)));
+    }
+
+    /** The ledger's time passes only with entries, so in an idle group a long wait for a lock would look short. */
+    private Answer withPresentAges(Answer answer) {
+        return answer instanceof LockAnswer.Locks locks && tickedIndex == index
+                ? LockAges.after(locks, TimeUnit.NANOSECONDS.toMillis(host.nanoTime() - tickedNs))
+                : answer;
     }
 
     private static void fail(CompletableFuture<?> answer, String why) {

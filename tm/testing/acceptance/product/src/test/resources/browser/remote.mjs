@@ -83,8 +83,10 @@ const does = {
         await page.setViewportSize({ width, height });
         await page.emulateMedia({ colorScheme: scheme });
     },
-    /** Returns how many pixels the page is wider than its window. */
-    overflow: async () => page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth),
+    /** Returns by how many pixels the page, a table or a dialog can be scrolled sideways. */
+    overflow: async () => page.evaluate(() => Math.max(...[document.documentElement, ...document.querySelectorAll(".scroll, nav, dialog")]
+        .map((part) => part.scrollWidth - part.clientWidth))),
+    texts: async ({ selector }) => page.locator(selector).allTextContents(),
     picture: async ({ file }) => void await page.screenshot({ path: file }),
     /** Returns what keeps people with a screen reader, a keyboard or weak eyes from using the page. */
     barriers: async () => {

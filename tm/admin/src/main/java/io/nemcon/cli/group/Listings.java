@@ -15,6 +15,7 @@ import io.nemcon.core.protocol.RegistryAnswer;
 import io.nemcon.core.protocol.RegistryAnswer.ServiceInfo;
 import io.nemcon.core.protocol.RegistryQuery;
 import io.nemcon.core.protocol.Topics;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -82,6 +83,19 @@ public final class Listings {
         Answer.Incidents page = client.query(new Query.Incidents(after, limit, closed), Answer.Incidents.class);
         String next = next(page.incidents(), page.more(), IncidentInfo::incident);
         return Page.of(page.incidents(), next, TransactionJson.Incident::of, TransactionJson.Incidents::new);
+    }
+
+    /** Applications and standalone agents that have a session, the oldest first, whose names contain this text. */
+    public static Page<Answer.SessionInfo> applications(GroupClient client, String name, long after, int limit)
+            throws AskFailedException, InterruptedException {
+        Query.requirePage(limit);
+        List<Answer.SessionInfo> rest = client.query(new Query.Sessions(), Answer.Sessions.class).sessions().stream()
+                .filter(one -> one.session().index() > after && contains(one.name(), name))
+                .sorted(Comparator.comparing(Answer.SessionInfo::session))
+                .toList();
+        List<Answer.SessionInfo> rows = rest.stream().limit(limit).toList();
+        String next = next(rows, rest.size() > limit, one -> one.session().index());
+        return Page.of(rows, next, ActivityJson.Application::of, ActivityJson.Applications::new);
     }
 
     /** Resources, by name. */

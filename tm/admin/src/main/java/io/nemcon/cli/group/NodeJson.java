@@ -19,6 +19,7 @@ public final class NodeJson {
     private NodeJson() {}
 
     public record Status(
+            @Doc("The group's name.") String group,
             @Doc("The node that answered this request.") String self,
 
             @Doc("Whether this node is still replaying its log. Until it is done, it answers no other request.")

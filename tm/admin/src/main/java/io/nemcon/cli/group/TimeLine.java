@@ -45,7 +45,7 @@ final class TimeLine {
                 owner,
                 null,
                 "begun by " + (owner == null ? "session " + info.gtrid().session() : owner)));
-        remembered.forEach(this::add);
+        remembered.stream().filter(event -> event.atMs() != 0).forEach(this::add); // the others only name a database
         addDecision();
         detail.incidents().forEach(this::add);
         add(detail.resolution());

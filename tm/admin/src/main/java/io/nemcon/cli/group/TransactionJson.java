@@ -13,6 +13,8 @@ import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
+import io.nemcon.node.health.IncidentRules;
+import io.nemcon.node.health.Severity;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -125,6 +127,9 @@ public final class TransactionJson {
     }
 
     public record History(
+            @Doc("All its databases that the group knows of, also those in which it is finished.")
+            List<String> databases,
+
             @Doc("Databases that may have been its last resource.")
             List<String> deciders,
 
@@ -162,6 +167,12 @@ public final class TransactionJson {
     public record Incidents(
             List<Incident> incidents, @Inline Page.More more) {}
 
+    public record IncidentDetail(
+            @Inline Incident incident,
+
+            @Doc("All databases of its transaction that the group knows of.")
+            List<String> databases) {}
+
     public record Incident(
             @Doc("Its number.") long incident,
             IncidentKind kind,
@@ -181,6 +192,11 @@ public final class TransactionJson {
 
             String meaning,
 
+            @Doc("What kind of problem it is, as a headline.")
+            String summary,
+
+            Severity severity,
+
             @Doc("The steps, each followed by its commands.")
             List<String> whatToDo) {
         public static Incident of(IncidentInfo info) {
@@ -197,6 +213,8 @@ public final class TransactionJson {
                     info.reports(),
                     closing == null ? null : Note.of(closing.who(), closing.why(), closing.closedMs()),
                     Advice.meaning(info),
+                    IncidentRules.summary(info.kind()),
+                    IncidentRules.ruleOf(info.kind()).severity(),
                     Advice.whatToDo(info));
         }
     }

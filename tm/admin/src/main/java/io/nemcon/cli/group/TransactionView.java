@@ -8,6 +8,8 @@ import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.node.recent.TransactionEvent;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Everything that the group knows of a transaction.
@@ -41,10 +43,24 @@ public record TransactionView(TransactionDetail detail, Deciders deciders, List<
         return NOBODY;
     }
 
+    /** Returns the names of all its databases that the group knows of, also of those in which it is finished. */
+    public List<String> databases() {
+        Set<String> names = new TreeSet<>(TransactionJson.names(detail.info().resources()));
+        detail.left().forEach(branch -> names.add(branch.resource().value()));
+        detail.incidents().forEach(incident -> names.add(incident.resource().value()));
+        events.stream()
+                .filter(event -> event.what() != TransactionEvent.What.ANSWERED || event.outcome() == Outcome.COMMITTED)
+                .map(TransactionEvent::resource)
+                .filter(name -> !name.isEmpty())
+                .forEach(names::add);
+        return List.copyOf(names);
+    }
+
     public TransactionJson.TransactionDetail json() {
         return TransactionJson.TransactionDetail.of(
                 detail,
                 new TransactionJson.History(
+                        databases(),
                         TransactionJson.names(deciders.resources()),
                         TransactionJson.names(deciders.silent()),
                         new TimeLine(detail, events).events()));

@@ -10,7 +10,6 @@ import io.nemcon.cli.operator.Details;
 import io.nemcon.cli.operator.GroupTask;
 import io.nemcon.cli.operator.Paging;
 import io.nemcon.cli.operator.Table;
-import io.nemcon.cli.operator.Text;
 import io.nemcon.core.protocol.Answer.AuditRow;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -94,15 +93,12 @@ final class AuditListCommand extends GroupTask {
     }
 
     private static Table table(List<AuditRow> rows) {
-        Table table = new Table("AT", "WHO", "WHAT", "TARGET", "DONE", "REASON");
+        Table table = new Table("AT", "WHO", "WHAT", "TARGET", "DONE", "REASON")
+                .limit("WHO", WHO_WIDTH)
+                .limit("WHAT", WHAT_WIDTH)
+                .limit("TARGET", SUBJECT_WIDTH);
         for (AuditRow row : rows) {
-            table.row(
-                    time(row.lastMs()),
-                    Text.cut(row.who(), WHO_WIDTH),
-                    Text.cut(row.what(), WHAT_WIDTH),
-                    Text.cut(row.subject(), SUBJECT_WIDTH),
-                    row.done() ? "yes" : "no",
-                    row.why());
+            table.row(time(row.lastMs()), row.who(), row.what(), row.subject(), row.done() ? "yes" : "no", row.why());
         }
         return table;
     }

@@ -1,30 +1,32 @@
 package io.nemcon.cli.node;
 
 import io.nemcon.cli.context.GroupFlags;
+import io.nemcon.cli.group.ExitCodes;
+import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.GroupNodes;
+import io.nemcon.cli.group.GroupNodes.Row;
+import io.nemcon.cli.group.HealthCheck;
+import io.nemcon.cli.group.HealthJson;
+import io.nemcon.cli.group.HealthReport;
 import io.nemcon.cli.group.JsonSchemas;
 import io.nemcon.cli.group.JsonText;
 import io.nemcon.cli.group.NodeJson;
-import io.nemcon.cli.group.NodeStatusClient;
+import io.nemcon.cli.operator.ProblemText;
+import io.nemcon.node.GroupException;
 import io.nemcon.node.NodeStatus;
-import io.nemcon.node.log.Role;
-import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -33,7 +35,7 @@ import picocli.CommandLine.Spec;
         name = "status",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows the status of each node.",
+            "Shows the status of each given node, and then the problems of the whole group, the worst first.",
             "",
             "ROLE, TERM and LEADER are the node's own view. APPLIED is the last log index that it has applied."
                     + " SESSIONS counts connected processes, UNFINISHED counts transactions that are decided but not"
@@ -41,60 +43,75 @@ import picocli.CommandLine.Spec;
                     + " is the ledger version in force, which all nodes support."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:the leader answered", "2:wrong usage", "3:no node answered, or none of them is the leader"},
+        exitCodeList = {
+            "0:the group has a leader",
+            "2:wrong usage",
+            "3:no node answered, or no leader did",
+            "5:with --check: the group has a problem"
+        },
         footer = {"", "Example:", "  nemcon status --nodes tm1:7650,tm2:7650,tm3:7650"})
 public class StatusCommand implements Callable<Integer> {
-
-    private static final int NO_LEADER = 3;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     @Mixin
     private GroupFlags group = new GroupFlags();
 
+    @Option(names = "--check", description = "For monitoring: exit with 5 if the group has a problem.")
+    private boolean check;
+
     @Spec
     private @Nullable CommandSpec spec;
-
-    /** A node's answer, or why there is none. */
-    private record Row(WireEndpoint node, @Nullable NodeStatus status, String why) {}
 
     @Override
     public Integer call() throws InterruptedException, IOException {
         CommandSpec command = Objects.requireNonNull(spec);
+        GroupNodes nodes;
         List<Row> rows;
+        HealthReport health;
         boolean inJson;
-        try (NodeStatusClient client = new NodeStatusClient(group.security())) {
+        try (GroupClient client = new GroupClient(group.endpoints(), group.security(), group.timeout(TIMEOUT))) {
             inJson = group.isJson();
-            rows = ask(client);
-        } catch (IllegalArgumentException | WireException bad) {
+            nodes = GroupNodes.ask(client, List.of(), client.timeout());
+            rows = nodes.rows().stream()
+                    .filter(row -> client.endpoints().contains(row.node()))
+                    .toList();
+            health = new HealthCheck(client).ofGroup(nodes);
+        } catch (IllegalArgumentException | WireException | GroupException bad) {
             throw new ParameterException(command.commandLine(), String.valueOf(bad.getMessage()));
         }
         PrintWriter out = command.commandLine().getOut();
         if (inJson) {
-            out.println(json(rows));
+            out.println(json(rows, health));
         } else {
             table(rows, out);
+            printProblems(nodes, health, out);
         }
         out.flush();
-        boolean led = rows.stream()
-                .anyMatch(row -> row.status() != null && row.status().role() == Role.LEADER);
-        return led ? 0 : NO_LEADER;
+        if (!nodes.hasLeader()) {
+            PrintWriter err = command.commandLine().getErr();
+            err.println(command.qualifiedName()
+                    + (anyAnswers(nodes)
+                            ? ": no leader answered"
+                            : ": no node answered; check --nodes, and that the nodes are running"));
+            err.flush();
+            return ExitCodes.NO_LEADER;
+        }
+        return check && !health.isHealthy() ? ExitCodes.UNHEALTHY : ExitCodes.DONE;
     }
 
-    private List<Row> ask(NodeStatusClient client) throws InterruptedException {
-        Map<WireEndpoint, CompletableFuture<NodeStatus>> asked = new LinkedHashMap<>();
-        Duration timeout = group.timeout(TIMEOUT);
-        group.endpoints().forEach(node -> asked.put(node, client.ask(node, timeout)));
-        List<Row> rows = new ArrayList<>();
-        for (Map.Entry<WireEndpoint, CompletableFuture<NodeStatus>> one : asked.entrySet()) {
-            try {
-                rows.add(new Row(one.getKey(), one.getValue().get(), ""));
-            } catch (ExecutionException failed) {
-                Throwable cause = failed.getCause() == null ? failed : failed.getCause();
-                rows.add(new Row(one.getKey(), null, String.valueOf(cause.getMessage())));
-            }
+    private static boolean anyAnswers(GroupNodes nodes) {
+        return nodes.rows().stream().anyMatch(row -> row.status() != null);
+    }
+
+    private static void printProblems(GroupNodes nodes, HealthReport health, PrintWriter out) {
+        if (health.isHealthy()) {
+            out.println();
+            out.println("Nothing is wrong.");
+        } else if (anyAnswers(nodes)) { // otherwise nothing is known about the group
+            out.println();
+            ProblemText.print(health, out);
         }
-        return rows;
     }
 
     private static void table(List<Row> rows, PrintWriter out) {
@@ -144,12 +161,16 @@ public class StatusCommand implements Callable<Integer> {
             @JsonSchemas.Optional @Nullable String error,
             @JsonSchemas.Inline NodeJson.@Nullable State state) {}
 
-    public record NodeRows(List<NodeRow> nodes, List<NodeJson.LeaderElection> elections) {}
+    public record NodeRows(
+            List<NodeRow> nodes,
+            List<NodeJson.LeaderElection> elections,
+            @JsonSchemas.Inline HealthJson.GroupHealth health) {}
 
-    private static String json(List<Row> rows) throws IOException {
+    private static String json(List<Row> rows, HealthReport health) throws IOException {
         List<NodeStatus> answers =
                 rows.stream().map(Row::status).filter(Objects::nonNull).toList();
-        return JsonText.of(new NodeRows(rows.stream().map(StatusCommand::json).toList(), NodeJson.elections(answers)));
+        return JsonText.of(new NodeRows(
+                rows.stream().map(StatusCommand::json).toList(), NodeJson.elections(answers), health.json()));
     }
 
     private static NodeRow json(Row row) {

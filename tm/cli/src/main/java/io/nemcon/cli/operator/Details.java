@@ -13,6 +13,11 @@ public final class Details {
         this.out = out;
     }
 
+    /** Prints one line that is never wrapped, so that a command in it can be copied. */
+    void unwrapped(String label, String text) {
+        out.println(label + " ".repeat(LABEL_WIDTH - label.length()) + Text.clean(text));
+    }
+
     /** Prints one line. With an empty label it continues the line before. */
     public Details line(String label, String message) {
         StringBuilder line = new StringBuilder(label).append(" ".repeat(LABEL_WIDTH - label.length()));

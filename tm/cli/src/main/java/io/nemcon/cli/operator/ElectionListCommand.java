@@ -38,12 +38,14 @@ final class ElectionListCommand extends GroupTask {
 
     private static Table table(List<LockInfo> rows) {
         long nowMs = System.currentTimeMillis();
-        Table table = new Table("LEADER", "ADDRESS", "LEADING FOR", "TERM", "CANDIDATES", "ELECTION");
+        Table table = new Table("LEADER", "ADDRESS", "LEADING FOR", "TERM", "CANDIDATES", "ELECTION")
+                .limit("LEADER", LEADER_WIDTH)
+                .limit("ADDRESS", LEADER_WIDTH);
         for (LockInfo row : rows) {
             Claimant leader = LockJson.leader(row);
             table.row(
-                    leader == null ? "none" : Text.cut(leader.name(), LEADER_WIDTH),
-                    leader == null || leader.note().isEmpty() ? "-" : Text.cut(leader.note(), LEADER_WIDTH),
+                    leader == null ? "none" : leader.name(),
+                    leader == null || leader.note().isEmpty() ? "-" : leader.note(),
                     leader == null ? "-" : Text.age(nowMs - leader.ageMs(), nowMs),
                     leader == null ? "-" : String.valueOf(leader.token()),
                     String.valueOf(row.waiterCount()),

@@ -1,7 +1,9 @@
 package io.nemcon.cli.operator;
 
 import io.nemcon.cli.group.AskFailedException;
+import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.HealthReport;
 import io.nemcon.cli.group.JsonText;
 import io.nemcon.cli.group.Page;
 import java.io.IOException;
@@ -70,6 +72,14 @@ public abstract class GroupTask implements Callable<Integer> {
             table.print(out);
         }
         sayMore(page);
+    }
+
+    /** Prints the problems of a check to standard error, and returns the check's exit code. */
+    protected final int verdict(HealthReport report) {
+        CommandSpec command = Objects.requireNonNull(spec);
+        command.commandLine().getOut().flush();
+        ProblemText.print(report, command.commandLine().getErr());
+        return report.isHealthy() ? ExitCodes.DONE : ExitCodes.UNHEALTHY;
     }
 
     /** Tells the user how to get the next page. */

@@ -3,12 +3,11 @@ package io.nemcon.cli.operator;
 import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.HealthCheck;
 import io.nemcon.cli.group.Listings;
 import io.nemcon.cli.group.Page;
-import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Answer.Closing;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
-import io.nemcon.core.protocol.Query;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -43,24 +42,18 @@ final class IncidentListCommand extends GroupTask {
         Page<IncidentInfo> page = Listings.incidents(client, paging.afterNumber(), paging.limit(), closed);
         List<IncidentInfo> rows = page.rows();
         print(page, closed ? closed(rows) : open(rows), out);
-        boolean unhealthy = check && (closed ? anyOpen(client) : !rows.isEmpty());
-        return unhealthy ? ExitCodes.UNHEALTHY : ExitCodes.DONE;
-    }
-
-    private static boolean anyOpen(GroupClient client) throws AskFailedException, InterruptedException {
-        return !client.query(new Query.Incidents(0, 1, false), Answer.Incidents.class)
-                .incidents()
-                .isEmpty();
+        return check ? verdict(new HealthCheck(client).ofIncidents()) : ExitCodes.DONE;
     }
 
     private static Table open(List<IncidentInfo> rows) {
         long nowMs = System.currentTimeMillis();
-        Table table = new Table("INCIDENT", "KIND", "RESOURCE", "AGE", "LAST SEEN", "REPORTS", "EVIDENCE");
+        Table table = new Table("INCIDENT", "KIND", "RESOURCE", "AGE", "LAST SEEN", "REPORTS", "EVIDENCE")
+                .limit("RESOURCE", RESOURCE_WIDTH);
         for (IncidentInfo incident : rows) {
             table.row(
                     String.valueOf(incident.incident()),
                     incident.kind().name(),
-                    Text.cut(incident.resource().value(), RESOURCE_WIDTH),
+                    incident.resource().value(),
                     Text.age(incident.openedMs(), nowMs),
                     Text.age(incident.lastSeenMs(), nowMs),
                     String.valueOf(incident.reports()),
@@ -71,16 +64,18 @@ final class IncidentListCommand extends GroupTask {
 
     private static Table closed(List<IncidentInfo> rows) {
         long nowMs = System.currentTimeMillis();
-        Table table = new Table("INCIDENT", "KIND", "RESOURCE", "AGE", "CLOSED", "BY", "REASON");
+        Table table = new Table("INCIDENT", "KIND", "RESOURCE", "AGE", "CLOSED", "BY", "REASON")
+                .limit("RESOURCE", RESOURCE_WIDTH)
+                .limit("BY", WHO_WIDTH);
         for (IncidentInfo incident : rows) {
             Closing closing = incident.closing();
             table.row(
                     String.valueOf(incident.incident()),
                     incident.kind().name(),
-                    Text.cut(incident.resource().value(), RESOURCE_WIDTH),
+                    incident.resource().value(),
                     Text.age(incident.openedMs(), nowMs),
                     closing == null ? "-" : Text.age(closing.closedMs(), nowMs),
-                    closing == null ? "-" : Text.cut(closing.who(), WHO_WIDTH),
+                    closing == null ? "-" : closing.who(),
                     closing == null ? "-" : closing.why());
         }
         return table;

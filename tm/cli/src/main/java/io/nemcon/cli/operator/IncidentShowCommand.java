@@ -3,10 +3,8 @@ package io.nemcon.cli.operator;
 import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.IncidentView;
 import io.nemcon.cli.group.JsonText;
-import io.nemcon.cli.group.Lookups;
-import io.nemcon.cli.group.TransactionJson;
-import io.nemcon.core.protocol.Answer.IncidentInfo;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
@@ -27,9 +25,9 @@ final class IncidentShowCommand extends GroupTask {
     @Override
     protected int run(GroupClient client, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
-        IncidentInfo found = Lookups.incident(client, incident);
+        IncidentView found = IncidentView.ask(client, incident);
         if (isJson()) {
-            out.println(JsonText.of(TransactionJson.Incident.of(found)));
+            out.println(JsonText.of(found.json()));
         } else {
             IncidentText.print(found, new Details(out), System.currentTimeMillis());
         }

@@ -1,6 +1,7 @@
 package io.nemcon.cli.operator;
 
 import io.nemcon.cli.group.Advice;
+import io.nemcon.cli.group.IncidentView;
 import io.nemcon.core.protocol.Answer.Closing;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 
@@ -9,7 +10,8 @@ final class IncidentText {
 
     private IncidentText() {}
 
-    static void print(IncidentInfo incident, Details out, long nowMs) {
+    static void print(IncidentView view, Details out, long nowMs) {
+        IncidentInfo incident = view.incident();
         Closing closing = incident.closing();
         String tx = Advice.tx(incident);
         out.line("incident", incident.incident() + (closing == null ? ", open" : ", closed"));
@@ -18,6 +20,7 @@ final class IncidentText {
         out.line("branch", incident.branch());
         if (tx != null) {
             out.line("tx", tx);
+            out.line("databases", String.join(", ", view.databases()));
         }
         out.line("opened", Text.moment(incident.openedMs(), nowMs));
         String reports = incident.reports() == 1 ? "1 report" : incident.reports() + " reports";
@@ -28,7 +31,11 @@ final class IncidentText {
         }
         String label = "what to do";
         for (String step : Advice.whatToDo(incident)) {
-            out.line(label, step);
+            if (step.startsWith("nemcon ")) {
+                out.unwrapped(label, step);
+            } else {
+                out.line(label, step);
+            }
             label = "";
         }
     }

@@ -40,9 +40,9 @@ final class LockListCommand extends GroupTask {
     }
 
     private static Table table(List<LockInfo> rows) {
-        Table table = new Table("HOLDER", "STATE", "AGE", "HOLDERS", "WAITERS", "LOCK");
+        Table table = new Table("HOLDER", "STATE", "AGE", "HOLDERS", "WAITERS", "LOCK").limit("HOLDER", HOLDER_WIDTH);
         rows.forEach(row -> table.row(
-                row.holders().isEmpty() ? "none" : Text.cut(row.holders().get(0).name(), HOLDER_WIDTH),
+                row.holders().isEmpty() ? "none" : row.holders().get(0).name(),
                 row.holders().isEmpty() ? "-" : Text.lower(row.holders().get(0).state()),
                 row.holders().isEmpty() ? "-" : age(row.holders().get(0)),
                 String.valueOf(row.holderCount()),

@@ -3,6 +3,7 @@ package io.nemcon.cli.operator;
 import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.HealthCheck;
 import io.nemcon.cli.group.Listings;
 import io.nemcon.cli.group.Page;
 import io.nemcon.cli.group.ResourceView;
@@ -27,15 +28,11 @@ import picocli.CommandLine.Option;
             "0:done",
             "2:wrong usage",
             "3:no leader answered",
-            "5:with --check: a resource on this page has no agent, an open incident, or a branch unfinished for over"
-                    + " a minute"
+            "5:with --check: a resource has a problem or an open incident"
         })
 final class ResourceListCommand extends GroupTask {
 
     private static final int AGENT_WIDTH = 24;
-
-    /** Age of an unfinished decision that counts as unhealthy: decisions are carried out within seconds. */
-    private static final long DECISION_AGE_MAX_MS = 60_000;
 
     @Mixin
     private Paging paging = new Paging();
@@ -43,8 +40,7 @@ final class ResourceListCommand extends GroupTask {
     @Option(
             names = "--check",
             description =
-                    "For monitoring: exit with 5 if a resource has no agent, an open incident, or a branch unfinished"
-                            + " for over a minute.")
+                    "For monitoring: exit with 5 if any resource has a problem or an open incident, and print them.")
     private boolean check;
 
     @Override
@@ -53,34 +49,25 @@ final class ResourceListCommand extends GroupTask {
         Page<ResourceView> page = Listings.resources(client, paging.after(), paging.limit());
         List<ResourceView> rows = page.rows();
         print(page, table(rows), out);
-        long nowMs = System.currentTimeMillis();
-        boolean unhealthy = rows.stream().anyMatch(row -> isUnhealthy(row.row(), nowMs));
-        return check && unhealthy ? ExitCodes.UNHEALTHY : ExitCodes.DONE;
-    }
-
-    static boolean isUnhealthy(ResourceRow row, long nowMs) {
-        return row.agentCount() == 0
-                || row.incidentsOpen() > 0
-                || (row.oldestDecidedMs() != 0 && nowMs - row.oldestDecidedMs() > DECISION_AGE_MAX_MS);
+        return check ? verdict(new HealthCheck(client).ofDatabases()) : ExitCodes.DONE;
     }
 
     private static Table table(List<ResourceView> rows) {
         long nowMs = System.currentTimeMillis();
         Table table = new Table(
-                "ACTIVE AGENT",
-                "STANDBY",
-                "LAST FULL SCAN",
-                "PREPARED",
-                "UNFINISHED",
-                "OLDEST",
-                "INCIDENTS",
-                "RESOURCE");
+                        "ACTIVE AGENT",
+                        "STANDBY",
+                        "LAST FULL SCAN",
+                        "PREPARED",
+                        "UNFINISHED",
+                        "OLDEST",
+                        "INCIDENTS",
+                        "RESOURCE")
+                .limit("ACTIVE AGENT", AGENT_WIDTH);
         for (ResourceView view : rows) {
             ResourceRow row = view.row();
             table.row(
-                    row.agents().isEmpty()
-                            ? "none"
-                            : Text.cut(row.agents().get(0).name(), AGENT_WIDTH),
+                    row.agents().isEmpty() ? "none" : row.agents().get(0).name(),
                     String.valueOf(Math.max(0, row.agentCount() - 1)),
                     scan(row, nowMs),
                     prepared(view.report()),

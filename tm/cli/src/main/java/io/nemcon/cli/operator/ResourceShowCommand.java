@@ -3,6 +3,7 @@ package io.nemcon.cli.operator;
 import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.HealthCheck;
 import io.nemcon.cli.group.JsonText;
 import io.nemcon.cli.group.Lookups;
 import io.nemcon.cli.group.ResourceView;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "1:there is no such resource",
             "2:wrong usage",
             "3:no leader answered",
-            "5:with --check: it has no agent, an open incident, or a branch unfinished for over a minute"
+            "5:with --check: it has a problem or an open incident"
         })
 final class ResourceShowCommand extends GroupTask {
 
@@ -36,8 +37,7 @@ final class ResourceShowCommand extends GroupTask {
 
     @Option(
             names = "--check",
-            description = "For monitoring: exit with 5 if it has no agent, an open incident, or a branch unfinished for"
-                    + " over a minute.")
+            description = "For monitoring: exit with 5 if it has a problem or an open incident, and print them.")
     private boolean check;
 
     @Override
@@ -55,7 +55,7 @@ final class ResourceShowCommand extends GroupTask {
                 print(view.report(), details, nowMs);
             }
         }
-        return check && ResourceListCommand.isUnhealthy(row, nowMs) ? ExitCodes.UNHEALTHY : ExitCodes.DONE;
+        return check ? verdict(new HealthCheck(client).ofDatabase(view)) : ExitCodes.DONE;
     }
 
     private static void print(ResourceRow row, Details out, long nowMs) {

@@ -3,6 +3,7 @@ package io.nemcon.cli.operator;
 import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.HealthCheck;
 import io.nemcon.cli.group.Listings;
 import io.nemcon.cli.group.Page;
 import io.nemcon.core.protocol.RegistryAnswer.ServiceInfo;
@@ -24,8 +25,7 @@ import picocli.CommandLine.Parameters;
             "0:done",
             "2:wrong usage",
             "3:no leader answered",
-            "5:with --check: a service on this page has no instance that is UP, or has a suspect one (missed"
-                    + " heartbeats)"
+            "5:with --check: a service has no instance that is UP, or has a suspect one (missed" + " heartbeats)"
         })
 final class ServiceListCommand extends GroupTask {
 
@@ -47,8 +47,7 @@ final class ServiceListCommand extends GroupTask {
         Page<ServiceInfo> page = Listings.services(client, prefix, paging.after(), paging.limit());
         List<ServiceInfo> rows = page.rows();
         print(page, table(rows), out);
-        boolean unhealthy = rows.stream().anyMatch(row -> row.up() == 0 || row.suspect() > 0);
-        return check && unhealthy ? ExitCodes.UNHEALTHY : ExitCodes.DONE;
+        return check ? verdict(new HealthCheck(client).ofServices(prefix)) : ExitCodes.DONE;
     }
 
     private static Table table(List<ServiceInfo> rows) {

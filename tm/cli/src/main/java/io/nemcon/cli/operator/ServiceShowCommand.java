@@ -51,7 +51,8 @@ final class ServiceShowCommand extends GroupTask {
 
     private static Table table(List<RegisteredInstance> rows) {
         long nowMs = System.currentTimeMillis();
-        Table table = new Table("HEALTH", "WEIGHT", "ZONE", "LIVENESS", "SESSION", "SINCE", "ADDRESS", "ID");
+        Table table = new Table("HEALTH", "WEIGHT", "ZONE", "LIVENESS", "SESSION", "SINCE", "ADDRESS", "ID")
+                .limit("ADDRESS", ADDRESS_WIDTH);
         for (RegisteredInstance row : rows) {
             Instance instance = row.instance();
             table.row(
@@ -61,7 +62,7 @@ final class ServiceShowCommand extends GroupTask {
                     Text.lower(instance.life()),
                     session(row),
                     Text.age(row.registeredMs(), nowMs),
-                    Text.cut(instance.address(), ADDRESS_WIDTH),
+                    instance.address(),
                     row.key().id());
         }
         return table;

@@ -94,7 +94,8 @@ final class ServiceWatchCommand extends GroupTask {
             out.println(now + "  " + event.changes().size() + " instances");
         }
         for (Change change : event.changes()) {
-            out.println(Text.cut(Text.clean(now + "  " + message(change)), Table.WIDTH));
+            String line = Text.clean(now + "  " + message(change));
+            out.println(Screen.isTerminal() ? Text.cut(line, Table.WIDTH) : line);
         }
     }
 

@@ -46,7 +46,7 @@ final class TxListCommand extends GroupTask {
 
     private static Table table(List<TransactionInfo> rows) {
         long nowMs = System.currentTimeMillis();
-        Table table = new Table("TX", "OUTCOME", "AGE", "LEFT", "OWNER", "RESOURCES");
+        Table table = new Table("TX", "OUTCOME", "AGE", "LEFT", "OWNER", "RESOURCES").limit("OWNER", OWNER_WIDTH);
         for (TransactionInfo info : rows) {
             table.row(
                     info.gtrid().toString(),
@@ -60,6 +60,6 @@ final class TxListCommand extends GroupTask {
     }
 
     private static String owner(TransactionInfo info) {
-        return info.owner().isEmpty() ? "-" : Text.cut(info.owner(), OWNER_WIDTH);
+        return info.owner().isEmpty() ? "-" : info.owner();
     }
 }

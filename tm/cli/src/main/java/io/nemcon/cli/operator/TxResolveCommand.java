@@ -50,7 +50,11 @@ final class TxResolveCommand extends GroupTask {
         rollback
     }
 
-    @Parameters(index = "0", paramLabel = "TX", description = "Id of the transaction or of one of its branches.")
+    @Parameters(
+            index = "0",
+            paramLabel = "TX",
+            description =
+                    "Id of the transaction or of one of its branches, or its name in the console, such as s28672-45.")
     private String tx = "";
 
     @Parameters(index = "1", paramLabel = "DECISION", description = "The decision: ${COMPLETION-CANDIDATES}.")
@@ -65,7 +69,7 @@ final class TxResolveCommand extends GroupTask {
     @Override
     protected int run(GroupClient client, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
-        Gtrid gtrid = TxId.parse(tx);
+        Gtrid gtrid = TxId.find(client, tx);
         Decision decision = verb == Verb.commit ? Decision.COMMIT : Decision.ABORT;
         ResolveAction resolve = ResolveAction.run(client, person.operator(), gtrid, decision, dryRun);
         String refusal = resolve.refusal();

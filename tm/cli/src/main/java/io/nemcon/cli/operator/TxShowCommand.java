@@ -33,17 +33,24 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {"0:done", "2:wrong usage", "3:no leader answered"})
 final class TxShowCommand extends GroupTask {
 
-    @Parameters(paramLabel = "TX", description = "Id of the transaction or of one of its branches.")
+    @Parameters(
+            paramLabel = "TX",
+            description =
+                    "Id of the transaction or of one of its branches, or its name in the console, such as s28672-45.")
     private String tx = "";
 
     @Override
     protected int run(GroupClient client, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
-        TransactionView found = TransactionView.ask(client, TxId.parse(tx));
+        TransactionView found = TransactionView.ask(client, TxId.find(client, tx));
         if (isJson()) {
             out.println(JsonText.of(found.json()));
         } else {
-            print(found.detail(), found.deciders(), new Details(out), System.currentTimeMillis());
+            Details details = new Details(out);
+            print(found.detail(), found.deciders(), details, System.currentTimeMillis());
+            if (!found.databases().isEmpty()) {
+                details.line("databases", String.join(", ", found.databases()));
+            }
         }
         return ExitCodes.DONE;
     }

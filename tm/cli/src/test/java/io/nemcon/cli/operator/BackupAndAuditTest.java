@@ -56,7 +56,7 @@ class BackupAndAuditTest {
                 .execute(words.toArray(String[]::new));
         out = output.toString();
         err = errors.toString();
-        assertThat(out.lines().filter(line -> !line.startsWith("{"))).allMatch(line -> line.length() <= Table.WIDTH);
+
         return code;
     }
 

@@ -1,7 +1,5 @@
 package io.nemcon.cli.operator;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -38,9 +36,7 @@ final class Terminal {
                 .execute(all.toArray(String[]::new));
         out = output.toString();
         err = errors.toString();
-        assertThat(out.lines().filter(line -> !line.startsWith("{")))
-                .as("no line is wider than a terminal")
-                .allMatch(line -> line.length() <= Table.WIDTH);
+
         return code;
     }
 }

@@ -155,6 +155,21 @@ public final class Ledger {
         return List.copyOf(joins.of(gtrid));
     }
 
+    /**
+     * Returns the resources in which branches of an unfinished transaction are finished. Only for display: a replica that
+     * has loaded a snapshot since then knows fewer.
+     */
+    public List<ResourceName> finishedResources(Gtrid gtrid) {
+        Transactions.Transaction transaction = transactions.find(gtrid);
+        return transaction == null
+                ? List.of()
+                : transaction.initialBranches.stream()
+                        .filter(branch -> !transaction.branches.contains(branch))
+                        .map(DecidedBranch::resource)
+                        .distinct()
+                        .toList();
+    }
+
     /** Numbers for monitoring. */
     public record Counts(int sessionsAlive, int unfinished, long committed, int incidentsOpen) {}
 

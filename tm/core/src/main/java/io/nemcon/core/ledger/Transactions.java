@@ -37,6 +37,9 @@ final class Transactions {
 
         final List<DecidedBranch> branches;
 
+        /** The branches that it had when it was decided or loaded from a snapshot. Not part of the replicated state. */
+        final List<DecidedBranch> initialBranches;
+
         /** For COMMIT: the sessions that had joined it. Some of them may have branches of it to finish. */
         final List<SessionId> joins;
 
@@ -56,6 +59,7 @@ final class Transactions {
             this.decidedMs = decidedMs;
             this.branchCount = branchCount;
             this.branches = new ArrayList<>(branches);
+            this.initialBranches = List.copyOf(branches);
             this.joins = joins;
         }
     }

@@ -62,7 +62,7 @@ final class ApiActions {
             throws AskFailedException, IOException, InterruptedException {
         Decision decision = oneOf(DECISIONS, ask, "decision");
         ResolveAction resolve =
-                ResolveAction.run(client, ask.operator(), TxId.parse(ask.name()), decision, ask.isDryRun());
+                ResolveAction.run(client, ask.operator(), TxId.find(client, ask.name()), decision, ask.isDryRun());
         return answer(ask, resolve.refusal(), resolve.json());
     }
 

@@ -5,12 +5,13 @@ import static io.nemcon.cli.api.ApiOperation.post;
 
 import io.nemcon.cli.group.ActionJson;
 import io.nemcon.cli.group.AuditPage;
+import io.nemcon.cli.group.HealthReport;
+import io.nemcon.cli.group.IncidentView;
 import io.nemcon.cli.group.JsonText;
 import io.nemcon.cli.group.Listings;
 import io.nemcon.cli.group.LockJson;
 import io.nemcon.cli.group.Lookups;
 import io.nemcon.cli.group.Page;
-import io.nemcon.cli.group.TransactionJson;
 import io.nemcon.cli.group.TransactionView;
 import io.nemcon.cli.group.TreeView;
 import io.nemcon.cli.group.TxId;
@@ -24,18 +25,30 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The table of all that the API can do, except the description of itself and the stream of events. */
 final class ApiOperations {
 
-    static final String STATUS = "/status";
+    /** The paths that are answered without a leader too. */
+    static final Set<String> WITHOUT_LEADER = Set.of("/status", "/problems", "/health", "/decisions");
 
     private ApiOperations() {}
 
     static List<ApiOperation> all(GroupStatus status, TreeView tree) {
         return List.of(
-                get(STATUS, (ask, client) -> json(status.ask(client).json())),
+                get("/status", (ask, client) -> json(status.status(client))),
+                get("/problems", (ask, client) -> json(status.health(client).json())),
+                get("/health", (ask, client) -> health(status.health(client))),
+                get("/decisions", (ask, client) -> json(status.decisions())),
+                get(
+                        "/applications",
+                        (ask, client) ->
+                                page(Listings.applications(client, ask.text("name"), ask.number("after"), ask.limit())),
+                        "name",
+                        "after",
+                        "limit"),
                 get(
                         "/transactions",
                         (ask, client) -> page(Listings.transactions(client, search(ask))),
@@ -46,7 +59,7 @@ final class ApiOperations {
                         "limit"),
                 get(
                         "/transactions/{tx}",
-                        (ask, client) -> json(TransactionView.ask(client, TxId.parse(ask.name()))
+                        (ask, client) -> json(TransactionView.ask(client, TxId.find(client, ask.name()))
                                 .json())),
                 get(
                         "/incidents",
@@ -57,8 +70,8 @@ final class ApiOperations {
                         "limit"),
                 get(
                         "/incidents/{incident}",
-                        (ask, client) ->
-                                json(TransactionJson.Incident.of(Lookups.incident(client, ask.nameAsNumber())))),
+                        (ask, client) -> json(
+                                IncidentView.ask(client, ask.nameAsNumber()).json())),
                 get(
                         "/locks",
                         (ask, client) ->
@@ -162,6 +175,10 @@ final class ApiOperations {
             throw new IllegalArgumentException(
                     "'state' must be one of " + Arrays.toString(Outcome.values()) + ", not '" + state + "'", unknown);
         }
+    }
+
+    private static HttpAnswer health(HealthReport report) throws IOException {
+        return HttpAnswer.json(report.isHealthy() ? ApiRoute.OK : ApiRoute.UNAVAILABLE, JsonText.of(report.json()));
     }
 
     private static HttpAnswer page(Page<?> page) throws IOException {

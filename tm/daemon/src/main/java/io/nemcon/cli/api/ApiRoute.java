@@ -1,9 +1,12 @@
 package io.nemcon.cli.api;
 
 import io.nemcon.cli.group.ActionJson;
+import io.nemcon.cli.group.ActivityJson;
 import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.AuditPage;
 import io.nemcon.cli.group.ExitCodes;
+import io.nemcon.cli.group.HealthJson;
+import io.nemcon.cli.group.HealthReport;
 import io.nemcon.cli.group.JsonSchemas;
 import io.nemcon.cli.group.JsonText;
 import io.nemcon.cli.group.LockJson;
@@ -58,6 +61,10 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
     /** The records that {@code openapi.json} refers to, unless one of these contains them. */
     private static final List<Class<? extends Record>> DESCRIBED = List.of(
             NodeJson.Status.class,
+            HealthJson.GroupHealth.class,
+            ActivityJson.Applications.class,
+            ActivityJson.Decisions.class,
+            TransactionJson.IncidentDetail.class,
             TransactionJson.Transactions.class,
             TransactionJson.Incidents.class,
             LockJson.Locks.class,
@@ -88,9 +95,10 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
 
     private final Semaphore asking = new Semaphore(ASKING_MAX);
 
-    /** For the status, which has to be had while all others wait in vain for a leader. */
+    /** For the requests that need no leader, which must be answered while all others wait in vain for one. */
     private final Semaphore looking = new Semaphore(ASKING_MAX);
 
+    private final GroupStatus status;
     private final GroupAccess group;
     private final EventStreams events;
     private final List<ApiOperation> operations;
@@ -98,10 +106,13 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
     /** Creates the API of a node, which need not be started yet. */
     public ApiRoute(TmServer node, NodeConfig config) {
         this(
-                config.address(),
-                () -> !node.isStarted(),
-                Stream.concat(config.voters().stream(), config.observers().stream())
-                        .toList(),
+                new GroupStatus(
+                        config.group(),
+                        config.address(),
+                        () -> !node.isStarted(),
+                        Stream.concat(config.voters().stream(), config.observers().stream())
+                                .toList(),
+                        node.changes().decisions()),
                 config.security(),
                 node.changes(),
                 new TreeView(node.tree(), node::isStarted, TIMEOUT),
@@ -124,10 +135,20 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
             Changes changes,
             TreeView tree,
             Duration timeout) {
+        this(new GroupStatus("", self, reading, nodes, changes.decisions()), security, changes, tree, timeout);
+    }
+
+    private ApiRoute(GroupStatus status, WireSecurity security, Changes changes, TreeView tree, Duration timeout) {
         Host host = Host.real();
-        this.group = new GroupAccess(host, self, security, timeout, IDLE);
+        this.status = status;
+        this.group = new GroupAccess(host, status.self(), security, timeout, IDLE);
         this.events = new EventStreams(host, changes);
-        this.operations = ApiOperations.all(new GroupStatus(self, reading, nodes), tree);
+        this.operations = ApiOperations.all(status, tree);
+    }
+
+    /** Checks the group for problems, as {@code GET /problems} does. */
+    public HealthReport health() throws AskFailedException, IOException, InterruptedException {
+        return group.ask(status::health);
     }
 
     @Override
@@ -168,7 +189,7 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
 
     private HttpAnswer answer(ApiOperation operation, ApiAsk ask)
             throws AskFailedException, IOException, InterruptedException {
-        Semaphore free = operation.path().equals(ApiOperations.STATUS) ? looking : asking;
+        Semaphore free = ApiOperations.WITHOUT_LEADER.contains(operation.path()) ? looking : asking;
         if (!free.tryAcquire(WAIT_MS, TimeUnit.MILLISECONDS)) {
             return error(
                     UNAVAILABLE,

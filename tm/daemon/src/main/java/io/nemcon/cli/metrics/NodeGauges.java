@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.nemcon.core.ledger.LedgerFigures;
 import io.nemcon.core.protocol.IncidentKind;
+import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.Role;
 import io.nemcon.server.metrics.NodeReadings;
 import io.nemcon.server.metrics.NodeReadings.Peer;
@@ -114,6 +115,12 @@ final class NodeGauges {
         meters.gauge("connections", "", "Open connections of clients and nodes", node::connections);
         meters.counted(
                 "connections.refused", "Connections that were refused; the log says why", node::refusedConnections);
+    }
+
+    /** Whether the node knows a leader other than itself. */
+    boolean isFollowing() {
+        LogState state = node.state();
+        return state.role() != Role.LEADER && !state.leader().isEmpty();
     }
 
     /** Asks the node for what the gauges show next. */

@@ -1,10 +1,12 @@
 package io.nemcon.cli.metrics;
 
 import io.micrometer.core.instrument.Tags;
+import io.nemcon.cli.group.HealthReport;
 import io.nemcon.cli.http.HttpRoute;
 import io.nemcon.cli.metrics.TimeBuckets.Series;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.node.host.Host;
 import io.nemcon.protocols.discovery.DiscoveryPorts;
 import io.nemcon.protocols.http.ClientPort;
 import io.nemcon.protocols.zookeeper.ZooKeeperPort;
@@ -13,6 +15,7 @@ import io.nemcon.server.metrics.NodeReadings;
 import io.nemcon.server.tree.service.TreeService;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,7 @@ public final class NodeMeters implements NodeMetrics {
     private final LongAdder refused;
     private volatile int snapshotBytes;
     private volatile @Nullable NodeGauges gauges;
+    private volatile @Nullable ProblemGauges problems;
 
     /** @param group the group's name */
     public NodeMeters(String group) {
@@ -89,8 +93,17 @@ public final class NodeMeters implements NodeMetrics {
         }
     }
 
+    /** Adds the gauge of the group's problems, which this check finds. */
+    public void measureProblems(Callable<HealthReport> check) {
+        problems = new ProblemGauges(Host.real(), meters, check);
+    }
+
     private void refresh() {
         NodeGauges present = gauges;
+        ProblemGauges found = problems;
+        if (present != null && found != null) {
+            found.refresh(present.isFollowing());
+        }
         if (present != null) {
             present.refresh();
         }

@@ -21,7 +21,9 @@ final class NodeRoutes {
     /** @param meters the receiver of the node's measurements */
     static Map<String, HttpRoute> of(TmServer node, NodeConfig config, NodeMeters meters) {
         Map<String, HttpRoute> routes = of(node);
-        routes.put(ApiRoute.PREFIX, new ApiRoute(node, config));
+        ApiRoute api = new ApiRoute(node, config);
+        meters.measureProblems(api::health);
+        routes.put(ApiRoute.PREFIX, api);
         routes.put("/metrics", meters.route());
         return routes;
     }

@@ -1,16 +1,17 @@
 /** The console: one page at a time, chosen by the address, kept up to date while the group works. */
-import { h, patch } from "./dom.js";
+import { h, patch, visible } from "./dom.js";
 import { get, post, remove } from "./api.js";
 import { clock, now as time, tick } from "./time.js";
 import { Watch } from "./watch.js";
 import { Page } from "./page.js";
 import { decide } from "./dialog.js";
-import { button, icon, link, to } from "./parts.js";
-import { leaderOf } from "./problems.js";
+import { button, icon, link, named, to } from "./parts.js";
+import { leaderOf, levelOf } from "./problems.js";
 import { count } from "./words.js";
 import { keys, shortcuts } from "./keys.js";
 import { login } from "./login.js";
 import { now } from "./pages/now.js";
+import { applications } from "./pages/applications.js";
 import { cluster } from "./pages/cluster.js";
 import { transaction, transactions } from "./pages/transactions.js";
 import { incident, incidents } from "./pages/incidents.js";
@@ -28,6 +29,7 @@ const PAGES = {
     locks: [locks, lock],
     databases: [databases, database],
     services: [services, service],
+    applications: [applications],
     cluster: [cluster],
     audit: [audit],
     zookeeper: [tree, belowTree],
@@ -81,17 +83,19 @@ function show() {
     page?.close();
     notice = null;
     const chosen = PAGES[next.name][next.id === null ? 0 : 1];
-    page = new Page(typeof chosen === "function" ? chosen(next.id) : chosen, next, draw, signIn);
+    page = new Page(typeof chosen === "function" ? chosen(next.id) : chosen, next, watch, draw, signIn);
     scrollTo(0, 0);
     draw();
     root.querySelector("h1")?.focus({ preventScroll: true });
 }
 
+/** The name of whoever has logged in; null if nobody has. */
+const user = () => session.person ?? session.name ?? null;
+
 function act(what) {
-    decide(what, session.person, (done) => {
+    decide(what, user(), (done) => {
         notice = done;
         page.changed([]);
-        watch.stale = true;
         watch.look();
         draw();
     });
@@ -102,25 +106,30 @@ function draw() {
         return;
     }
     const title = page.title();
-    const found = watch.found.length;
-    document.title = `${found ? `(${found}) ` : ""}${title} – Nemcon`;
+    const found = watch.health?.problemCount ?? 0;
+    const group = watch.status?.group;
+    document.title = visible(`${found ? `(${found}) ` : ""}${title} – ${group ? `${group} – ` : ""}Nemcon`);
     patch(root,
         h("header", { class: "bar" },
-            h("a", { class: "skip", href: location.hash || "#/now", onclick: skip }, "Skip to the content"), link("#/now", h("b", {}, "Nemcon")), health(), h("span", { class: "tools" },
-            button("Keys", shortcuts, "quiet", { title: "Shortcuts: ?" }),
-            button(`Theme: ${theme()}`, nextTheme, "quiet"),
-            session.person && button(`Log ${session.person} out`, logout, "quiet"))),
-        h("nav", { "aria-label": "Pages" }, Object.entries(PAGES).map(([name, [{ title: text }]], place) =>
-            h("a", { href: `#/${name}`, "aria-current": name === page.route.name ? "page" : null },
-                text, h("kbd", { "aria-hidden": "true" }, place + 1)))),
+            h("a", { class: "skip", href: location.hash || "#/now", onclick: skip }, "Skip to the content"),
+            h("a", { class: "product", href: "#/now" }, "Nemcon"),
+            group && h("b", { class: "group", title: `Group ${group}` }, named(group)),
+            health(),
+            h("span", { class: "tools" },
+                button("Keys", shortcuts, "quiet keyboard", { title: "Shortcuts: ?" }),
+                button(["Theme", h("span", { class: "wide-only" }, `: ${theme()}`)], nextTheme, "quiet"),
+                user() && h("span", { class: "user", title: user() }, named(user()), session.role && h("small", {}, ` (${session.role})`)),
+                session.person && button("Log out", logout, "quiet"))),
+        h("nav", { "aria-label": "Pages" }, Object.entries(PAGES).map(([name, [{ title: text }]]) =>
+            h("a", { href: `#/${name}`, "aria-current": name === page.route.name ? "page" : null }, text))),
         h("main", { id: "content" }, trouble(), notice && h("p", { class: "notice", role: "status" }, icon("ok"), h("span", {}, notice),
             button("Close", () => {
                 notice = null;
                 draw();
             }, "quiet")),
-        h("div", { key: page.key, class: `page ${page.route.name}` }, page.view({ watch, act }))));
+        h("div", { key: page.key, class: `page ${page.route.name}` }, page.view({ watch, act: session.role === "reader" ? null : act }))));
     page.drawn();
-    const words = !watch.sure ? "" : found ? count(found, "problem", "problems") : "Nothing is wrong";
+    const words = !watch.health ? "" : found ? count(found, "problem", "problems") : "Nothing is wrong";
     if (said.textContent !== words) {
         said.textContent = words;
     }
@@ -135,24 +144,27 @@ function health() {
     if (watch.lostSince) {
         return link("#/now", icon("bad"), "No connection");
     }
-    const { found } = watch;
-    return watch.sure && link("#/now", icon(found[0]?.level ?? "ok"), found.length ? count(found.length, "problem") : "Healthy");
+    if (!watch.health) {
+        return watch.unchecked && link("#/now", icon("warn"), "Not checked");
+    }
+    const { severity, problemCount } = watch.health;
+    return link("#/now", icon(levelOf(severity)), problemCount ? count(problemCount, "problem") : "Healthy");
 }
 
 /** Says above every page that what it shows may be old. */
 function trouble() {
     const as = (from) => [" What you see is from ", clock(new Date(from).toISOString()), "."];
     if (watch.lostSince) {
-        const others = (watch.answers.status?.nodes ?? []).filter((node) => node.http && node.node !== watch.answers.status.self && !node.error);
+        const others = (watch.status?.nodes ?? []).filter((node) => node.http && node.node !== watch.status.self && !node.error);
         return h("p", { class: "trouble", role: "alert" }, icon("bad"), h("span", {}, h("b", {}, "This node does not answer."),
             watch.heardAt !== null && as(watch.heardAt), " The page retries automatically.",
             others.length > 0 && [" Another node's console: ", others.map((node) => [link(node.http, node.node), " "])]));
     }
-    if (watch.answers.status?.reading && page.route.name !== "now") {
+    if (watch.status?.reading && page.route.name !== "now") {
         return h("p", { class: "trouble", role: "alert" }, icon("warn"), h("span", {}, h("b", {}, "This node is still reading its log."),
             " Lists are available when it has finished."));
     }
-    if (watch.answers.status && !leaderOf(watch.answers.status) && page.route.name !== "now") {
+    if (watch.status && !leaderOf(watch.status) && page.route.name !== "now") {
         return h("p", { class: "trouble", role: "alert" }, icon("bad"), h("span", {}, h("b", {}, "The group has no leader."),
             page.readAt && as(page.readAt), " ", link("#/now", "What to do")));
     }
@@ -204,7 +216,7 @@ async function start() {
     addEventListener("hashchange", show);
     addEventListener("scroll", () => page.scrolled(), { passive: true });
     addEventListener("resize", () => page.scrolled());
-    keys(Object.keys(PAGES), () => page);
+    keys(() => page);
     setInterval(tick, 1000);
     show();
 }

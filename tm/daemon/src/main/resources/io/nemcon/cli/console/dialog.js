@@ -26,11 +26,11 @@ export function open(title, view) {
  * @typedef {object} Change
  * @property {string} title
  * @property {string} verb of the button that does it
- * @property {string} effect what it brings about
+ * @property {*} effect what it brings about
  * @property {string} path of the API
  * @property {object} body of the request, without reason and person
  * @property {(answer) => string} [foresee] says more of the group's answer to a dry run
- * @property {string} command that does the same in a terminal
+ * @property {(option: boolean) => string} command that does the same in a terminal
  * @property {boolean} [final] whether it can't be taken back
  * @property {{name: string, label: string}} [option]
  * @property {string} done what is said afterwards
@@ -113,7 +113,7 @@ export function decide(change, person, done) {
         !person && h("label", {}, h("span", {}, "Your name, recorded in the audit log"),
             h("input", { name: "who", required: true, maxlength: WHO_MAX, value: localStorage.getItem(WHO) ?? "" })),
         failed && h("p", { class: "outcome bad", role: "alert" }, icon("bad"), h("span", {}, failed)),
-        h("details", {}, h("summary", {}, "In a terminal"), command(change.command)),
+        h("details", {}, h("summary", {}, "In a terminal"), command(change.command(option))),
         h("div", { class: "buttons" },
             button("Cancel", close),
             h("button", { type: "submit", class: "main", disabled: busy || rehearsed?.level !== "ok" },

@@ -7,6 +7,10 @@ const SVG = "http://www.w3.org/2000/svg";
 const MADE = Symbol("what a node was made from");
 const TEXT = { tag: "#text", props: {} };
 
+/** Shows the characters that change the direction of writing by their numbers, so that no name can reverse a sentence. */
+export const visible = (text) => text.replace(/\p{Bidi_Control}/gu,
+    (mark) => `[U+${mark.codePointAt(0).toString(16).toUpperCase().padStart(4, "0")}]`);
+
 /** Describes an element. Children may be elements, texts, lists of them, DOM nodes, or nothing. */
 export function h(tag, props, ...children) {
     return { tag, props: props ?? {}, children };
@@ -30,7 +34,7 @@ export function patch(parent, ...children) {
             old[at] = null;
         }
         if (made === TEXT) {
-            const text = String(child);
+            const text = visible(String(child));
             if (node.data !== text) {
                 node.data = text;
             }
@@ -96,7 +100,7 @@ function set(node, name, value) {
     } else if (value == null || value === false || (name === "href" && !isPage(value))) {
         node.removeAttribute(name);
     } else {
-        node.setAttribute(name, value === true ? "" : value);
+        node.setAttribute(name, value === true ? "" : visible(String(value)));
     }
 }
 

@@ -5,8 +5,14 @@ import { open } from "./dialog.js";
 
 const OFF = "nemcon.keys.off";
 
+/** The page that each key opens. */
+const PAGES = {
+    1: "Now", 2: "Incidents", 3: "Transactions", 4: "Locks", 5: "Databases", 6: "Services", 7: "Cluster", 8: "Audit",
+    9: "ZooKeeper", a: "Applications",
+};
+
 const HELP = [
-    ["1 to 9", "opens a page of the menu"],
+    ...Object.entries(PAGES).map(([key, title]) => [key, `opens ${title}`]),
     ["/", "focuses the first filter"],
     ["j  k", "next and previous row"],
     ["Enter", "opens the row"],
@@ -15,22 +21,22 @@ const HELP = [
 ];
 
 /** @param page returns the page that is shown now */
-export function keys(names, page) {
+export function keys(page) {
     addEventListener("keydown", (event) => {
         const typing = event.target.closest?.("input, select, textarea, dialog");
         if (typing || event.ctrlKey || event.metaKey || event.altKey || localStorage.getItem(OFF)) {
             return;
         }
-        if (press(event.key, names, page())) {
+        if (press(event.key, page())) {
             event.preventDefault();
         }
     });
 }
 
-function press(key, names, page) {
+function press(key, page) {
     const inList = document.activeElement?.closest(".rows");
-    if (names[key - 1]) {
-        location.hash = `#/${names[key - 1]}`;
+    if (Object.hasOwn(PAGES, key)) {
+        location.hash = `#/${PAGES[key].toLowerCase()}`;
     } else if (key === "/") {
         document.querySelector(".filters input, .filters select")?.focus();
     } else if (key === "j" || (key === "ArrowDown" && inList)) {

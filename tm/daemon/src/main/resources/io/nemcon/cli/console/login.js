@@ -22,7 +22,7 @@ export function login(root) {
             h("form", { onsubmit: submit },
                 h("label", {}, h("span", {}, "Your name, recorded with your changes"),
                     h("input", { name: "person", required: true, maxlength: 100, autocomplete: "username", autofocus: true })),
-                h("label", {}, h("span", {}, "Password of the group"),
+                h("label", {}, h("span", {}, "Password, or the secret of your credential"),
                     h("input", { name: "password", type: "password", required: true, autocomplete: "current-password" })),
                 failed && h("p", { class: "outcome bad", role: "alert" }, icon("bad"), h("span", {}, failed)),
                 h("div", { class: "buttons" }, h("button", { type: "submit", class: "main" }, "Log in")))));

@@ -16,16 +16,17 @@ export class Page {
     /**
      * @param definition of the page: `title`, `topics`, `view`, and what it reads: `load`, `list`, or both. With
      *     `every` it is read again after so many milliseconds, for what changes without an entry in the group's log
+     * @param watch has the status and the problems of the group
      * @param draw draws everything again
      * @param signIn lets a person log in
      */
-    constructor(definition, route, draw, signIn) {
+    constructor(definition, route, watch, draw, signIn) {
         this.definition = definition;
         this.route = route;
         this.draw = draw;
         this.signIn = signIn;
         this.key = `${route.name} ${route.id ?? ""}`;
-        this.rows = definition.list && new Rows(definition.list(route));
+        this.rows = definition.list && new Rows(definition.list(route, watch));
         this.data = null;
         this.failed = null;
         this.readAt = null;

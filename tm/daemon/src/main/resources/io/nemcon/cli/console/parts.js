@@ -41,8 +41,8 @@ export function button(text, onclick, kind = "", more = {}) {
     return h("button", { type: "button", class: kind, onclick, ...more }, text);
 }
 
-/** Quotes a name for a shell, which runs nothing of it. */
-export const quoted = (name) => `'${name.replaceAll("'", "'\\''")}'`;
+/** A name within a sentence. One in a right-to-left script leaves the words around it in their order. */
+export const named = (name) => h("bdi", {}, name);
 
 /** A command for a terminal, with a button that copies it where the browser allows that. */
 export function command(text) {

@@ -1,15 +1,12 @@
 /** Watches the group for all pages: what is wrong, whether the node answers, and what has changed. */
 import { get } from "./api.js";
 import { now } from "./time.js";
-import { leaderOf, problems } from "./problems.js";
+import { leaderOf } from "./problems.js";
 
-/** What is looked through for problems, with the rows that are read of each. */
-const REST = { incidents: 200, transactions: 200, resources: 1000, services: 1000, waits: 200 };
 const UNAUTHORIZED = 401;
 
-/** How often the nodes are asked how they are, and the rest if nothing has changed. */
+/** How often the node is asked for the status and the problems. */
 const STATUS_MS = 5_000;
-const REST_MS = 30_000;
 const LOST_MS = 2_000;
 
 /** A busy group changes all the time. */
@@ -26,13 +23,12 @@ export class Watch {
         this.denied = denied;
         this.seen = seen;
         this.changed = changed;
-        this.answers = {};
-        this.found = [];
+        this.status = null;
+        this.health = null;
+        this.unchecked = null;
         this.first = new Map();
         this.lostSince = null;
         this.heardAt = null;
-        this.stale = true;
-        this.restAt = 0;
     }
 
     start() {
@@ -41,7 +37,6 @@ export class Watch {
         document.addEventListener("visibilitychange", () => {
             this.listen();
             if (!document.hidden) {
-                this.stale = true;
                 this.look();
                 this.changed([]);
             }
@@ -61,7 +56,6 @@ export class Watch {
         }
         const events = this.events = new EventSource("api/v1/events");
         events.addEventListener("changed", (event) => {
-            this.stale = true;
             this.hurry ??= setTimeout(() => {
                 this.hurry = null;
                 this.look();
@@ -93,14 +87,13 @@ export class Watch {
 
     async ask() {
         try {
-            this.answers.status = await get("status");
-            const leader = leaderOf(this.answers.status)?.node;
+            this.status = await get("status");
+            const leader = leaderOf(this.status)?.node;
             const back = this.lostSince !== null || leader !== this.leader;
             this.leader = leader;
             this.lostSince = null;
             this.heardAt = now();
             if (back || !this.live) {
-                this.stale = true;
                 this.changed([]);
             }
         } catch (failed) {
@@ -110,44 +103,37 @@ export class Watch {
                 this.lostSince ??= now();
             }
         }
-        this.tell();
-        const old = this.stale || now() - this.restAt > REST_MS;
-        if (old && !this.resting && !this.lostSince && this.leader) { // nobody else can answer
-            this.rest();
+        this.seen();
+        if (!this.checking && !this.lostSince) {
+            this.check();
         }
     }
 
-    /** What can't be had now stays as it was: the page says that there is no leader. */
-    async rest() {
-        this.resting = true;
-        this.stale = false;
-        this.restAt = now();
-        const wanted = Object.keys(REST);
-        const had = await Promise.allSettled(wanted.map((path) => get(path, { limit: REST[path] })));
-        had.forEach((answer, place) => {
-            if (answer.status === "fulfilled") {
-                this.answers[wanted[place]] = answer.value;
-            } else {
-                this.stale = true;
+    /** Asks for the problems. If that fails, the last result is not shown as if it were the present one. */
+    async check() {
+        this.checking = true;
+        try {
+            this.health = this.dated(await get("problems"));
+        } catch (failed) {
+            if (!failed.lost) { // otherwise the page says that the node does not answer
+                this.health = null;
+                this.unchecked = `The group could not be checked: ${failed.message}`;
             }
-        });
-        this.resting = false;
-        this.tell();
+        }
+        this.checking = false;
+        this.seen();
     }
 
-    /** Whether enough was heard to say that nothing is wrong. */
-    get sure() {
-        return this.found.length > 0 || this.answers.incidents !== undefined;
-    }
-
-    tell() {
+    /** Notes when this page first saw each problem, for those whose beginning the group does not know. */
+    dated(health) {
         const at = new Date(now()).toISOString();
         const first = new Map();
-        this.found = problems(this.answers, now()).map((problem) => {
-            first.set(problem.key, this.first.get(problem.key) ?? at);
-            return problem.since ? problem : { ...problem, seen: first.get(problem.key) };
+        const problems = health.problems.map((problem) => {
+            const key = `${problem.rule} ${problem.subject} ${problem.resource}`;
+            first.set(key, this.first.get(key) ?? at);
+            return { ...problem, key, seen: first.get(key) };
         });
         this.first = first;
-        this.seen();
+        return { ...health, problems };
     }
 }

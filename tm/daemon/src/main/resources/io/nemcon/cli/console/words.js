@@ -49,24 +49,11 @@ export function why(tx) {
 /** Of the id's four parts (group, incarnation, session, number) the last two tell transactions of one group apart. */
 const ID = /^[0-9a-f]{24}([0-9a-f]{16})([0-9a-f]{16})$/;
 
-/** s28672 #45, as locks name session and transaction. */
+/** s28672-45: session and number. The command line and the search take this name too. */
 export function shortId(tx) {
     const parts = ID.exec(tx);
-    return parts ? `s${BigInt(`0x${parts[1]}`)} #${BigInt(`0x${parts[2]}`)}` : tx;
+    return parts ? `s${BigInt(`0x${parts[1]}`)}-${BigInt(`0x${parts[2]}`)}` : tx;
 }
-
-export const KINDS = {
-    FORGOTTEN_BRANCH: { level: "bad", text: "A prepared branch whose outcome is unknown" },
-    LOST_BRANCH: { level: "bad", text: "A commit that cannot be proved" },
-    HEURISTIC_COMMIT: { level: "bad", text: "Committed by hand, against the decision" },
-    HEURISTIC_ROLLBACK: { level: "bad", text: "Rolled back by hand, against the decision" },
-    HEURISTIC_MIXED: { level: "bad", text: "Mixed or unknown heuristic outcome" },
-    FOREIGN_BRANCH: { level: "warn", text: "Prepared by another transaction manager" },
-    RESOURCE_NOT_SCANNED: { level: "warn", text: "No agent has scanned the database" },
-    RESOURCE_SET_BACK: { level: "bad", text: "A database restored to an earlier state" },
-};
-
-export const kind = (incident) => KINDS[incident.kind] ?? { level: "bad", text: incident.kind };
 
 /** What closing an incident brings about. */
 export function closing(incident) {

@@ -163,6 +163,38 @@ class ApiRouteTest {
     }
 
     @Test
+    void healthFailsWithTheProblemsThatTheConsoleShows() throws Exception {
+        caller.get("/health");
+        assertThat(caller.status).isEqualTo(200);
+
+        node.endAgent();
+        node.register("cart", "10.0.0.1:80", Health.DOWN);
+
+        for (Map.Entry<String, Integer> path :
+                Map.of("/health", 503, "/problems", 200).entrySet()) {
+            assertThat((List<?>) ApiJson.at(caller.get(path.getKey()), "problems"))
+                    .extracting(problem -> (String) ApiJson.at(problem, "rule"))
+                    .containsExactly("SERVICE_DOWN", "NO_AGENT");
+            assertThat(caller.status).isEqualTo(path.getValue());
+        }
+    }
+
+    @Test
+    void applicationsAreListedInPagesAndTheirCommitsAreCounted() throws Exception {
+        node.committed(1);
+
+        Object first = caller.get("/applications?limit=1");
+        Object second = caller.get("/applications?after=" + ApiJson.<String>at(first, "next"));
+        assertThat(List.of(first, second, caller.get("/applications?name=AGENT")))
+                .flatExtracting(page -> ApiJson.<List<Object>>at(page, "applications"))
+                .extracting(row -> (String) ApiJson.at(row, "name"))
+                .containsExactly("shop", "agent at db1", "agent at db1");
+        assertThat((List<?>) ApiJson.at(caller.get("/decisions"), "minutes"))
+                .extracting(minute -> (Long) ApiJson.at(minute, "commits"))
+                .containsOnlyOnce(1L);
+    }
+
+    @Test
     void aTimeLineSaysWhoDecidedAndWhoFinished() throws Exception {
         Gtrid tx = node.committed(1);
         node.finished(tx);

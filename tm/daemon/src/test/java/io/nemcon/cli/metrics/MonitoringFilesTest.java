@@ -10,8 +10,11 @@ import io.nemcon.agent.PreparedUse;
 import io.nemcon.agent.UndoUse;
 import io.nemcon.agent.VitalSigns;
 import io.nemcon.agent.outbox.OutboxHealth;
+import io.nemcon.cli.group.HealthReport;
 import io.nemcon.cli.http.HttpRoute;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.node.health.Rule;
+import io.nemcon.node.health.Severity;
 import io.nemcon.protocols.discovery.DiscoveryPorts;
 import io.nemcon.protocols.zookeeper.ZooKeeperPort;
 import io.nemcon.server.TmServer;
@@ -23,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -61,6 +65,7 @@ class MonitoringFilesTest {
         NodeMeters node = new NodeMeters("orders");
         node.opened(new FixedReadings());
         node.answered("decide", "ok", 1_000_000);
+        node.measureProblems(() -> new HealthReport(List.of(), Map.of()));
         addOtherProtocols(node);
         HttpRoute page = node.route();
         System.gc(); // the first collection adds its meters, on another thread
@@ -184,6 +189,25 @@ class MonitoringFilesTest {
                 .containsExactlyInAnyOrderElementsOf(alerts().stream()
                         .map(alert -> String.valueOf(alert.get("alert")))
                         .toList());
+    }
+
+    @Test
+    void thePageListsTheRulesInTheOrderOfTheirRankAndEachSeverityHasItsAlert() throws Exception {
+        List<String> listed = Pattern.compile("(?m)^\\| `([a-z_]+)` +\\| (critical|warning) ")
+                .matcher(Files.readString(DOCS.resolve("monitoring.md")))
+                .results()
+                .map(row -> (row.group(1) + " " + row.group(2)).toUpperCase(Locale.ROOT))
+                .toList();
+        assertThat(listed)
+                .isEqualTo(Stream.of(Rule.values())
+                        .map(rule -> rule + " " + rule.severity())
+                        .toList());
+
+        assertThat(alerts())
+                .filteredOn(alert -> String.valueOf(alert.get("expr")).contains("nemcon_problems"))
+                .hasSameSizeAs(Severity.values())
+                .allSatisfy(alert -> assertThat(String.valueOf(alert.get("expr")))
+                        .contains("severity=\"" + asMap(alert.get("labels")).get("severity") + "\""));
     }
 
     @Test

@@ -32,6 +32,7 @@ public final class Changes {
     private static final int EVERYTHING = (1 << Topic.values().length) - 1;
 
     private final AtomicLongArray counts = new AtomicLongArray(Topic.values().length);
+    private final DecisionCounts decisions = new DecisionCounts();
     private volatile long index;
 
     Changes() {}
@@ -44,6 +45,11 @@ public final class Changes {
     /** Returns how often things of this kind have changed since the node was started. */
     public long count(Topic topic) {
         return counts.get(topic.ordinal());
+    }
+
+    /** Returns how many transactions were committed and rolled back lately. */
+    public DecisionCounts decisions() {
+        return decisions;
     }
 
     void applied(long newest, Entry entry, List<Effect> effects) {

@@ -1,11 +1,16 @@
 package io.nemcon.node.recent;
 
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.ledger.Applied;
+import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.protocol.Entry;
+import io.nemcon.core.protocol.Outcome;
+import io.nemcon.core.protocol.Reason;
 import io.nemcon.node.log.LogState;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Function;
@@ -28,11 +33,13 @@ public final class RecentHistory {
     public void applied(long index, long timeMs, Entry entry, byte[] bytes, Applied applied) {
         changes.applied(index, entry, applied.effects());
         commands.applied(timeMs, entry, bytes, applied.results());
+        changes.decisions().applied(timeMs, entry.commands(), applied.results());
     }
 
     /** Called when a snapshot has replaced the ledger: anything may have changed. */
     public void restored(long index) {
         changes.all(index);
+        changes.decisions().clear();
     }
 
     /** Takes the node's new role and leader. */
@@ -62,6 +69,28 @@ public final class RecentHistory {
      */
     public List<TransactionEvent> eventsOf(Gtrid gtrid, Function<SessionId, String> names) {
         return commands.eventsOf(gtrid, names);
+    }
+
+    /**
+     * Returns what is remembered of a transaction. A branch whose report is no longer remembered gets an event without a
+     * time, so that all databases of an unfinished transaction can still be named.
+     */
+    public List<TransactionEvent> eventsOf(Gtrid gtrid, Ledger ledger) {
+        List<TransactionEvent> events = new ArrayList<>(eventsOf(gtrid, ledger::nameOf));
+        for (ResourceName finished : ledger.finishedResources(gtrid)) {
+            if (events.size() < TransactionEvent.EVENTS_MAX
+                    && events.stream().noneMatch(event -> event.resource().equals(finished.value()))) {
+                events.add(new TransactionEvent(
+                        TransactionEvent.What.FINISHED,
+                        0,
+                        gtrid.session(),
+                        "",
+                        finished.value(),
+                        Outcome.PENDING,
+                        Reason.NONE));
+            }
+        }
+        return events;
     }
 
     public Changes changes() {

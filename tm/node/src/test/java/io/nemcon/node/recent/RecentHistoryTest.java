@@ -131,6 +131,35 @@ class RecentHistoryTest {
     }
 
     @Test
+    void theDatabasesOfAnUnfinishedTransactionOutlastItsEvents() {
+        decide(shop, tx(1), Decision.COMMIT, Reason.NONE, ORDERS, STOCK);
+        finish(shop, tx(1), ORDERS);
+        for (int i = 2; i <= 30; i++) {
+            decide(shop, tx(i), Decision.ABORT, Reason.APPLICATION);
+        }
+
+        assertThat(told(tx(1))).isEmpty();
+        assertThat(history.eventsOf(tx(1), ledger))
+                .extracting(TransactionEvent::resource)
+                .containsExactly("orders");
+    }
+
+    @Test
+    void commitsAndRollbacksAreCountedByTheMinuteForAnHour() {
+        decide(shop, tx(1), Decision.COMMIT, Reason.NONE, ORDERS);
+        decide(agent, tx(1), Decision.ABORT, Reason.OWNER_UNKNOWN, ORDERS);
+        decide(shop, tx(2), Decision.ABORT, Reason.APPLICATION);
+        ask(shop, DeciderCommand.Committed.of(List.of(new DeciderCommand.CommittedThere(tx(3), List.of())), List.of()));
+        DecisionCounts counts = history.changes().decisions();
+
+        assertThat(counts.lastHour(60_000))
+                .containsExactly(new DecisionCounts.Minute(0, 2, 1), new DecisionCounts.Minute(60_000, 0, 0));
+        assertThat(counts.lastHour(3_600_000))
+                .hasSize(60)
+                .allMatch(minute -> minute.commits() + minute.rollbacks() == 0);
+    }
+
+    @Test
     void onlyTheNewestEventsAreKept() {
         for (int i = 1; i <= 30; i++) {
             decide(shop, tx(i), Decision.ABORT, Reason.APPLICATION);

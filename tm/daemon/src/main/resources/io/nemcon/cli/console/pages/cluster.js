@@ -2,6 +2,7 @@
 import { h } from "../dom.js";
 import { ago, clock, length } from "../time.js";
 import { button, heading, link, section, state, table } from "../parts.js";
+import { commands } from "../commands.js";
 import { bears, leaderOf } from "../problems.js";
 import { figure, size } from "../words.js";
 
@@ -16,15 +17,15 @@ const UNCLEAN = "the group would lose its majority";
 
 export const cluster = {
     title: "Cluster",
-    view: ({ watch: { answers: { status } }, act }) => (status ? nodes(status, leaderOf(status) && act) : heading("Cluster")),
+    view: ({ watch: { status }, act }) => (status ? nodes(status, leaderOf(status) && act) : heading("Cluster")),
 };
 
-/** @param act lets a person change the group; missing without a leader, for then nobody can */
+/** @param act lets a person change the group; missing for a reader, and without a leader */
 function nodes(status, act) {
     return [
         heading("Cluster", act && button("Transfer leadership…", () => act(lead())),
             h("p", { class: "none" }, bears(status))),
-        table(["Node", "Role", "Behind", "Version", "Disk", "Uptime", "Actions"],
+        table(["Node", "Role", "Behind", "Version", "Disk", "Uptime", ...(act ? ["Actions"] : [])],
             status.nodes.map((node) => row(node, status, act)), "Nodes"),
         act && h("form", { class: "filters", onsubmit: (event) => {
             event.preventDefault();
@@ -36,10 +37,10 @@ function nodes(status, act) {
 }
 
 function row(node, status, act) {
-    const name = [h("b", {}, node.node), node.node === status.self && h("small", {}, " serves this console"),
-        node.http && node.node !== status.self && h("small", {}, " ", link(node.http, "its console"))];
+    const name = h("span", {}, h("b", {}, node.node), node.node === status.self && h("small", {}, " serves this console"),
+        node.http && node.node !== status.self && h("small", {}, " ", link(node.http, "its console")));
     if (node.error) {
-        return [name, state({ level: "bad", text: "No answer" }, node.error), "", "", "", "", actions(node, act)];
+        return [name, state({ level: "bad", text: "No answer" }, node.error), "", "", "", "", ...actions(node, act)];
     }
     const role = ROLES[node.role] ?? { level: "warn", text: node.role };
     return [
@@ -50,15 +51,16 @@ function row(node, status, act) {
             && h("small", {}, ` ledger ${node.ledgerVersion}, supports ${node.ledgerVersionKnown}`)],
         node.diskTotal ? `${size(node.diskFree)} of ${size(node.diskTotal)} free` : "–",
         node.upMs == null ? "–" : length(node.upMs),
-        actions(node, act),
+        ...actions(node, act),
     ];
 }
 
+/** Returns the cell with the buttons, or no cell. */
 function actions(node, act) {
-    return act && h("span", { class: "actions" },
+    return !act ? [] : [h("span", { class: "actions" },
         node.kind === "observer" && button("Promote…", () => act(member("promote", node.node)), "quiet"),
         node.role === "follower" && node.kind !== "observer" && button("Make leader…", () => act(lead(node.node)), "quiet"),
-        button("Remove…", () => act(member("remove", node.node)), "quiet", { "aria-label": `Remove ${node.node}…` }));
+        button("Remove…", () => act(member("remove", node.node)), "quiet", { "aria-label": `Remove ${node.node}…` }))];
 }
 
 function lead(node) {
@@ -68,7 +70,7 @@ function lead(node) {
         effect: "Running transactions pause for a moment and continue.",
         path: "leader",
         body: node ? { node } : {},
-        command: `nemcon transfer-leader${node ? ` --to ${node}` : ""}`,
+        command: () => commands.transfer(node),
         done: node ? `${node} was asked to become the leader` : "Another voter is now the leader",
     };
 }
@@ -87,7 +89,7 @@ function member(verb, node) {
         effect,
         path: "members",
         body: { verb, node },
-        command: `nemcon member ${verb} ${node}`,
+        command: () => commands.member(verb, node),
         done: `${word} ${node}: done`,
     };
 }

@@ -3,14 +3,11 @@ import { h } from "../dom.js";
 import { get, part } from "../api.js";
 import { ago, length, now, since } from "../time.js";
 import { lines } from "../lines.js";
-import { button, facts, heading, icon, link, section, state, to } from "../parts.js";
-import { count, figure, sentence } from "../words.js";
-
-/** Decisions are carried out within seconds. */
-const LONG_MS = 60_000;
-
-/** Share of the allowed prepared transactions from which on it is too many. */
-const FULL = 0.8;
+import { button, facts, heading, link, section, state, to } from "../parts.js";
+import { commands } from "../commands.js";
+import { stateOf } from "../problems.js";
+import { count, figure } from "../words.js";
+import { problemList } from "./now.js";
 
 /** Time after which a report counts no more. */
 const SILENT_MS = 30_000;
@@ -24,7 +21,7 @@ export const databases = {
     title: "Databases",
     topics: ["resources"],
     every: REPORT_MS,
-    list: () => ({
+    list: (route, watch) => ({
         path: "resources",
         field: "resources",
         label: "Databases by name",
@@ -33,7 +30,7 @@ export const databases = {
         query: () => ({}),
         columns: [
             { name: "Database", at: "main", width: "minmax(8rem, 2fr)", cell: (row) => row.resource },
-            { name: "State", at: "side", width: "9.5rem", cell: (row) => state(health(row)) },
+            { name: "State", at: "side", width: "9.5rem", cell: (row) => state(health(row, watch)) },
             { name: "Agent", at: "meta", width: "minmax(8rem, 2fr)", cell: (row) => row.activeAgent?.name ?? "none" },
             { name: "Standby", width: "5.5rem", cell: (row) => figure(row.standbyAgents.length) },
             { name: "Prepared", width: "7rem", cell: (row) => prepared(row.report) ?? "–" },
@@ -57,18 +54,11 @@ function prepared(report) {
     return report.preparedLimit == null ? figure(report.prepared) : `${figure(report.prepared)} of ${figure(report.preparedLimit)}`;
 }
 
-function health(row) {
-    if (row.incidentsOpen > 0) {
-        return { level: "bad", text: count(row.incidentsOpen, "incident") };
-    }
-    if (!row.activeAgent) {
-        return { level: row.unfinished ? "bad" : "warn", text: "No agent" };
-    }
-    const late = row.oldestUnfinishedSince && now() - Date.parse(row.oldestUnfinishedSince) > LONG_MS;
-    if (late) {
-        return { level: "warn", text: "Overdue" };
-    }
-    return row.report?.faults.length ? { level: "warn", text: count(row.report.faults.length, "fault") } : { level: "ok", text: "Healthy" };
+const health = (row, watch) => stateOf(watch, "DATABASES", ({ resource }) => resource === row.resource, "Healthy");
+
+function problems(row, watch) {
+    const found = watch.health?.problems.filter(({ resource }) => resource === row.resource) ?? [];
+    return found.length > 0 && problemList(found);
 }
 
 export const database = {
@@ -76,8 +66,9 @@ export const database = {
     topics: ["resources", "incidents"],
     every: REPORT_MS,
     load: (id) => get(`resources/${part(id)}`),
-    view: ({ data: row, act }) => [
-        heading(`Database ${row.resource}`, state(health(row))),
+    view: ({ data: row, watch, act }) => [
+        heading(`Database ${row.resource}`, state(health(row, watch))),
+        problems(row, watch),
         facts([
             ["Unfinished", [link(to.page("transactions", { resource: row.resource }), count(row.unfinished, "branch", "branches")),
                 row.oldestUnfinishedSince && [", the oldest decided ", ago(row.oldestUnfinishedSince)]]],
@@ -90,7 +81,7 @@ export const database = {
             ? h("ul", { class: "agents" }, agent(row.activeAgent, "active"), row.standbyAgents.map((one) => agent(one, "standby")))
             : h("p", {}, "None: prepared branches in this database keep their locks until an application that uses the database,"
                 + " or a standalone agent, is started.")),
-        h("div", { class: "buttons" }, button("Remove the database…", () => act(remove(row)))),
+        act && h("div", { class: "buttons" }, button("Remove the database…", () => act(remove(row)))),
     ],
 };
 
@@ -102,19 +93,15 @@ function report({ report: said, history, activeAgent }) {
             : "Its agent has not reported for 30 s. Agents of releases with ledger version 1 never report."));
     }
     const { undo } = said;
-    return [
-        said.faults.length > 0 && section("What is wrong", h("ul", { class: "faults" },
-            said.faults.map((fault) => h("li", { key: fault }, icon("warn"), h("span", {}, sentence(fault)))))),
-        section("Prepared, undo and redo", facts([
-            ["Prepared in the whole server", prepared(said) && [use(said), said.oldestPreparedSince
-                && ["; the oldest of this group has been prepared for ", since(said.oldestPreparedSince)]]],
-            ["Undo log", undo ? [`${count(undo.undecided, "branch waits", "branches wait")} for the decision`,
-                undo.undecided > 0 && undo.oldestUndecidedSince && [", the oldest for ", since(undo.oldestUndecidedSince)],
-                undo.unclean > 0 && `, ${figure(undo.unclean)} awaiting cleanup`] : "none"],
-            ["Redo log", said.redoCopiedAt ? ["contains all commits up to ", ago(said.redoCopiedAt)] : "none"],
-            ["Recovered by this agent", `${count(said.committed, "branch", "branches")} committed, ${figure(said.rolledBack)} rolled back`],
-        ])),
-    ];
+    return section("Prepared, undo and redo", facts([
+        ["Prepared in the whole server", prepared(said) && [use(said), said.oldestPreparedSince
+            && ["; the oldest of this group has been prepared for ", since(said.oldestPreparedSince)]]],
+        ["Undo log", undo ? [`${count(undo.undecided, "branch waits", "branches wait")} for the decision`,
+            undo.undecided > 0 && undo.oldestUndecidedSince && [", the oldest for ", since(undo.oldestUndecidedSince)],
+            undo.unclean > 0 && `, ${figure(undo.unclean)} awaiting cleanup`] : "none"],
+        ["Redo log", said.redoCopiedAt ? ["contains all commits up to ", ago(said.redoCopiedAt)] : "none"],
+        ["Recovered by this agent", `${count(said.committed, "branch", "branches")} committed, ${figure(said.rolledBack)} rolled back`],
+    ]));
 }
 
 /** What agents have told of it in the last hour. */
@@ -137,7 +124,7 @@ function hour({ report: said, history }) {
 /** The number against the limit, with a bar: at the limit every commit fails. */
 function use(said) {
     return [prepared(said), said.preparedLimit > 0 && h("meter", {
-        min: 0, max: said.preparedLimit, high: said.preparedLimit * FULL, optimum: 0, value: said.prepared,
+        min: 0, max: said.preparedLimit, value: said.prepared,
         "aria-label": `${prepared(said)} prepared transactions in use`,
     })];
 }
@@ -156,7 +143,7 @@ function remove({ resource }) {
         path: `resources/${part(resource)}/remove`,
         body: {},
         option: { name: "settled", label: "I have resolved by hand what is left: its branches count as finished, its incidents as closed" },
-        command: `nemcon resource remove ${resource} --reason "..."`,
+        command: (settled) => commands.remove(resource, settled),
         done: `Database ${resource} is removed`,
     };
 }

@@ -3,8 +3,10 @@ import { h } from "../dom.js";
 import { get, part } from "../api.js";
 import { ago, clock, since } from "../time.js";
 import { advice, button, facts, filters, heading, link, section, state, table, to } from "../parts.js";
-import { closing, count, kind, sentence, shortId, some } from "../words.js";
-import { outcome, resolve } from "./transactions.js";
+import { commands } from "../commands.js";
+import { levelOf } from "../problems.js";
+import { closing, count, sentence, shortId, some } from "../words.js";
+import { databaseLinks, outcome, resolve } from "./transactions.js";
 
 const IN_DOUBT = ["FORGOTTEN", "PENDING"];
 const DOUBTS_MAX = 20;
@@ -48,7 +50,7 @@ export const incidents = {
     ],
 };
 
-const what = (incident) => state(incident.closing ? { ...kind(incident), level: "ok" } : kind(incident));
+const what = (incident) => state({ level: incident.closing ? "ok" : levelOf(incident.severity), text: incident.summary });
 
 export const incident = {
     title: (id) => `Incident ${id}`,
@@ -59,22 +61,23 @@ export const incident = {
         return { found, tx };
     },
     view: ({ data: { found, tx }, act }) => [
-        heading(kind(found).text, state(found.closing ? { level: "ok", text: "Closed" } : { level: kind(found).level, text: "Open" }),
+        heading(found.summary, state(found.closing ? { level: "ok", text: "Closed" } : { level: levelOf(found.severity), text: "Open" }),
             h("p", {}, `Incident ${found.incident}, ${found.kind}: ${sentence(found.meaning)}`)),
         facts([
             ["Since", ago(found.openedAt)],
             ["Last seen", [ago(found.lastSeenAt), `, ${count(found.reports, "report")}`]],
             ["Affects", [link(to.one("databases", found.resource), found.resource), tx?.owner.name && `, application ${tx.owner.name}`]],
-            ["Transaction", found.tx && link(to.one("transactions", found.tx), h("span", { title: found.tx }, shortId(found.tx)))],
+            ["Transaction", found.tx && link(to.one("transactions", found.tx), h("span", { title: found.tx },
+                found.kind === "FOREIGN_BRANCH" ? found.tx : shortId(found.tx)))], // short names are for this group's own
+            ["Databases of the transaction", found.tx && databaseLinks(found.databases)],
             ["Branch", found.branch && h("code", {}, found.branch)],
         ]),
         section("Evidence", h("p", { class: "evidence" }, found.evidence)),
-        tx?.resources.length > 0 && h("p", { key: "databases" }, `Databases of its transaction: ${tx.resources.join(", ")}.`),
         found.closing
             ? section("How it was resolved", h("p", {}, `${found.closing.who}: ${found.closing.reason}`),
                 h("p", { class: "none" }, clock(found.closing.at), " · ", ago(found.closing.at)))
             : section("What to do", advice(found.whatToDo.filter((step) => !BUTTONS.test(step))),
-                h("div", { class: "buttons" }, decisions(found, act)),
+                act && h("div", { class: "buttons" }, decisions(found, act)),
                 h("details", {}, h("summary", {}, "In a terminal"), advice(found.whatToDo.filter((step) => BUTTONS.test(step))))),
     ],
 };
@@ -97,7 +100,7 @@ function close(found) {
         effect: closing(found),
         path: `incidents/${found.incident}/close`,
         body: {},
-        command: `nemcon incident close ${found.incident} --reason "..."`,
+        command: () => commands.close(found.incident),
         done: `Incident ${found.incident} is closed`,
     };
 }

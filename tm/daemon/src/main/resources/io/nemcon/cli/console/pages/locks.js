@@ -2,8 +2,9 @@
 import { h } from "../dom.js";
 import { get, part } from "../api.js";
 import { sinceMs } from "../time.js";
-import { button, filters, heading, quoted, section, state, table, to } from "../parts.js";
+import { button, filters, heading, named, section, state, table, to } from "../parts.js";
 import { CLAIMS, CLAIM_HELP, count, figure } from "../words.js";
+import { commands } from "../commands.js";
 import { graph } from "../graph.js";
 
 const WAITS_MAX = 100;
@@ -46,13 +47,13 @@ export const lock = {
     topics: ["locks"],
     load: (id) => get(`locks/${part(id)}`),
     view: ({ data, act }) => [
-        heading(`Lock ${data.lock}`, data.holders[0] && state(CLAIMS[data.holders[0].state]), 
+        heading(["Lock ", named(data.lock)], data.holders[0] && state(CLAIMS[data.holders[0].state]),
             data.permits && h("p", { class: "none" }, `A semaphore of ${count(data.permits, "permit")}.`)),
         section("Holders", data.holders.length === 0 ? h("p", {}, "Nobody") : claimants(data.holders, data.holderCount, "Holders"),
             data.holders.filter((one) => CLAIM_HELP[one.state]).slice(0, 1).map((one) => h("p", {}, CLAIM_HELP[one.state]))),
         section("Waiters, in queue order", data.waiters.length === 0 ? h("p", {}, "Nobody")
             : claimants(data.waiters, data.waiterCount, "Waiters")),
-        data.holders.length > 0 && h("div", { class: "buttons" }, button("Force release…", () => act(release(data)))),
+        act && data.holders.length > 0 && h("div", { class: "buttons" }, button("Force release…", () => act(release(data)))),
     ],
 };
 
@@ -74,10 +75,10 @@ function release({ lock: name, holders }) {
     return {
         title: "Forcibly release the lock",
         verb: "Release",
-        effect: `${holders[0].name} can no longer commit under lock ${name}. The next waiter gets the lock.`,
+        effect: [named(holders[0].name), " can no longer commit under lock ", named(name), ". The next waiter gets the lock."],
         path: `locks/${part(name)}/release`,
         body: {},
-        command: `nemcon lock release ${quoted(name)} --force --reason "..."`,
+        command: () => commands.release(name),
         done: "The lock is released",
     };
 }

@@ -3,6 +3,7 @@ import { h } from "../dom.js";
 import { get, part } from "../api.js";
 import { since } from "../time.js";
 import { filters, heading, state, to } from "../parts.js";
+import { stateOf } from "../problems.js";
 import { HEALTH, count, figure } from "../words.js";
 
 const ZONES_SEEN = 1000;
@@ -10,7 +11,7 @@ const ZONES_SEEN = 1000;
 export const services = {
     title: "Services",
     topics: ["services"],
-    list: (route) => ({
+    list: (route, watch) => ({
         path: "services",
         field: "services",
         label: "Services by name",
@@ -19,7 +20,7 @@ export const services = {
         query: () => ({ prefix: route.query.prefix }),
         columns: [
             { name: "Service", at: "main", width: "minmax(9rem, 2fr)", cell: (service) => service.service },
-            { name: "State", at: "side", width: "10rem", cell: (service) => state(health(service)) },
+            { name: "State", at: "side", width: "10rem", cell: (service) => state(health(service, watch)) },
             { name: "Up", at: "meta", width: "minmax(6rem, 1fr)", cell: ({ up, instances }) => `${figure(up)} of ${figure(instances)}` },
             { name: "Suspect", at: "end", width: "6rem", cell: ({ suspect }) => (suspect ? `${suspect} suspect` : "–") },
         ],
@@ -32,11 +33,8 @@ export const services = {
     ],
 };
 
-function health({ up, suspect, instances }) {
-    if (up === 0) {
-        return { level: "bad", text: "None up" };
-    }
-    return suspect > 0 || up < instances ? { level: "warn", text: "Some up" } : { level: "ok", text: "Up" };
+function health({ service: name, up, instances }, watch) {
+    return stateOf(watch, "SERVICES", ({ area, subject }) => area === "SERVICES" && subject === name, up < instances ? "Some up" : "Up");
 }
 
 export const service = {

@@ -3,7 +3,8 @@ import { h } from "../dom.js";
 import { get, part } from "../api.js";
 import { ago, clock, now, since } from "../time.js";
 import { button, facts, filters, heading, link, section, state, to } from "../parts.js";
-import { OUTCOMES, count, kind, sentence, shortId, some, why } from "../words.js";
+import { commands } from "../commands.js";
+import { OUTCOMES, count, sentence, shortId, some, why } from "../words.js";
 
 const AGES = [["", "any"], ["60", "over 1 min"], ["600", "over 10 min"], ["3600", "over 1 h"], ["86400", "over 1 d"]];
 const STATES = [["", "all"], ...Object.entries(OUTCOMES).map(([value, { text }]) => [value, text])];
@@ -40,6 +41,7 @@ export const transactions = {
     view: ({ route, rows }) => [
         heading("Transactions", null, h("p", { class: "none" },
             "Decided or prepared, and not finished in every database. Active transactions are known only to their applications.")),
+        search(),
         filters(route, [
             { name: "state", label: "State", options: STATES },
             { name: "age", label: "Age", options: AGES },
@@ -49,6 +51,20 @@ export const transactions = {
         rows.element,
     ],
 };
+
+/** Opens a transaction by its id, also one that is finished and so is not in the list. */
+function search() {
+    const find = (event) => {
+        event.preventDefault();
+        location.hash = to.one("transactions", event.target.elements.tx.value.trim());
+    };
+    return h("form", { key: "search", class: "filters search", onsubmit: find },
+        h("label", {}, h("span", {}, "Id of a transaction or of a branch"),
+            h("input", { name: "tx", type: "search", required: true, pattern: ".*\\S.*", autocomplete: "off", spellcheck: "false" })),
+        h("button", { type: "submit" }, "Find"));
+}
+
+export const databaseLinks = (names) => names.map((name, place) => [place > 0 && ", ", link(to.one("databases", name), name)]);
 
 export const transaction = {
     title: (id) => `Transaction ${shortId(id)}`,
@@ -60,13 +76,13 @@ export const transaction = {
         facts([
             ["Since", tx.since && ago(tx.since)],
             ["Application", `${tx.owner.name ?? "unknown application"}, ${tx.owner.alive ? "running" : "ended"}`],
-            ["Databases", tx.resources.join(", ")],
+            ["Databases", tx.databases.length > 0 ? databaseLinks(tx.databases) : null],
             ["Joined by", tx.joined.map((one) => one.name ?? one.session).join(", ")],
             ["Unfinished", `${tx.unfinished} of ${count(tx.branches, "branch", "branches")}`],
             ["Id", h("code", {}, tx.tx)],
         ]),
         tx.incidents.filter((one) => !one.closing).map((one) => h("p", { key: one.incident },
-            link(to.one("incidents", one.incident), `Incident ${one.incident}`), ` is open: ${kind(one).text}.`)),
+            link(to.one("incidents", one.incident), `Incident ${one.incident}`), ` is open: ${one.summary}.`)),
         section("What happened", h("ol", { class: "line" }, story(tx).map(step))),
     ],
 };
@@ -104,7 +120,7 @@ function end(tx) {
 /** What a person may decide: the group refuses the rest. */
 function decisions(tx, act) {
     const open = tx.outcome === "FORGOTTEN" || tx.outcome === "PENDING";
-    return open && h("div", { class: "buttons" },
+    return act && open && h("div", { class: "buttons" },
         !(tx.outcome === "PENDING" && tx.owner.alive) && button("Commit…", () => act(resolve(tx, "commit"))),
         button("Roll back…", () => act(resolve(tx, "rollback"))));
 }
@@ -121,7 +137,7 @@ export function resolve(tx, verb) {
         foresee: ({ transaction: now }) => (now?.left.length
             ? `It would be ${done} in ${some([...new Set(now.left.map((branch) => branch.resource))])}.`
             : "The group knows none of its branches; agents will finish any that they find prepared."),
-        command: `nemcon tx resolve ${tx.tx} ${verb} --reason "..."`,
+        command: () => commands.resolve(tx.tx, verb),
         done: `The transaction is ${done}; agents carry it out`,
     };
 }

@@ -157,6 +157,11 @@ final class Browser implements AutoCloseable {
         return Integer.parseInt(order("count", "selector", selector).get(0));
     }
 
+    /** Returns the text of each element that the selector finds, also of those in closed details. */
+    List<String> texts(String selector) throws Exception {
+        return order("texts", "selector", selector);
+    }
+
     /** Scrolls down until this text is drawn. */
     void find(String text) throws Exception {
         order("find", "text", text);

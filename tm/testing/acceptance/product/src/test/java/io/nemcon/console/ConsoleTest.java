@@ -13,18 +13,22 @@ import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Health;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.harness.CommandRun;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.database.PlainSql;
 import io.nemcon.harness.group.TmNodeProcess;
+import io.nemcon.samples.NemconCommand;
 import io.nemcon.xa.NemconDataSource;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -47,7 +51,21 @@ class ConsoleTest {
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
 
     private static final List<String> PAGES = List.of(
-            "now", "incidents", "transactions", "locks", "databases", "services", "cluster", "audit", "zookeeper");
+            "now",
+            "incidents",
+            "transactions",
+            "locks",
+            "databases",
+            "services",
+            "applications",
+            "cluster",
+            "audit",
+            "zookeeper");
+
+    /** The character that makes all text after it run from right to left. */
+    private static final String OVERRIDE = Character.toString(0x202E);
+
+    private static final String REVERSING = "invoice" + OVERRIDE + "gnp";
 
     private static final int LOCKS = 3_008;
 
@@ -95,6 +113,14 @@ class ConsoleTest {
         group.heal();
     }
 
+    static void shot(String n) throws Exception {
+        for (int w : new int[] {1280, 320}) {
+            browser.size(w, 800, "light");
+            Thread.sleep(200);
+            browser.picture(Path.of("/tmp/x/checks-tmp/" + n + w + ".png"));
+        }
+    } // TMP
+
     private static int count(String table) throws SQLException {
         return PlainSql.number(postgres.bank().plain(), "SELECT count(*) FROM " + table);
     }
@@ -122,7 +148,7 @@ class ConsoleTest {
             browser.open(console() + "#/" + page);
             browser.see("Healthy");
             assertThat(browser.barriers()).as("%s, light", page).isEmpty();
-            browser.size(390, 800, "dark");
+            browser.size(320, 800, "dark");
             assertThat(browser.barriers()).as("%s, dark, on a phone", page).isEmpty();
             assertThat(browser.overflow()).as("%s on a phone", page).isZero();
             browser.size(820, 1100, "dark");
@@ -147,6 +173,185 @@ class ConsoleTest {
         browser.click("link", MARKUP);
         browser.see("no zone: 1 of 1 instance up");
         assertThat(browser.count("img")).isZero();
+    }
+
+    /** Clicks a button, and runs the command that its dialog shows. Returns the exit code. */
+    private static int runCommandOf(String button, PrintedCommands commands) throws Exception {
+        browser.click("button", button);
+        browser.see("Dry run:");
+        assertThat(browser.overflow()).as("the dialog of %s on a phone", button).isZero();
+        String command = browser.texts("dialog .command code").get(0);
+        browser.press("Escape");
+        return commands.run(command);
+    }
+
+    @Test
+    void everyCommandThatTheConsolePrintsIsRun() throws Exception {
+        PrintedCommands commands = new PrintedCommands(group.leader().endpoint().toString());
+        String page = console();
+        browser.size(320, 800, "light");
+        Gtrid tx = forgotten(3);
+        browser.open(page);
+        browser.click("link", "See the evidence");
+        browser.see("Databases of the transaction");
+        assertThat(browser.overflow()).isZero();
+        for (String command : browser.texts("main .command code")) {
+            assertThat(commands.run(command)).as(commands::said).isZero();
+        }
+        for (String button : List.of("Commit…", "Roll back…", "Close without")) {
+            assertThat(runCommandOf(button, commands)).as(commands::said).isZero();
+        }
+
+        browser.open(page + "#/transactions");
+        browser.fill("Id of a transaction", tx.toString());
+        browser.press("Enter");
+        browser.see("Transaction s3-3", "Forgotten");
+        assertThat(browser.overflow()).isZero();
+        assertThat(commands.run("nemcon tx show s3-3")).isZero();
+        assertThat(commands.said()).contains(tx.toString());
+        assertThat(commands.run("nemcon status")).isZero();
+        assertThat(commands.said()).contains("CRITICAL    A prepared branch whose outcome is unknown");
+        assertThat(commands.run("nemcon incident list")).isZero();
+        new CommandRun(
+                        NemconCommand::commandLine,
+                        "--nodes",
+                        group.leader().endpoint().toString())
+                .expect(0, "tx", "resolve", "s3-3", "rollback", "--reason", "not in stock");
+
+        for (String name : List.of("it's $HOME", "--all", "@pom.xml", "two  blanks", REVERSING, "x".repeat(200))) {
+            var lock = shop.locks().lock(name);
+            lock.lock();
+            browser.open(page + "#/locks/"
+                    + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20"));
+            browser.see("Holders");
+            assertThat(browser.overflow()).as(name).isZero();
+            assertThat(runCommandOf("Force release", commands))
+                    .as(commands::said)
+                    .isZero();
+            lock.unlock();
+        }
+
+        browser.open(page + "#/databases/orders");
+        assertThat(runCommandOf("Remove the database", commands)).isOne();
+        assertThat(commands.said()).contains("would be refused: resource orders is in use");
+        browser.open(page + "#/cluster");
+        browser.see("Healthy");
+        for (String button : List.of("Transfer leadership", "Make leader", "Remove 127")) {
+            assertThat(runCommandOf(button, commands)).as(commands::said).isZero();
+        }
+        browser.fill("A new node", group.follower().endpoint().toString());
+        assertThat(runCommandOf("Add…", commands)).as(commands::said).isZero();
+        browser.pretend("status", group.read(group.leader(), "api/v1/status").replace("\"voter\"", "\"observer\""));
+        try {
+            browser.open("about:blank");
+            browser.open(page + "#/cluster");
+            assertThat(runCommandOf("Promote…", commands)).as(commands::said).isZero();
+        } finally {
+            browser.pretend("status", "");
+            browser.open("about:blank");
+        }
+        assertThat(commands.notRun()).isEmpty();
+        await().atMost(Duration.ofSeconds(60)).until(() -> count("pg_prepared_xacts") == 0);
+    }
+
+    @Test
+    void aNameDoesNotReverseTheSentenceOfAConfirmation() throws Exception {
+        var lock = shop.locks().lock(REVERSING);
+        lock.lock();
+        try {
+            browser.size(1280, 800, "light");
+            browser.open(console() + "#/locks?prefix=invoice");
+            browser.click("link", "invoice");
+            browser.click("button", "Force release");
+            browser.see("shop can no longer commit under lock invoice[U+202E]gnp. The next waiter");
+            assertThat(browser.texts("body").get(0)).doesNotContain(OVERRIDE);
+            shot("bidi"); // TMP
+            browser.press("Escape");
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Test
+    void processesThatWaitForEachOtherAreNamedAndFitAPhone() throws Exception {
+        String claimant = "[{'session':'%1$s','name':'%1$s','transaction':0,'ageMs':5000}]";
+        String locks = Stream.of(
+                        "stock shop billing", "invoices billing shop", "seats booking mailer", "mail mailer reports")
+                .map(wait -> wait.split(" "))
+                .map(wait -> "{'lock':'%s','holders':%s,'waiterCount':1,'waiters':%s}"
+                        .formatted(wait[0], claimant.formatted(wait[1]), claimant.formatted(wait[2])))
+                .collect(Collectors.joining(","));
+        browser.pretend("waits", ("{'locks':[" + locks + "]}").replace('\'', '"'));
+        try {
+            browser.size(320, 800, "light");
+            browser.open(console() + "#/locks");
+            browser.see(
+                    "shop and billing wait for each other", "for stock, held by shop", "for invoices, held by billing");
+            assertThat(browser.texts(".cycle")).hasSize(1);
+            assertThat(browser.texts(".holder")).containsExactly("shop holds stock", "booking holds seats");
+            assertThat(browser.overflow()).isZero();
+            assertThat(browser.barriers()).isEmpty();
+            shot("graph"); // TMP
+        } finally {
+            browser.pretend("waits", "");
+        }
+    }
+
+    @Test
+    void aReaderSeesTheGroupAndItsApplicationsAndIsOfferedNoAction() throws Exception {
+        String name = "the.reporting.team.of.the.accounts.department";
+        browser.pretend(
+                "session",
+                "{'person':'%1$s','loginNeeded':true,'name':'%1$s','role':'reader'}"
+                        .formatted(name)
+                        .replace('\'', '"'));
+        try {
+            browser.size(320, 800, "light");
+            browser.open("about:blank");
+            browser.open(console() + "#/applications");
+            browser.see("Healthy", name + " (reader)", "shop", MARKUP);
+            assertThat(browser.texts("header .group")).containsExactly("demo");
+            assertThat(browser.texts("nav").get(0)).doesNotContainPattern("\\d");
+            assertThat(browser.overflow()).isZero();
+            shot("reader"); // TMP
+            Map<String, String> pages = Map.of(
+                    "cluster",
+                    "Leader history",
+                    "databases/orders",
+                    "Last recovery scan",
+                    "locks/" + MARKUP,
+                    "Holders");
+            for (Map.Entry<String, String> page : pages.entrySet()) {
+                browser.open(console() + "#/" + page.getKey());
+                browser.see(page.getValue());
+                assertThat(browser.texts("main button")).as(page.getKey()).isEmpty();
+            }
+        } finally {
+            browser.pretend("session", "");
+            browser.open("about:blank");
+        }
+    }
+
+    @Test
+    void commitsAndRollbacksAreDrawnWithAxes() throws Exception {
+        Instant now = Instant.now();
+        String minutes = IntStream.range(0, 50)
+                .mapToObj(place -> "{'at':'%s','commits':%d,'rollbacks':%d}"
+                        .formatted(now.minusSeconds(60L * (49 - place)), 60 * place, 7 * (place % 5)))
+                .collect(Collectors.joining(","));
+        browser.pretend("decisions", ("{'minutes':[" + minutes + "]}").replace('\'', '"'));
+        try {
+            browser.size(320, 800, "light");
+            browser.open(console());
+            browser.see("73,500 commits and 700 rollbacks since");
+            assertThat(browser.texts(".axis.y span")).containsExactly("4,000", "2,000", "0");
+            assertThat(browser.texts(".axis.x span")).hasSize(5).allMatch(time -> time.matches("\\d\\d:\\d\\d"));
+            assertThat(browser.overflow()).isZero();
+            shot("chart"); // TMP
+        } finally {
+            browser.pretend("decisions", "");
+            browser.open("about:blank");
+        }
     }
 
     @Test
@@ -213,6 +418,28 @@ class ConsoleTest {
     }
 
     @Test
+    void aDatabaseThatIsDownIsCriticalInTheConsoleAndInTheChecks() throws Exception {
+        CommandRun shell = new CommandRun(
+                NemconCommand::commandLine, "--nodes", group.leader().endpoint().toString());
+        browser.size(1280, 800, "light");
+        browser.open(console());
+
+        postgres.lives().crash();
+        try {
+            browser.see("Critical: Database orders is unreachable");
+
+            assertThat(shell.expect(5, "resource", "show", "orders", "--check"))
+                    .contains("CRITICAL    Database orders is unreachable");
+            browser.click("link", "Start the database");
+            browser.see("Unreachable", "Last recovery scan");
+        } finally {
+            postgres.startAgain();
+        }
+
+        await().atMost(Duration.ofSeconds(60)).until(() -> shell.run("resource", "show", "orders", "--check") == 0);
+    }
+
+    @Test
     void aKilledLeaderIsSeenAndItsSuccessorToo() throws Exception {
         TmNodeProcess killed = group.leader();
         TmNodeProcess witness = group.follower();
@@ -222,8 +449,25 @@ class ConsoleTest {
         browser.see("No answer", "One more node failure would lose the quorum");
         browser.open(group.console(witness));
         browser.see("Node " + killed.endpoint() + " does not answer", "If one more fails");
+        TmNodeProcess successor = group.leader();
+        CommandRun follower = new CommandRun(
+                NemconCommand::commandLine,
+                "--nodes",
+                group.nodes().nodes().stream()
+                        .filter(node -> !node.equals(killed) && !node.equals(successor))
+                        .findFirst()
+                        .orElseThrow()
+                        .endpoint()
+                        .toString());
+        assertThat(follower.expect(0, "status")).contains("CRITICAL    Node " + killed.endpoint() + " does not answer");
+        follower.expect(5, "status", "--check");
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(group.read(successor, "metrics"))
+                .containsPattern("nemcon_problems.*rule=\"quorum_at_risk\",severity=\"critical\"} 1"));
+
         killed.startAgain();
         browser.see("Nothing is wrong");
+        await().atMost(Duration.ofSeconds(60)).until(() -> follower.run("status", "--check") == 0);
+        assertThat(follower.out()).contains("follower", "Nothing is wrong.");
     }
 
     @Test

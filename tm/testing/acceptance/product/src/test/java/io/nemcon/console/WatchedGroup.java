@@ -6,6 +6,9 @@ import io.nemcon.harness.group.TmNodeProcess;
 import io.nemcon.harness.group.WireEndpoints;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +53,13 @@ record WatchedGroup(TmGroup nodes, List<WireEndpoint> http, List<WireEndpoint> z
     /** Returns the address of a node's console. */
     String console(TmNodeProcess node) {
         return "http://" + http.get(nodes.nodes().indexOf(node)) + "/";
+    }
+
+    /** Returns what a node answers at this path. */
+    String read(TmNodeProcess node, String path) throws IOException {
+        try (InputStream page = URI.create(console(node) + path).toURL().openStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     WireEndpoint zooKeeper(TmNodeProcess node) {

@@ -151,7 +151,7 @@ class LongPreparedTest extends EndToEnd {
         execute("ALTER ROLE clerk SUPERUSER");
         eventually().until(() -> databases.prepared() == 0);
         eventually().until(() -> health().statusCode() == 200);
-        shell.expect(0, "resource", "list", "--check", "--nodes", node);
+        eventually().untilAsserted(() -> shell.expect(0, "resource", "list", "--check", "--nodes", node));
         assertThat(databases.both().get(1).money()).isEqualTo(70);
     }
 }

@@ -1,0 +1,33 @@
+/** The commands that do in a terminal what the console's buttons do. ConsoleTest runs each of them. */
+
+const REASON = '--reason "..."';
+const PLAIN = /^[\w.:/@%+=,-]+$/;
+const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]|(?! )\p{Zs}| (?= )/gu;
+
+/** Quotes a name for a shell, which runs nothing of it. Characters that a page would not show become their bytes. */
+function quoted(name) {
+    if (PLAIN.test(name)) {
+        return name;
+    }
+    if (name.search(INVISIBLE) < 0) {
+        return `'${name.replaceAll("'", "'\\''")}'`;
+    }
+    const bytes = (character) => [...new TextEncoder().encode(character)]
+        .map((byte) => `\\${byte.toString(8).padStart(3, "0")}`).join("");
+    return `$'${name.replace(/['\\]/g, "\\$&").replace(INVISIBLE, bytes)}'`;
+}
+
+/** The command line takes a leading - for an option, and a leading @ for a file of arguments. */
+function about(words, name, options) {
+    const argument = quoted(name.startsWith("@") ? `@${name}` : name);
+    return name.startsWith("-") ? `${words} ${options} -- ${argument}` : `${words} ${argument} ${options}`;
+}
+
+export const commands = {
+    resolve: (tx, verb) => `nemcon tx resolve ${tx} ${verb} ${REASON}`,
+    close: (incident) => `nemcon incident close ${incident} ${REASON}`,
+    release: (lock) => about("nemcon lock release", lock, `--force ${REASON}`),
+    remove: (resource, settled) => about("nemcon resource remove", resource, settled ? `--settled ${REASON}` : REASON),
+    transfer: (node) => `nemcon transfer-leader${node ? ` --to ${quoted(node)}` : ""} ${REASON}`,
+    member: (verb, node) => about(`nemcon member ${verb}`, node, REASON),
+};

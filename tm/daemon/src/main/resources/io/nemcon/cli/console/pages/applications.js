@@ -1,0 +1,32 @@
+/** The applications and standalone agents that are connected to the group. */
+import { length, since } from "../time.js";
+import { filters, heading, to } from "../parts.js";
+
+/** Sessions send no events, so the page is read again after this time. */
+const EVERY_MS = 5_000;
+
+export const applications = {
+    title: "Applications",
+    every: EVERY_MS,
+    list: (route) => ({
+        path: "applications",
+        field: "applications",
+        label: "Connected processes, oldest first",
+        key: ({ session }) => session,
+        href: ({ name }) => to.page("transactions", { app: name }),
+        query: () => ({ name: route.query.name }),
+        columns: [
+            { name: "Name", at: "main", width: "minmax(9rem, 3fr)", cell: ({ name }) => name },
+            { name: "Kind", at: "meta", width: "9rem", cell: ({ kind }) => (kind === "AGENT" ? "Standalone agent" : "Application") },
+            { name: "Connected for", at: "side", width: "8rem", cell: (row) => since(row.since) },
+            { name: "Lease", width: "5rem", cell: ({ leaseMs }) => length(leaseMs) },
+            { name: "Session", at: "end", width: "minmax(6rem, 1fr)", cell: ({ session }) => session },
+        ],
+        none: () => (route.query.name ? "No connected process has such a name." : "No application is connected."),
+    }),
+    view: ({ route, rows }) => [
+        heading("Applications"),
+        filters(route, [{ name: "name", label: "Name contains" }]),
+        rows.element,
+    ],
+};

@@ -1,0 +1,56 @@
+package io.nemcon.cli.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.Tags;
+import io.nemcon.cli.group.HealthReport;
+import io.nemcon.cli.http.HttpRoute;
+import io.nemcon.node.health.Area;
+import io.nemcon.node.health.NodeRules;
+import io.nemcon.node.host.Host;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class ProblemGaugesTest {
+
+    private static final String NO_LEADER = "nemcon_problems{rule=\"no_leader\",severity=\"critical\"}";
+    private static final String NO_AGENT = "nemcon_problems{rule=\"no_agent\",severity=\"warning\"}";
+
+    private final Meters meters = new Meters(Tags.empty());
+    private final CompletableFuture<HealthReport> result = new CompletableFuture<>();
+    private final ProblemGauges gauges = new ProblemGauges(Host.real(), meters, result::get);
+    private boolean following;
+    private final HttpRoute page = new MetricsRoute(meters.registry(), () -> gauges.refresh(following));
+
+    private double onceChecked(String series) throws Exception {
+        double value = Pages.valueOf(page, series);
+        while (Double.isNaN(value)) {
+            value = Pages.valueOf(page, series);
+        }
+        return value;
+    }
+
+    @Test
+    void aSlowCheckDoesNotHoldUpTheScrapeAndWithoutALeaderNothingIsCalledWell() throws Exception {
+        assertThat(Pages.valueOf(page, NO_LEADER)).isNaN();
+
+        result.complete(new HealthReport(NodeRules.of(List.of(), false, false), Map.of(Area.CLUSTER, "")));
+
+        assertThat(onceChecked(NO_LEADER)).isOne();
+        assertThat(Pages.valueOf(page, NO_AGENT)).isNaN();
+    }
+
+    @Test
+    void aLeaderThatBecomesAFollowerLeavesTheVerdictToItsSuccessor() throws Exception {
+        result.complete(new HealthReport(List.of(), Map.of(Area.CLUSTER, "", Area.DATABASES, "")));
+        assertThat(onceChecked(NO_AGENT)).isZero();
+
+        following = true;
+
+        assertThat(Pages.valueOf(page, NO_AGENT)).isNaN();
+    }
+}

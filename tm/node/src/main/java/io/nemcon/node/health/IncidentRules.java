@@ -1,0 +1,98 @@
+package io.nemcon.node.health;
+
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Answer.IncidentInfo;
+import io.nemcon.core.protocol.IncidentKind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The rules for open incidents. */
+public final class IncidentRules {
+
+    /** More incidents of one kind in one database are one problem. */
+    static final int SINGLE_MAX = 3;
+
+    private record Similar(IncidentKind kind, ResourceName resource) {}
+
+    private IncidentRules() {}
+
+    /** Returns the rule for a kind of incident. Minor ones leave the data of this group's transactions intact. */
+    public static Rule ruleOf(IncidentKind kind) {
+        return switch (kind) {
+            case FOREIGN_BRANCH, RESOURCE_NOT_SCANNED -> Rule.MINOR_INCIDENT;
+            case FORGOTTEN_BRANCH,
+                    LOST_BRANCH,
+                    HEURISTIC_COMMIT,
+                    HEURISTIC_ROLLBACK,
+                    HEURISTIC_MIXED,
+                    RESOURCE_SET_BACK -> Rule.INCIDENT;
+        };
+    }
+
+    /** Returns the headline for a kind of incident. */
+    public static String summary(IncidentKind kind) {
+        return switch (kind) {
+            case FORGOTTEN_BRANCH -> "A prepared branch whose outcome is unknown";
+            case LOST_BRANCH -> "A commit that cannot be proved";
+            case HEURISTIC_COMMIT -> "Committed by hand, against the decision";
+            case HEURISTIC_ROLLBACK -> "Rolled back by hand, against the decision";
+            case HEURISTIC_MIXED -> "Mixed or unknown heuristic outcome";
+            case FOREIGN_BRANCH -> "Prepared by another transaction manager";
+            case RESOURCE_NOT_SCANNED -> "No agent has scanned the database";
+            case RESOURCE_SET_BACK -> "A database restored to an earlier state";
+        };
+    }
+
+    /**
+     * Returns the problems of open incidents, which are given oldest first.
+     *
+     * @param meaning explains an incident
+     * @param application returns the name of the application that began an incident's transaction; empty if unknown
+     */
+    public static List<Problem> of(
+            List<IncidentInfo> open,
+            Function<IncidentInfo, String> meaning,
+            Function<IncidentInfo, String> application) {
+        Map<Similar, List<IncidentInfo>> groups = open.stream()
+                .collect(Collectors.groupingBy(
+                        one -> new Similar(one.kind(), one.resource()), LinkedHashMap::new, Collectors.toList()));
+        List<Problem> found = new ArrayList<>();
+        for (List<IncidentInfo> similar : groups.values()) {
+            if (similar.size() > SINGLE_MAX) {
+                found.add(many(similar, meaning.apply(similar.get(0))));
+            } else {
+                similar.forEach(one -> found.add(single(one, meaning.apply(one), application.apply(one))));
+            }
+        }
+        return found;
+    }
+
+    private static Problem single(IncidentInfo incident, String meaning, String application) {
+        return new Problem(
+                ruleOf(incident.kind()),
+                String.valueOf(incident.incident()),
+                incident.resource().value(),
+                summary(incident.kind()),
+                Phrases.sentence(meaning),
+                incident.openedMs(),
+                "database " + incident.resource() + (application.isEmpty() ? "" : ", application " + application),
+                "See the evidence and resolve incident " + incident.incident());
+    }
+
+    private static Problem many(List<IncidentInfo> similar, String meaning) {
+        IncidentInfo oldest = similar.get(0);
+        return new Problem(
+                ruleOf(oldest.kind()),
+                "",
+                oldest.resource().value(),
+                summary(oldest.kind()) + ": " + Phrases.count(similar.size(), "incident", "incidents"),
+                Phrases.sentence(meaning),
+                oldest.openedMs(),
+                "database " + oldest.resource(),
+                "Resolve them, oldest first");
+    }
+}

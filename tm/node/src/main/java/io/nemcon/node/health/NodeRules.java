@@ -1,0 +1,128 @@
+package io.nemcon.node.health;
+
+import io.nemcon.node.NodeStatus;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The rules for the nodes of a group. */
+public final class NodeRules {
+
+    /** Log entries that a node may lack. */
+    static final long BEHIND_MAX = 10_000;
+
+    /** Share of its disk that a node needs free. */
+    static final double DISK_FREE_MIN = 0.1;
+
+    /**
+     * A member of the group.
+     *
+     * @param status null if it did not answer the one who checks
+     * @param error why it did not answer; empty if it did
+     * @param lostVoter whether it is a voter that the leader can't reach
+     * @param cutOff whether the leader can't reach it
+     * @param behind log entries that it lacks; 0 if that is not known
+     */
+    public record Node(
+            String address,
+            @Nullable NodeStatus status,
+            String error,
+            boolean lostVoter,
+            boolean cutOff,
+            long behind) {}
+
+    private NodeRules() {}
+
+    /**
+     * Returns the problems of the nodes.
+     *
+     * @param lastQuorum whether the group would lose its quorum with one more voter
+     */
+    public static List<Problem> of(List<Node> nodes, boolean hasLeader, boolean lastQuorum) {
+        List<Problem> found = new ArrayList<>();
+        if (!hasLeader) {
+            found.add(noLeader(nodes));
+        }
+        for (Node node : nodes) {
+            if (node.status == null || node.cutOff) {
+                found.add(unreachable(node, lastQuorum && node.lostVoter));
+            }
+            NodeStatus.Machine machine = node.status == null ? null : node.status.machine();
+            if (machine != null && machine.diskFree() < DISK_FREE_MIN * machine.diskTotal()) {
+                found.add(problem(
+                        Rule.DISK_NEARLY_FULL,
+                        node.address,
+                        "The disk of " + node.address + " is nearly full",
+                        "A node whose disk is full stops.",
+                        "Free up disk space"));
+            }
+            if (node.behind > BEHIND_MAX) {
+                found.add(problem(
+                        Rule.NODE_BEHIND,
+                        node.address,
+                        "Node " + node.address + " is " + Phrases.count(node.behind, "entry", "entries") + " behind",
+                        "Until it has caught up, commits would be delayed if another node failed.",
+                        "See whether it catches up"));
+            }
+        }
+        return found;
+    }
+
+    /** Returns the problem of a node that can't check anything yet. */
+    public static Problem starting(String address) {
+        return problem(
+                Rule.NODE_STARTING,
+                address,
+                "This node is still reading its log",
+                "Until then it can't show the group's state. The other nodes keep working.",
+                "Wait, or ask another node");
+    }
+
+    /** Returns the problem that the group's state could not be read in full, so that other problems may be missing. */
+    public static Problem incomplete(String why) {
+        return new Problem(
+                Rule.CHECK_INCOMPLETE,
+                "",
+                "",
+                "Not everything could be checked",
+                Phrases.sentence(why),
+                0,
+                "the whole group",
+                "Check again, or ask another node");
+    }
+
+    private static Problem noLeader(List<Node> nodes) {
+        List<String> silent = nodes.stream()
+                .filter(node -> node.status == null)
+                .map(Node::address)
+                .toList();
+        return new Problem(
+                Rule.NO_LEADER,
+                "",
+                "",
+                "The group has no leader",
+                "Nothing is lost. Transactions that depend on a lock or span several services wait, most others go on.",
+                0,
+                silent.isEmpty() ? "all nodes" : "node " + Phrases.some(silent),
+                silent.isEmpty()
+                        ? "Wait a few seconds for the election, then check that a majority of the nodes is running"
+                        : "Start the nodes that do not answer");
+    }
+
+    private static Problem unreachable(Node node, boolean quorumAtRisk) {
+        String cause =
+                node.status == null ? Phrases.sentence(node.error) : "It is running, but the leader can't reach it.";
+        return problem(
+                quorumAtRisk ? Rule.QUORUM_AT_RISK : Rule.NODE_UNREACHABLE,
+                node.address,
+                "Node " + node.address + " does not answer",
+                quorumAtRisk ? "If one more fails, the group can't decide transactions." : cause,
+                node.status == null
+                        ? "Start it, or read in its log why it stopped"
+                        : "Check the network between the nodes");
+    }
+
+    private static Problem problem(Rule rule, String address, String summary, String detail, String advice) {
+        return new Problem(rule, address, "", summary, detail, 0, "node " + address, advice);
+    }
+}

@@ -1,0 +1,32 @@
+package io.nemcon.node.health;
+
+import java.util.List;
+import java.util.Locale;
+
+/** Parts of the sentences that describe problems. */
+final class Phrases {
+
+    private static final int NAMES_MAX = 3;
+
+    private Phrases() {}
+
+    static String count(long amount, String one, String many) {
+        return String.format(Locale.ROOT, "%,d %s", amount, amount == 1 ? one : many);
+    }
+
+    /** Returns the first names, and the number of the others. */
+    static String some(List<String> names) {
+        return names.size() <= NAMES_MAX
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, NAMES_MAX)) + " and " + (names.size() - NAMES_MAX) + " more";
+    }
+
+    /** Begins a message with a capital letter, and ends it with a full stop. */
+    static String sentence(String message) {
+        String text = message.strip();
+        if (text.isEmpty()) {
+            return "";
+        }
+        return Character.toUpperCase(text.charAt(0)) + text.substring(1) + (text.endsWith(".") ? "" : ".");
+    }
+}
