@@ -113,14 +113,6 @@ class ConsoleTest {
         group.heal();
     }
 
-    static void shot(String n) throws Exception {
-        for (int w : new int[] {1280, 320}) {
-            browser.size(w, 800, "light");
-            Thread.sleep(200);
-            browser.picture(Path.of("/tmp/x/checks-tmp/" + n + w + ".png"));
-        }
-    } // TMP
-
     private static int count(String table) throws SQLException {
         return PlainSql.number(postgres.bank().plain(), "SELECT count(*) FROM " + table);
     }
@@ -265,7 +257,6 @@ class ConsoleTest {
             browser.click("button", "Force release");
             browser.see("shop can no longer commit under lock invoice[U+202E]gnp. The next waiter");
             assertThat(browser.texts("body").get(0)).doesNotContain(OVERRIDE);
-            shot("bidi"); // TMP
             browser.press("Escape");
         } finally {
             lock.unlock();
@@ -291,7 +282,6 @@ class ConsoleTest {
             assertThat(browser.texts(".holder")).containsExactly("shop holds stock", "booking holds seats");
             assertThat(browser.overflow()).isZero();
             assertThat(browser.barriers()).isEmpty();
-            shot("graph"); // TMP
         } finally {
             browser.pretend("waits", "");
         }
@@ -313,7 +303,6 @@ class ConsoleTest {
             assertThat(browser.texts("header .group")).containsExactly("demo");
             assertThat(browser.texts("nav").get(0)).doesNotContainPattern("\\d");
             assertThat(browser.overflow()).isZero();
-            shot("reader"); // TMP
             Map<String, String> pages = Map.of(
                     "cluster",
                     "Leader history",
@@ -347,7 +336,6 @@ class ConsoleTest {
             assertThat(browser.texts(".axis.y span")).containsExactly("4,000", "2,000", "0");
             assertThat(browser.texts(".axis.x span")).hasSize(5).allMatch(time -> time.matches("\\d\\d:\\d\\d"));
             assertThat(browser.overflow()).isZero();
-            shot("chart"); // TMP
         } finally {
             browser.pretend("decisions", "");
             browser.open("about:blank");
