@@ -1,7 +1,5 @@
 package io.nemcon.protocols.http;
 
-import static org.awaitility.Awaitility.await;
-
 import com.sun.net.httpserver.Headers;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
