@@ -86,7 +86,7 @@ public final class AgentCommand implements Callable<Integer> {
     private int check(AgentConfig agent, PrintWriter err) {
         try {
             TlsContexts.client(agent.security());
-            HttpPorts.check(agent.http());
+            HttpPorts.check(agent.http(), agent.security());
         } catch (WireException | IOException unusable) {
             err.println("nemcon agent: " + unusable.getMessage());
             return USAGE;
