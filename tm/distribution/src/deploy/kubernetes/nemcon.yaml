@@ -6,7 +6,11 @@
 #   kubectl create secret generic nemcon --from-file=node.pem --from-file=node.key --from-file=ca.pem \
 #       --from-file=group.secret
 #   kubectl apply -f nemcon.yaml
-#   kubectl set image statefulset/nemcon node=nemcon:NEW    # to upgrade: replaces the nodes one by one
+#
+# To upgrade, change the StatefulSet and then restart the nodes. A change alone restarts none of them:
+#
+#   kubectl set image statefulset/nemcon node=nemcon:NEW
+#   sh restart-nodes.sh NAMESPACE
 #
 # Applications in the same namespace reach it at nemcon-0.nemcon:7650,nemcon-1.nemcon:7650,nemcon-2.nemcon:7650. For the
 # console run 'kubectl port-forward nemcon-0 7660', open https://localhost:7660, and log in with the group's secret.
@@ -43,7 +47,9 @@ spec:
   serviceName: nemcon
   replicas: 3
   podManagementPolicy: Parallel # a majority has to run before a leader can be elected
-  minReadySeconds: 10 # pause before an upgrade stops the next node
+  updateStrategy:
+    # A rolling update of parallel pods would stop a node while another one is down, and it ignores the disruption budget.
+    type: OnDelete
   selector:
     matchLabels:
       app: nemcon

@@ -5,8 +5,13 @@ import java.io.InputStream;
 import java.util.Properties;
 import picocli.CommandLine.IVersionProvider;
 
-/** Provides the text of {@code --version}: the version that the build wrote into a resource beside this class. */
+/**
+ * Provides the text of {@code --version} from the resources that the build wrote beside this class. The commit follows
+ * the version after a plus sign, unless the build had no Git repository.
+ */
 public final class BuildVersion implements IVersionProvider {
+
+    private static final int COMMIT_LENGTH = 10;
 
     @Override
     public String[] getVersion() throws IOException {
@@ -19,9 +24,20 @@ public final class BuildVersion implements IVersionProvider {
             }
             build.load(in);
         }
+        try (InputStream in = BuildVersion.class.getResourceAsStream("commit.properties")) {
+            if (in != null) {
+                build.load(in);
+            }
+        }
         return new String[] {
-            "nemcon " + build.getProperty("version"),
+            "nemcon " + versionOf(build),
             "Java " + System.getProperty("java.version") + " (" + System.getProperty("java.vm.name") + ")"
         };
+    }
+
+    static String versionOf(Properties build) {
+        String commit = build.getProperty("git.commit.id", "");
+        String version = build.getProperty("version", "");
+        return commit.length() < COMMIT_LENGTH ? version : version + "+" + commit.substring(0, COMMIT_LENGTH);
     }
 }

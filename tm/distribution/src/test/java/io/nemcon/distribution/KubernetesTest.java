@@ -36,4 +36,47 @@ class KubernetesTest {
         assertThat(NodeConfig.read(null, variables, List.of()).described())
                 .contains("node.address=nemcon-1.nemcon:7650", "node.listen=0.0.0.0:7650");
     }
+
+    @Test
+    void onlyEvictionsStopNodesAndTheBudgetAllowsOneAtATime() throws Exception {
+        assertThat(Files.readString(Path.of("src/deploy/kubernetes/nemcon.yaml")))
+                .containsPattern("updateStrategy:\n( +#.*\n)* +type: OnDelete\n")
+                .containsPattern("kind: PodDisruptionBudget\nmetadata:\n  name: nemcon\nspec:\n  maxUnavailable: 1\n");
+    }
+
+    @Test
+    void theScriptEvictsEachNodeWhenTheBudgetAllowsIt() throws Exception {
+        assertThat(restartNodes("[ $(($(wc -l <calls) % 2)) = 0 ]")).isZero();
+
+        assertThat(evictions()).containsExactly("nemcon-2", "nemcon-2", "nemcon-1", "nemcon-1", "nemcon-0", "nemcon-0");
+    }
+
+    @Test
+    void theScriptGoesNoFurtherWhileANodeIsDown() throws Exception {
+        assertThat(restartNodes("false")).isOne();
+
+        assertThat(evictions()).containsOnly("nemcon-2");
+    }
+
+    /** Runs the script with a stand-in for kubectl, which accepts an eviction if this shell condition holds. */
+    private int restartNodes(String allowed) throws Exception {
+        String standIns =
+                "sleep() { :; }; kubectl() { [ \"$1\" != get ] || return 0; cat >/dev/null; echo \"$*\" >>calls; "
+                        + allowed + "; }; . \"$0\"";
+        String script = Path.of("src/deploy/kubernetes/restart-nodes.sh")
+                .toAbsolutePath()
+                .toString();
+        return new ProcessBuilder("sh", "-c", standIns, script, "shop")
+                .directory(keys.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(keys.resolve("output").toFile())
+                .start()
+                .waitFor();
+    }
+
+    private List<String> evictions() throws Exception {
+        return Files.readAllLines(keys.resolve("calls")).stream()
+                .map(call -> call.replaceFirst("^create --raw /api/v1/namespaces/shop/pods/(.*)/eviction -f -$", "$1"))
+                .toList();
+    }
 }

@@ -301,7 +301,8 @@ final class LeaderDuties {
         leases.due(nowNs).forEach(this::expire);
         if (nowNs - forgotNs >= Math.min(FORGET_INTERVAL_NS, config.retention().toNanos() / FORGET_SHARE)) {
             forgotNs = nowNs;
-            if (ledger.get().hasToForget()) {
+            if (ledger.get().hasToForget()
+                    || ledger.get().hasOutcomesToPrune(config.retention().toMillis())) {
                 proposeOwn(new Command.ForgetExpired(config.retention().toMillis()));
             }
         }

@@ -1,6 +1,7 @@
 package io.nemcon.node;
 
 import io.nemcon.core.check.CorruptStateError;
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
@@ -162,11 +163,11 @@ public final class LedgerNode implements AutoCloseable {
 
     /** Returns a snapshot of the ledger that holds all that was acknowledged before this call. */
     public CompletableFuture<byte[]> copy() {
-        return copy(CompletableFuture::completedFuture);
+        return copy(CompletableFuture::completedFuture).thenApply(ByteChunks::toByteArray);
     }
 
     /** @param complete adds other state to the snapshot. Called on the apply thread, before the next entry */
-    public CompletableFuture<byte[]> copy(Function<byte[], CompletableFuture<byte[]>> complete) {
+    public CompletableFuture<ByteChunks> copy(Function<ByteChunks, CompletableFuture<ByteChunks>> complete) {
         return reads.copy(complete);
     }
 
@@ -501,7 +502,17 @@ public final class LedgerNode implements AutoCloseable {
         }
 
         @Override
+        public ByteChunks captureSnapshot() {
+            return LedgerSnapshot.capture(ledger);
+        }
+
+        @Override
         public void restoreSnapshot(long index, long term, byte[] snapshot) {
+            loadSnapshot(index, term, ByteChunks.of(snapshot));
+        }
+
+        @Override
+        public void loadSnapshot(long index, long term, ByteChunks snapshot) {
             try {
                 ledger = LedgerSnapshot.read(snapshot);
                 reads.applied();

@@ -1,5 +1,6 @@
 package io.nemcon.node;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.ledger.LedgerSnapshot;
 import io.nemcon.core.protocol.Query;
@@ -76,13 +77,13 @@ final class LedgerReads {
     }
 
     /** Returns a snapshot of the ledger that holds all that was acknowledged before this call. */
-    CompletableFuture<byte[]> copy(Function<byte[], CompletableFuture<byte[]>> complete) {
-        CompletableFuture<CompletableFuture<byte[]>> copy = new CompletableFuture<>();
+    CompletableFuture<ByteChunks> copy(Function<ByteChunks, CompletableFuture<ByteChunks>> complete) {
+        CompletableFuture<CompletableFuture<ByteChunks>> copy = new CompletableFuture<>();
         confirm(copy, () -> {
             if (ledger.get().group() == null) {
                 fail(copy, NOT_FORMED);
             } else {
-                copy.complete(complete.apply(LedgerSnapshot.write(ledger.get())));
+                copy.complete(complete.apply(LedgerSnapshot.capture(ledger.get())));
             }
         });
         return copy.thenCompose(Function.identity());

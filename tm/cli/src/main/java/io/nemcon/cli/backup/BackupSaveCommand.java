@@ -9,6 +9,7 @@ import io.nemcon.cli.operator.AnyPerson;
 import io.nemcon.cli.operator.Details;
 import io.nemcon.cli.operator.GroupTask;
 import io.nemcon.core.protocol.OperatorCommand;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
@@ -51,9 +52,9 @@ final class BackupSaveCommand extends GroupTask {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "File to write, or an existing folder in which a file with a timestamp in its name is"
-                    + " created.")
-    private Path file = Path.of("");
+            description = "File to write, or a folder in which a file with a timestamp in its name is created."
+                    + " A name that ends with a slash is a folder, and is created if necessary.")
+    private String file = "";
 
     @Option(names = "--force", description = "Replace the file if it exists.")
     private boolean force;
@@ -68,7 +69,7 @@ final class BackupSaveCommand extends GroupTask {
     protected int run(GroupClient client, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
         Operator operator = person.operator(); // refused before anything is saved, if it can't be used
-        Path target = Files.isDirectory(file) ? file.resolve("nemcon-" + TIME.format(Instant.now()) + ".backup") : file;
+        Path target = target();
         CommandSpec command = Objects.requireNonNull(spec);
         String[] version = command.root().version();
         String release = version.length == 0 ? "nemcon" : version[0];
@@ -90,6 +91,28 @@ final class BackupSaveCommand extends GroupTask {
         }
         note(client, operator, saved);
         return ExitCodes.DONE;
+    }
+
+    private Path target() throws AskFailedException {
+        Path path = Path.of(file);
+        if (Files.isDirectory(path)) {
+            return fileIn(path);
+        }
+        if (!file.endsWith("/") && !file.endsWith(File.separator)) {
+            return path;
+        }
+        try {
+            return fileIn(Files.createDirectories(path));
+        } catch (FileAlreadyExistsException exists) {
+            throw new AskFailedException(
+                    ExitCodes.FAILED, exists.getFile() + " is a file, not a folder: choose another name");
+        } catch (IOException cantCreate) {
+            throw new AskFailedException(ExitCodes.FAILED, "the folder " + path + " cannot be created: " + cantCreate);
+        }
+    }
+
+    private static Path fileIn(Path folder) {
+        return folder.resolve("nemcon-" + TIME.format(Instant.now()) + ".backup");
     }
 
     /** Notes the backup in the group's audit. Without that it is a backup too. */

@@ -109,6 +109,18 @@ class BackupAndAuditTest {
     }
 
     @Test
+    void aNameThatEndsWithASlashIsAFolderAndNeverAFile() throws Exception {
+        Path backups = folder.resolve("new");
+        assertThat(save(backups + "/")).as(err).isZero();
+        assertThat(backups.toFile().list()).singleElement().asString().endsWith(".backup");
+
+        Path letter = Files.writeString(folder.resolve("letter"), "a letter");
+        assertThat(save(letter + "/", "--force")).isEqualTo(1);
+        assertThat(err).contains("letter is a file, not a folder");
+        assertThat(letter).hasContent("a letter");
+    }
+
+    @Test
     void inAFolderItIsNamedAfterTheTimeAndAnotherFileIsNotReplaced() throws Exception {
         Path backups = Files.createDirectory(folder.resolve("backups"));
         assertThat(save(backups)).as(err).isZero();

@@ -179,8 +179,17 @@ final class CommandRunner implements Command.Visitor<Result> {
                 && resolved.atIndex() <= scannedThrough
                 && ledger.timeMs - resolved.atMs() >= command.retentionMs());
         ledger.audit.forget(ledger.timeMs);
-        callForScan(ledger.sessions.newestEnd(
-                session -> due.test(session) && ledger.timeMs - session.endedMs > command.retentionMs()));
+        callForScan(
+                ledger.sessions.newestEnd(
+                        session -> due.test(session) && ledger.timeMs - session.endedMs > command.retentionMs()),
+                " only, so the outcomes of sessions that ended later are kept though their time"
+                        + " is over: does an agent of it run, and does it reach its database?");
+        OutcomePruning pruning = new OutcomePruning(ledger, command.retentionMs());
+        pruning.run();
+        callForScan(
+                pruning.overdueScanIndex(),
+                " only, so old outcomes of running applications are kept beyond the retention time:"
+                        + " check that an agent of it runs and reaches its database");
         return new Result.Done();
     }
 
@@ -196,9 +205,9 @@ final class CommandRunner implements Command.Visitor<Result> {
 
     /**
      * Opens an incident for a resource that nobody scans: all outcomes since its last scan would be kept for ever. The
-     * next scan closes it. One for each command, because an incident's id is made of the command's position.
+     * next scan closes it. One for each call, because ids of incidents are made of the command's position.
      */
-    private void callForScan(long throughIndex) {
+    private void callForScan(long throughIndex, String consequence) {
         for (Resources.Resource resource : ledger.resources.all()) {
             if (resource.scannedThrough < throughIndex
                     && ledger.incidents.notScanned(resource.name) == null
@@ -209,9 +218,7 @@ final class CommandRunner implements Command.Visitor<Result> {
                                 IncidentKind.RESOURCE_NOT_SCANNED,
                                 resource.name,
                                 "",
-                                "scanned through index " + resource.scannedThrough
-                                        + " only, so the outcomes of sessions that ended later are kept though their time"
-                                        + " is over: does an agent of it run, and does it reach its database?"));
+                                "scanned through index " + resource.scannedThrough + consequence));
                 return;
             }
         }

@@ -6,16 +6,18 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
 import java.util.Collection;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The part of a snapshot about databases that decide. */
 final class DecidersSnapshot {
 
     private DecidersSnapshot() {}
 
-    static void write(ByteWriter out, Ledger ledger) {
+    static void write(ByteWriter out, Ledger ledger, Consumer<SequenceSet> sets) {
         for (Session session : ledger.sessions.all()) {
             write(out, session.deciders);
-            session.abortedForGood.writeTo(out);
+            sets.accept(session.abortedForGood);
         }
         out.writeVar(ledger.settlements.size());
         for (Settlements.Question question : ledger.settlements.all()) {
@@ -27,10 +29,10 @@ final class DecidersSnapshot {
     }
 
     /** Reads it into a ledger that has its sessions already. */
-    static void read(ByteReader in, Ledger ledger) {
+    static void read(ByteReader in, Ledger ledger, Supplier<SequenceSet> sets) {
         for (Session session : ledger.sessions.all()) {
             read(in, Limits.RESOURCES_MAX, session.deciders);
-            session.abortedForGood = SequenceSet.readFrom(in);
+            session.abortedForGood = sets.get();
         }
         for (int left = in.readCount(Integer.MAX_VALUE); left > 0; left--) {
             Settlements.Question question = new Settlements.Question(in.readVar(), Gtrid.readFrom(in), in.readLong());

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * its session is not known (any more), or another group's                      as an operator decided, else FORGOTTEN
+ * its outcome is so old that it was pruned ({@link OutcomePruning})            as an operator decided, else FORGOTTEN
  * its sequence is in the session's committed set                               COMMITTED
  * below the watermark, or in the aborted set                                   ABORTED
  * the session was alive in the backup that the group was restored from         as an operator decided, else FORGOTTEN
@@ -237,6 +238,11 @@ public final class Ledger {
         return sessions.all().size() > sessions.aliveCount() || resolutions.size() > 0;
     }
 
+    /** Whether {@link Command.ForgetExpired} would do anything about the outcomes of living sessions. */
+    public boolean hasOutcomesToPrune(long retentionMs) {
+        return new OutcomePruning(this, retentionMs).isDue();
+    }
+
     public long notedIndex() {
         return notedIndex;
     }
@@ -327,14 +333,15 @@ public final class Ledger {
 
     /**
      * Returns the session that began the transaction, alive or ended; null if it is not known, or belongs to another
-     * group or incarnation.
+     * group or incarnation. Also null if the outcome was pruned, so that every rule for forgotten sessions applies.
      */
     @Nullable
     Session ownerOf(Gtrid gtrid) {
         if (!gtrid.group().equals(group) || gtrid.incarnation() != Restoration.incarnationOf(gtrid.session(), this)) {
             return null;
         }
-        return sessions.find(gtrid.session());
+        Session session = sessions.find(gtrid.session());
+        return session == null || session.retention.isForgotten(gtrid.sequence()) ? null : session;
     }
 
     /**
@@ -455,10 +462,13 @@ public final class Ledger {
         return known;
     }
 
-    /** Whether the resource owes a report, or a session ended or an operator decided after its last full scan. */
+    /**
+     * Whether the resource owes a report, or a session ended, outcomes expired or an operator decided after its last
+     * full scan.
+     */
     boolean isScanWanted(Resources.@Nullable Resource resource) {
         long scannedThrough = resource == null ? 0 : resource.scannedThrough;
-        return Math.max(sessions.lastEndIndex(), resolutions.lastIndex()) > scannedThrough
+        return Math.max(sessions.scanWantedThrough(), resolutions.lastIndex()) > scannedThrough
                 || (resource != null && !resource.reportsOwed.isEmpty());
     }
 

@@ -1,5 +1,6 @@
 package io.nemcon.core.ledger;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.codec.MalformedBytesException;
@@ -18,17 +19,27 @@ import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.ResultCodec;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.core.protocol.Witness;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
 /**
  * Encodes the whole ledger, followed by its state hash and a checksum of all bytes. The checksum finds damage before
  * anything is decoded; the hash finds a state that was decoded as another one.
+ *
+ * <p>From ledger version 11 on, that is only the head, which begins with its length and ends with {@link
+ * SnapshotSection optional sections}. The outcomes follow it as {@link SequenceBlock blocks}, whose hashes and checksums
+ * the head has. Blocks are neither copied nor decoded, so the time for a snapshot hardly depends on their size.
  */
 public final class LedgerSnapshot {
 
-    public static final int FORMAT_VERSION = 15;
+    public static final int FORMAT_VERSION = 16;
+
+    /** Format without blocks and optional sections; still written while a ledger version below 11 is in force. */
+    private static final int WITHOUT_BLOCKS = 15;
 
     /** Format without log positions, and the reports that {@link ServerRestarts} asks for; only read. */
     private static final int WITHOUT_OWED_REPORTS = 14;
@@ -73,9 +84,33 @@ public final class LedgerSnapshot {
 
     private LedgerSnapshot() {}
 
+    /** Returns the snapshot in one array. */
     public static byte[] write(Ledger ledger) {
+        return capture(ledger).toByteArray();
+    }
+
+    /** Returns the snapshot, which stays as it is while the ledger goes on, and which any thread may read. */
+    public static ByteChunks capture(Ledger ledger) {
         ByteWriter out = new ByteWriter(4_096);
-        boolean runs = ledger.sessions.all().stream().anyMatch(session -> !session.runs.isEmpty())
+        List<SnapshotSection> sections = SnapshotSection.neededBy(ledger);
+        boolean inBlocks = ledger.version >= LedgerVersions.WITH_PRUNED_OUTCOMES || !sections.isEmpty();
+        List<ByteBuffer> blocks = new ArrayList<>();
+        writeState(out, ledger, inBlocks, inBlocks ? set -> set.writeBlocksTo(out, blocks) : set -> set.writeTo(out));
+        if (inBlocks) {
+            SnapshotSection.writeAll(out, sections, ledger);
+        }
+        byte[] head = out.writeLong(ledger.hash()).writeInt(0).toByteArray();
+        if (inBlocks) {
+            ByteBuffer.wrap(head).putInt(1, head.length);
+        }
+        int checked = head.length - CHECKSUM_LENGTH_BYTES;
+        ByteBuffer.wrap(head).putInt(checked, checksum(head, checked));
+        return ByteChunks.of(head).followedBy(ByteChunks.of(blocks));
+    }
+
+    private static void writeState(ByteWriter out, Ledger ledger, boolean inBlocks, Consumer<SequenceSet> sets) {
+        boolean runs = inBlocks
+                || ledger.sessions.all().stream().anyMatch(session -> !session.runs.isEmpty())
                 || ledger.resources.all().stream()
                         .anyMatch(resource ->
                                 !resource.reportsOwed.isEmpty() || !resource.reached.equals(Resources.NOWHERE));
@@ -90,19 +125,23 @@ public final class LedgerSnapshot {
         boolean locks = registry || !ledger.locks.isUntouched();
         boolean marks = locks || ledger.resources.anyMark();
         boolean joins = marks || hasJoins(ledger);
-        int withRanges = runs ? FORMAT_VERSION : WITHOUT_RUNS;
+        int withRanges = runs ? WITHOUT_BLOCKS : WITHOUT_RUNS;
         int withKeptLocks = ranges ? withRanges : WITHOUT_RANGES;
         int withAudit = keptLocks ? withKeptLocks : WITHOUT_KEPT_LOCKS;
         int withDeciders = audit ? withAudit : WITHOUT_AUDIT;
         int withAnnouncements = deciders ? withDeciders : WITHOUT_DECIDERS;
         int withDatabases = announcements ? withAnnouncements : WITHOUT_ANNOUNCEMENTS;
-        out.writeByte(databases ? withDatabases : format(joins, marks, locks, registry, raised));
+        if (inBlocks) {
+            out.writeByte(FORMAT_VERSION).writeInt(0); // the length of the head, once it is known
+        } else {
+            out.writeByte(databases ? withDatabases : format(joins, marks, locks, registry, raised));
+        }
         GroupId group = ledger.group;
         out.writeLong(group == null ? 0 : group.bits()).writeInt(ledger.incarnation);
         out.writeVar(ledger.index).writeVar(ledger.term).writeLong(ledger.timeMs);
         out.writeVar(ledger.notedIndex).writeLong(ledger.notedHash);
         out.writeVar(ledger.sessions.all().size());
-        ledger.sessions.all().forEach(session -> writeSession(out, session));
+        ledger.sessions.all().forEach(session -> writeSession(out, session, sets));
         out.writeVar(ledger.transactions.size());
         ledger.transactions.all().forEach(transaction -> writeTransaction(out, transaction, joins));
         out.writeVar(ledger.resources.size());
@@ -148,7 +187,7 @@ public final class LedgerSnapshot {
             });
         }
         if (deciders) {
-            DecidersSnapshot.write(out, ledger);
+            DecidersSnapshot.write(out, ledger, sets);
         }
         if (audit) {
             AuditSnapshot.write(out, ledger.audit);
@@ -163,8 +202,6 @@ public final class LedgerSnapshot {
             ledger.sessions.all().forEach(session -> session.runs.writeTo(out));
             DecidersSnapshot.writeReportsAndPositions(out, ledger);
         }
-        out.writeLong(ledger.hash());
-        return out.writeInt(checksum(out.toByteArray(), out.length())).toByteArray();
     }
 
     /** Returns the oldest format that has room for all of this. */
@@ -187,24 +224,47 @@ public final class LedgerSnapshot {
                 || ledger.transactions.all().stream().anyMatch(transaction -> !transaction.joins.isEmpty());
     }
 
+    /** See {@link #read(ByteChunks)}. */
+    public static Ledger read(byte[] bytes) {
+        return read(ByteChunks.of(bytes));
+    }
+
     /**
+     * Returns a ledger that goes on using these bytes, so they must not be changed afterwards.
+     *
      * @throws MalformedBytesException if the bytes are no snapshot of a known format, or their state has another hash
      */
-    public static Ledger read(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes, 0, Math.max(0, bytes.length - CHECKSUM_LENGTH_BYTES));
-        int version = in.readByte();
+    public static Ledger read(ByteChunks snapshot) {
+        int version = Byte.toUnsignedInt(snapshot.slice(0, 1).toBuffer().get());
         if (version < WITHOUT_JOINS || version > FORMAT_VERSION) {
             throw new MalformedBytesException("the snapshot has format " + version + ", but this release reads formats "
                     + WITHOUT_JOINS + " to " + FORMAT_VERSION + "; upgrade this node before the group uses it");
         }
-        int length = in.remaining() + 1;
-        if (checksum(bytes, length) != new ByteReader(bytes, length, CHECKSUM_LENGTH_BYTES).readInt()) {
+        boolean inBlocks = version > WITHOUT_BLOCKS;
+        long headLength = inBlocks ? snapshot.slice(1, Integer.BYTES).toBuffer().getInt() : snapshot.length();
+        ByteChunks head = snapshot.slice(0, headLength - CHECKSUM_LENGTH_BYTES);
+        if (head.checksum()
+                != snapshot.slice(head.length(), CHECKSUM_LENGTH_BYTES)
+                        .toBuffer()
+                        .getInt()) {
             throw new MalformedBytesException(
-                    "a snapshot of " + bytes.length + " bytes is damaged: its checksum differs");
+                    "a snapshot of " + snapshot.length() + " bytes is damaged: its checksum differs");
         }
+        ByteReader in =
+                new ByteReader(head.from(inBlocks ? 1 + Integer.BYTES : 1).toByteArray());
+        SnapshotBlocks blocks = new SnapshotBlocks(snapshot.from(headLength));
+        Ledger ledger = decode(
+                in,
+                version,
+                inBlocks ? () -> SequenceSet.readBlocksFrom(in, blocks::next) : () -> SequenceSet.readFrom(in));
+        blocks.requireEnd();
+        return ledger;
+    }
+
+    private static Ledger decode(ByteReader in, int version, Supplier<SequenceSet> sets) {
         Ledger ledger = new Ledger();
         try {
-            readState(in, ledger, version > WITHOUT_JOINS);
+            readState(in, ledger, version > WITHOUT_JOINS, sets);
             if (version > WITHOUT_MARKS) {
                 ledger.resources.all().forEach(resource -> resource.mark = in.readVar());
             }
@@ -229,7 +289,7 @@ public final class LedgerSnapshot {
                 ledger.announcements.add(in.readVar(), Gtrid.readFrom(in), readBranches(in));
             }
             if (version > WITHOUT_DECIDERS) {
-                DecidersSnapshot.read(in, ledger);
+                DecidersSnapshot.read(in, ledger, sets);
             }
             if (version > WITHOUT_AUDIT) {
                 AuditSnapshot.read(in, ledger.audit);
@@ -245,6 +305,9 @@ public final class LedgerSnapshot {
             }
             if (version > WITHOUT_OWED_REPORTS) {
                 DecidersSnapshot.readReportsAndPositions(in, ledger);
+            }
+            if (version > WITHOUT_BLOCKS) {
+                SnapshotSection.readAll(in, ledger);
             }
         } catch (IllegalArgumentException badValue) {
             throw new MalformedBytesException("a snapshot has an invalid value: " + badValue.getMessage());
@@ -264,7 +327,7 @@ public final class LedgerSnapshot {
         return (int) checksum.getValue();
     }
 
-    private static void readState(ByteReader in, Ledger ledger, boolean joins) {
+    private static void readState(ByteReader in, Ledger ledger, boolean joins, Supplier<SequenceSet> sets) {
         long group = in.readLong();
         ledger.group = group == 0 ? null : new GroupId(group);
         ledger.incarnation = in.readInt();
@@ -274,7 +337,7 @@ public final class LedgerSnapshot {
         ledger.notedIndex = in.readVar();
         ledger.notedHash = in.readLong();
         for (int left = in.readCount(Integer.MAX_VALUE); left > 0; left--) {
-            ledger.sessions.add(readSession(in));
+            ledger.sessions.add(readSession(in, sets));
         }
         for (int left = in.readCount(Integer.MAX_VALUE); left > 0; left--) {
             ledger.transactions.add(readTransaction(in, joins));
@@ -306,7 +369,7 @@ public final class LedgerSnapshot {
         }
     }
 
-    private static void writeSession(ByteWriter out, Session session) {
+    private static void writeSession(ByteWriter out, Session session, Consumer<SequenceSet> sets) {
         out.writeVar(session.id.index()).writeLong(session.keyHigh).writeLong(session.keyLow);
         Enums.write(out, session.kind);
         out.writeString(session.name).writeInt(session.ttlMs).writeLong(session.openedMs);
@@ -316,15 +379,15 @@ public final class LedgerSnapshot {
             out.writeLong(session.endedMs).writeVar(session.endIndex);
         }
         out.writeVar(session.watermark);
-        session.committed.writeTo(out);
-        session.aborted.writeTo(out);
+        sets.accept(session.committed);
+        sets.accept(session.aborted);
         out.writeVar(session.acknowledged).writeVar(session.results.size());
         session.results.forEach((number, kept) ->
                 out.writeVar(number).writeLong(kept.requestHash()).writeBytes(ResultCodec.encode(kept.result())));
         out.writeVar(session.unfinished);
     }
 
-    private static Session readSession(ByteReader in) {
+    private static Session readSession(ByteReader in, Supplier<SequenceSet> sets) {
         Session session = new Session(
                 new SessionId(in.readVar()),
                 in.readLong(),
@@ -339,8 +402,8 @@ public final class LedgerSnapshot {
             session.endIndex = in.readVar();
         }
         session.watermark = in.readVar();
-        session.committed = SequenceSet.readFrom(in);
-        session.aborted = SequenceSet.readFrom(in);
+        session.committed = sets.get();
+        session.aborted = sets.get();
         session.acknowledged = in.readVar();
         for (int left = in.readCount(Integer.MAX_VALUE);
                 left > 0;

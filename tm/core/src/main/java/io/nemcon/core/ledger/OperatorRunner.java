@@ -91,6 +91,7 @@ final class OperatorRunner implements OperatorCommand.Visitor<Result> {
             resource.mark = 0;
             resource.reached = Resources.NOWHERE;
         }
+        OutcomePruning.scanAgain(ledger);
         for (Session session : ledger.sessions.all()) {
             if (session.alive()) {
                 session.runs.forgetNumbers(name);

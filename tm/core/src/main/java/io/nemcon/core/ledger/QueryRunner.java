@@ -127,12 +127,16 @@ final class QueryRunner {
         return new Answer.OutcomeOf(gtrid, outcome, reason, ownerAlive(gtrid));
     }
 
-    /** Whether the owner is alive and, for a committed transaction, all sessions that had joined it. */
+    /**
+     * Whether the owner is alive and, for a committed transaction, all sessions that had joined it. Nobody counts as
+     * the owner of an expired transaction: {@link OutcomePruning} says why.
+     */
     private boolean ownerAlive(Gtrid gtrid) {
         Session owner = ledger.ownerOf(gtrid);
         Transactions.Transaction transaction = ledger.transactions.find(gtrid);
         return owner != null
                 && owner.alive()
+                && !owner.retention.isExpired(gtrid.sequence())
                 && (transaction == null || transaction.joins.stream().allMatch(ledger::isAlive));
     }
 

@@ -45,6 +45,8 @@ final class Session {
 
     SequenceSet committed = new SequenceSet();
 
+    final OutcomeRetention retention = new OutcomeRetention();
+
     /** Aborted sequences from the watermark on, while the session is alive. */
     SequenceSet aborted = new SequenceSet();
 
@@ -101,6 +103,9 @@ final class Session {
     }
 
     Outcome outcome(long sequence) {
+        if (retention.isForgotten(sequence)) {
+            return Outcome.FORGOTTEN;
+        }
         if (committed.contains(sequence)) {
             return Outcome.COMMITTED;
         }
@@ -123,6 +128,13 @@ final class Session {
             aborted.removeBelow(word);
             abortedWithJoined.headSet(word).clear();
         }
+    }
+
+    /** Forgets the outcomes below the oldest checkpoint. */
+    void forgetOldestOutcomes() {
+        long below = retention.forgetOldest();
+        committed.removeBelow(below);
+        abortedForGood.removeBelow(below);
     }
 
     /** Drops the results that the client has received. The highest number counts. */
@@ -150,6 +162,7 @@ final class Session {
         aborted.clear(); // of an ended session everything is aborted that is not committed
         results.clear();
         committed.compact();
+        retention.stop();
     }
 
     /**
@@ -162,6 +175,7 @@ final class Session {
         endIndex = index;
         results.clear();
         committed.compact();
+        retention.stop();
     }
 
     void hashInto(StateHash hash) {
@@ -175,6 +189,7 @@ final class Session {
         hash.add(endReason == null ? -1 : endReason.ordinal()).add(endedMs).add(endIndex);
         hash.add(watermark).add(committed.hash()).add(aborted.hash());
         hash.add(acknowledged).add(results.size()).add(unfinished);
+        retention.hashInto(hash);
         if (!abortedWithJoined.isEmpty()) {
             abortedWithJoined.forEach(hash::add);
         }

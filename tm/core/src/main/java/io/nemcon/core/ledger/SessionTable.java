@@ -24,6 +24,9 @@ final class SessionTable {
     /** Index of the newest end: every agent asks for it in every round. */
     private long lastEndIndex;
 
+    /** The newest entry through which expired outcomes wait for scans. */
+    private long awaitedScanIndex;
+
     @Nullable
     Session find(SessionId id) {
         return byId.get(id.index());
@@ -85,9 +88,17 @@ final class SessionTable {
                 .orElse(0);
     }
 
-    /** Returns the index at which a session last ended, of those not forgotten; 0 if there is none. */
-    long lastEndIndex() {
-        return lastEndIndex;
+    /** Called when sessions have begun or ceased to wait for scans: see {@link OutcomePruning}. */
+    void noteAwaitedScans() {
+        awaitedScanIndex = byId.values().stream()
+                .mapToLong(session -> session.retention.scanIndex())
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns the index through which resources have to be scanned before sessions or outcomes can be forgotten. */
+    long scanWantedThrough() {
+        return Math.max(lastEndIndex, awaitedScanIndex);
     }
 
     long committedCount() {

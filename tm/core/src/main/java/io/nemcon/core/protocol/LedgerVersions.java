@@ -30,7 +30,8 @@ import java.util.stream.Collectors;
  *     a write to the tree may come from a superuser
  * 10  the registry may have instances of Eureka's and Consul's clients, with their documents; a session may take
  *     locks for a transaction that it has joined ({@link LockCommand.AcquireJoined})
- * 11  a session may have an owner
+ * 11  a session may have an owner;
+ *     old outcomes of living sessions are forgotten, and snapshots have outcomes in blocks
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -92,6 +93,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
 
     /** Since this version foreign instances may come from the clients of Eureka and Consul. */
     public static final int WITH_DISCOVERY_PORTS = 10;
+
+    /** Since this version old outcomes of living sessions are forgotten, and snapshots have outcomes in blocks. */
+    public static final int WITH_PRUNED_OUTCOMES = 11;
 
     /** Since this version a session may take locks for a transaction that it has joined. */
     public static final int WITH_JOINED_LOCKS = 10;

@@ -98,7 +98,7 @@ class LedgerSnapshotTest {
         newer[0] = LedgerSnapshot.FORMAT_VERSION + 1;
         assertThatThrownBy(() -> LedgerSnapshot.read(newer))
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessageContaining("format 16, but this release reads formats 2 to 15; upgrade this node");
+                .hasMessageContaining("format 17, but this release reads formats 2 to 16; upgrade this node");
     }
 
     /** So that a group can be upgraded node by node as long as nobody joins anything. */

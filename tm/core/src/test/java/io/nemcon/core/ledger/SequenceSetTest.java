@@ -3,16 +3,21 @@ package io.nemcon.core.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.transcript.Seeds;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /** Committed and aborted sequences as bitmaps, against plain sets. */
 class SequenceSetTest {
@@ -55,7 +60,7 @@ class SequenceSetTest {
                 set.removeBelow(sequence);
                 plain.headSet(sequence).clear();
             } else if (dice < 996) {
-                set = readBack(set);
+                set = random.nextBoolean() ? readBack(set) : readBackInBlocks(set);
             } else {
                 set.compact();
             }
@@ -85,7 +90,7 @@ class SequenceSetTest {
 
     @Test
     void edgesAreKept() {
-        SequenceSet set = readBack(setOf(EDGES));
+        SequenceSet set = readBackInBlocks(readBack(setOf(EDGES)));
         for (long edge : EDGES) {
             assertThat(set.contains(edge)).as("%s", edge).isTrue();
         }
@@ -118,6 +123,47 @@ class SequenceSetTest {
         assertThatThrownBy(() -> SequenceSet.readFrom(new ByteReader(bytes)))
                 .isInstanceOf(MalformedBytesException.class)
                 .hasMessage("a stored set of transaction numbers is damaged: it should have 3 elements, but has 2");
+    }
+
+    /** Older releases write and read one bitmap for the whole set. */
+    @Test
+    void aSetOfManyBlocksIsExchangedWithOlderReleases() throws IOException {
+        Random random = new Random(1);
+        Roaring64Bitmap whole = new Roaring64Bitmap();
+        SequenceSet set = new SequenceSet();
+        for (long sequence = 1;
+                sequence < 300 * SequenceBlock.SIZE;
+                sequence += sequence < 200_000 ? 1 : random.nextInt(1, 999)) {
+            if (sequence < 100_000 || random.nextInt(10) > 0) {
+                whole.addLong(sequence);
+                set.add(sequence);
+            }
+        }
+        whole.runOptimize();
+        ByteBuffer older =
+                ByteBuffer.allocate((int) whole.serializedSizeInBytes()).order(ByteOrder.LITTLE_ENDIAN);
+        whole.serialize(older);
+
+        SequenceSet read = SequenceSet.readFrom(new ByteReader(
+                new ByteWriter().writeVar(set.count()).writeBytes(older.array()).toByteArray()));
+        assertThat(read.hash()).isEqualTo(set.hash());
+
+        ByteReader written = new ByteReader(bytes(readBackInBlocks(read)));
+        assertThat(written.readVar()).isEqualTo(whole.getLongCardinality());
+        Roaring64Bitmap readByOlder = new Roaring64Bitmap();
+        readByOlder.deserialize(ByteBuffer.wrap(written.readBytes()).order(ByteOrder.LITTLE_ENDIAN));
+        assertThat(readByOlder.toArray()).isEqualTo(whole.toArray());
+    }
+
+    private static SequenceSet readBackInBlocks(SequenceSet set) {
+        ByteWriter out = new ByteWriter();
+        List<ByteBuffer> bytes = new ArrayList<>();
+        set.writeBlocksTo(out, bytes);
+        SnapshotBlocks blocks = new SnapshotBlocks(ByteChunks.of(bytes));
+        SequenceSet read = SequenceSet.readBlocksFrom(new ByteReader(out.toByteArray()), blocks::next);
+        blocks.requireEnd();
+        assertThat(read.hash()).isEqualTo(set.hash());
+        return read;
     }
 
     private static SequenceSet setOf(Iterable<Long> sequences) {

@@ -1,6 +1,7 @@
 package io.nemcon.agent.cli;
 
 import io.nemcon.cli.http.HttpPorts;
+import io.nemcon.cli.http.TakenPort;
 import io.nemcon.node.GroupException;
 import io.nemcon.wire.WireException;
 import io.nemcon.wire.config.ConfigException;
@@ -35,7 +36,12 @@ import picocli.CommandLine.Spec;
                     + " active, the other takes over when it fails. Stop it with SIGTERM."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:stopped by SIGTERM", "1:the group refused this agent", "2:wrong usage or configuration"})
+        exitCodeList = {
+            "0:stopped by SIGTERM",
+            "1:the group refused this agent",
+            "2:wrong usage or configuration",
+            TakenPort.HELP
+        })
 public final class AgentCommand implements Callable<Integer> {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentCommand.class);
@@ -109,7 +115,8 @@ public final class AgentCommand implements Callable<Integer> {
 
     private int run(AgentConfig config, PrintWriter err) throws InterruptedException {
         HangUp.outlive();
-        try (AgentPorts ports = new AgentPorts(config);
+        String[] version = Objects.requireNonNull(spec).root().version();
+        try (AgentPorts ports = new AgentPorts(config, version.length == 0 ? "nemcon" : version[0]);
                 StandingAgent agent = new StandingAgent(config)) {
             ports.connected(agent);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stopOnSignal(agent), "nemcon-stop"));
@@ -117,7 +124,7 @@ public final class AgentCommand implements Callable<Integer> {
             return 0;
         } catch (IOException noPort) {
             err.println("nemcon agent: " + noPort.getMessage());
-            return USAGE;
+            return TakenPort.exitCodeOr(USAGE, noPort);
         } catch (GroupException refused) {
             err.println("nemcon agent: " + refused.getMessage());
             return FAILED;

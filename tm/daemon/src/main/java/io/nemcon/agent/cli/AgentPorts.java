@@ -28,7 +28,7 @@ final class AgentPorts implements AutoCloseable {
     private volatile @Nullable StandingAgent connected;
 
     /** @throws IOException if a port can't be opened; the message names the key that sets it */
-    AgentPorts(AgentConfig config) throws IOException {
+    AgentPorts(AgentConfig config, String version) throws IOException {
         Supplier<List<VitalSigns>> vitals = () -> {
             StandingAgent agent = connected;
             return agent == null ? StandingAgent.vitalsBefore(config) : agent.vitals();
@@ -37,7 +37,7 @@ final class AgentPorts implements AutoCloseable {
             StandingAgent agent = connected;
             return agent == null ? List.of() : agent.outboxes();
         };
-        http = HttpPorts.open(config.http(), AgentRoutes.of(config, vitals, outboxes));
+        http = HttpPorts.open(config.http(), AgentRoutes.of(config, version, vitals, outboxes));
         try {
             health = health(config, vitals);
         } catch (IOException taken) {

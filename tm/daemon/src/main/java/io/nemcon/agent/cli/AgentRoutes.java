@@ -19,7 +19,10 @@ final class AgentRoutes {
     private AgentRoutes() {}
 
     static Map<String, HttpRoute> of(
-            AgentConfig config, Supplier<List<VitalSigns>> vitals, Supplier<List<OutboxHealth>> outboxes) {
+            AgentConfig config,
+            String version,
+            Supplier<List<VitalSigns>> vitals,
+            Supplier<List<OutboxHealth>> outboxes) {
         Map<String, Check> ready = new LinkedHashMap<>();
         ready.put("group", group(vitals));
         ready.put("databases", databases(vitals));
@@ -28,7 +31,9 @@ final class AgentRoutes {
         routes.put("/readyz", new HealthRoute(ready));
         routes.put(HealthPath.PATH, new HealthPath(config.client().name(), vitals, false));
         routes.put(AgentApi.PREFIX, new AgentApi(config.client().name(), vitals));
-        routes.put("/metrics", new AgentMeters(vitals, outboxes).route());
+        AgentMeters meters = new AgentMeters(vitals, outboxes);
+        meters.version(version);
+        routes.put("/metrics", meters.route());
         routes.put(LogLevelRoute.PATH, new LogLevelRoute());
         return routes;
     }

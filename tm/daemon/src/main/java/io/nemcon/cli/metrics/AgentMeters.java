@@ -41,6 +41,11 @@ public final class AgentMeters {
         ProcessMeters.bindTo(meters.registry());
     }
 
+    /** Adds the version of this software, as {@code --version} prints it. */
+    public void version(String version) {
+        meters.version(version);
+    }
+
     /** Returns the route for {@code /metrics}. */
     public HttpRoute route() {
         return new MetricsRoute(meters.registry(), this::refresh);

@@ -78,6 +78,11 @@ final class Meters {
                 .register(registry);
     }
 
+    /** Makes the gauge whose label is the version of this software. */
+    void version(String version) {
+        gauge("build.info", "", "Always 1; the label has the version and the commit", () -> 1, "version", version);
+    }
+
     /** Makes a gauge with a value for each of several things that come and go. */
     MultiGauge gauges(String name, String what) {
         return MultiGauge.builder(PREFIX + name).description(what).register(registry);

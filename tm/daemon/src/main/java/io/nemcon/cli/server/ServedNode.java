@@ -45,6 +45,7 @@ public final class ServedNode implements AutoCloseable {
     public static ServedNode open(Host host, NodeConfig config, String version, List<WireService> more)
             throws IOException {
         NodeMeters meters = new NodeMeters(config.group());
+        meters.version(version);
         NodeMetrics receiver = config.http().listen() == null ? NodeMetrics.NONE : meters;
         SSLContext tls = zooKeeperTls(config.zooKeeper());
         DiscoveryPorts discovery = new DiscoveryPorts(config);

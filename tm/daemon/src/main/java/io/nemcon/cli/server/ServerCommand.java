@@ -1,6 +1,7 @@
 package io.nemcon.cli.server;
 
 import io.nemcon.cli.http.HttpPorts;
+import io.nemcon.cli.http.TakenPort;
 import io.nemcon.cli.loglevel.LogLevelService;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;
@@ -37,7 +38,8 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:stopped by SIGTERM",
             "1:the node could not start, its Raft log failed, or it was stuck",
-            "2:wrong usage or configuration"
+            "2:wrong usage or configuration",
+            TakenPort.HELP
         })
 public class ServerCommand implements Callable<Integer> {
 
@@ -129,7 +131,7 @@ public class ServerCommand implements Callable<Integer> {
             return 0;
         } catch (LogException | WireException | IOException | IllegalArgumentException cantStart) {
             err.println("nemcon server: " + cantStart.getMessage());
-            return FAILED;
+            return TakenPort.exitCodeOr(FAILED, cantStart);
         } catch (ExecutionException failed) {
             err.println("nemcon server: the node stopped itself: " + failed.getCause());
             return FAILED;

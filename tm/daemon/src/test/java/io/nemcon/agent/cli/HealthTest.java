@@ -147,8 +147,8 @@ class HealthTest {
     @Test
     void beforeTheGroupAnswersTheAgentIsAliveAndNotReady() throws Exception {
         AgentConfig config = AgentConfig.read(null, Map.of(), List.of("resource.orders.url=jdbc:h2:mem:orders"));
-        try (HttpPort whole =
-                HttpPort.onLoopback(AgentRoutes.of(config, () -> StandingAgent.vitalsBefore(config), List::of))) {
+        try (HttpPort whole = HttpPort.onLoopback(
+                AgentRoutes.of(config, "test", () -> StandingAgent.vitalsBefore(config), List::of))) {
             assertThat(ask(whole, "/livez").statusCode()).isEqualTo(200);
             assertThat(ask(whole, "/readyz").statusCode()).isEqualTo(503);
             assertThat(ask(whole, "/readyz").body())

@@ -61,6 +61,7 @@ class MonitoringFilesTest {
         NodeMeters node = new NodeMeters("orders");
         node.opened(new FixedReadings());
         node.answered("decide", "ok", 1_000_000);
+        node.version("test");
         addOtherProtocols(node);
         HttpRoute page = node.route();
         System.gc(); // the first collection adds its meters, on another thread

@@ -21,6 +21,14 @@ class NodeMetersTest {
     private final HttpRoute page = node.route();
 
     @Test
+    void theVersionIsALabel() throws Exception {
+        node.version("nemcon 1.2.3+0123456789");
+
+        assertThat(Pages.valueOf(page, "nemcon_build_info{group=\"orders\",version=\"nemcon 1.2.3+0123456789\"}"))
+                .isOne();
+    }
+
+    @Test
     void theStateOfTheNodeIsReadWithThePage() throws Exception {
         node.opened(new FixedReadings());
 

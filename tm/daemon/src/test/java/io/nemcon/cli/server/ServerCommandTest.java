@@ -2,6 +2,7 @@ package io.nemcon.cli.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.agent.cli.AgentCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -70,11 +71,32 @@ class ServerCommandTest {
     void anOccupiedPort() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThat(run("node.listen=127.0.0.1:" + taken.getLocalPort(), data()))
-                    .isEqualTo(1);
+                    .isEqualTo(3);
             assertThat(err.toString()).contains("127.0.0.1").contains(String.valueOf(taken.getLocalPort()));
             assertThat(err.toString().lines()).hasSize(1);
             assertNothingWritten();
         }
+    }
+
+    @Test
+    void systemdRestartsANodeOrAnAgentWhoseHttpPortIsTaken() throws Exception {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String http = "http.listen=127.0.0.1:" + taken.getLocalPort();
+            assertRestarted("nemcon-node.service", run("node.listen=127.0.0.1:" + freePort(), http, data()));
+
+            CommandLine agent = new CommandLine(new AgentCommand()).setErr(new PrintWriter(err, true));
+            agent.getCommandSpec().version("test");
+            String group = "group.nodes=127.0.0.1:" + taken.getLocalPort();
+            assertRestarted(
+                    "nemcon-agent.service",
+                    agent.execute("--set", http, "--set", group, "--set", "resource.orders.url=jdbc:h2:mem:orders"));
+        }
+    }
+
+    private void assertRestarted(String unit, int exitCode) throws IOException {
+        assertThat(exitCode).as(err.toString()).isEqualTo(3);
+        assertThat(Files.readAllLines(Path.of("../distribution/src/deploy/systemd", unit)))
+                .contains("Restart=on-failure", "RestartPreventExitStatus=1 2", "StartLimitIntervalSec=0");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.nemcon.node.log;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.protocol.Result;
 import java.util.List;
 
@@ -22,6 +23,16 @@ public interface LogListener {
 
     /** Replaces the whole state; the next {@link #onCommitted} is {@code index + 1}. */
     void restoreSnapshot(long index, long term, byte[] snapshot);
+
+    /** Like {@link #takeSnapshot}, for a log that does not need a large state in one array. Any thread may read it. */
+    default ByteChunks captureSnapshot() {
+        return ByteChunks.of(takeSnapshot());
+    }
+
+    /** Like {@link #restoreSnapshot}, for a state that is not in one array. The listener may keep the chunks. */
+    default void loadSnapshot(long index, long term, ByteChunks snapshot) {
+        restoreSnapshot(index, term, snapshot.toByteArray());
+    }
 
     /** The log has failed for good (a force to disk, corruption): nothing further is acknowledged. */
     void onFailure(Throwable cause);

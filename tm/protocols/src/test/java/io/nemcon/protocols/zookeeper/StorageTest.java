@@ -87,7 +87,11 @@ class StorageTest {
 
     private Path saveBackup(Member member) throws Exception {
         Path file = folder.resolve("backup");
-        byte[] state = member.node().tree().copy().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        byte[] state = member.node()
+                .tree()
+                .copy()
+                .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .toByteArray();
         try (BackupWriter writer = BackupWriter.create(file, false)) {
             writer.begin(0, "node", "test", state.length);
             writer.write(state);

@@ -1,9 +1,9 @@
 package io.nemcon.server.backup;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
 import io.nemcon.wire.WirePeer;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +35,9 @@ public final class StateCopies {
     private static final class Copy {
         final Host.Timer silence;
         long askedNs;
-        byte @Nullable [] state;
+
+        @Nullable
+        ByteChunks state;
 
         Copy(Host.Timer silence) {
             this.silence = silence;
@@ -43,11 +45,11 @@ public final class StateCopies {
     }
 
     private final Host host;
-    private final Supplier<CompletableFuture<byte[]>> state;
+    private final Supplier<CompletableFuture<ByteChunks>> state;
     private final Map<WirePeer, Copy> copies = new HashMap<>();
 
     /** @param state returns the state as it is now */
-    public StateCopies(Host host, Supplier<CompletableFuture<byte[]>> state) {
+    public StateCopies(Host host, Supplier<CompletableFuture<ByteChunks>> state) {
         this.host = host;
         this.state = state;
     }
@@ -75,7 +77,7 @@ public final class StateCopies {
                     }
                 })
                 .thenApply(bytes -> {
-                    LOG.info("sending a backup of {} bytes to {}", bytes.length, peer.remote());
+                    LOG.info("sending a backup of {} bytes to {}", bytes.length(), peer.remote());
                     return first(peer, copy, bytes);
                 });
     }
@@ -104,7 +106,7 @@ public final class StateCopies {
         }
     }
 
-    private synchronized BackupPiece first(WirePeer peer, Copy copy, byte[] bytes) {
+    private synchronized BackupPiece first(WirePeer peer, Copy copy, ByteChunks bytes) {
         copy.state = bytes;
         copy.askedNs = host.nanoTime();
         return cut(peer, copy, bytes, 0);
@@ -112,23 +114,23 @@ public final class StateCopies {
 
     private synchronized BackupPiece later(WirePeer peer, long from) {
         Copy copy = copies.get(peer);
-        byte[] bytes = copy == null ? null : copy.state;
-        if (copy == null || bytes == null || from >= bytes.length) {
+        ByteChunks bytes = copy == null ? null : copy.state;
+        if (copy == null || bytes == null || from >= bytes.length()) {
             throw new GroupException(
                     GroupException.Knowledge.REFUSED,
                     "this connection has no backup in progress with data at offset " + from
                             + ": start the backup again");
         }
         copy.askedNs = host.nanoTime();
-        return cut(peer, copy, bytes, (int) from);
+        return cut(peer, copy, bytes, from);
     }
 
-    private BackupPiece cut(WirePeer peer, Copy copy, byte[] bytes, int from) {
-        int to = Math.min(bytes.length, from + PIECE_BYTES);
-        if (to == bytes.length && copies.get(peer) == copy) {
+    private BackupPiece cut(WirePeer peer, Copy copy, ByteChunks bytes, long from) {
+        long to = Math.min(bytes.length(), from + PIECE_BYTES);
+        if (to == bytes.length() && copies.get(peer) == copy) {
             closed(peer);
         }
-        return new BackupPiece(bytes.length, Arrays.copyOfRange(bytes, from, to));
+        return new BackupPiece(bytes.length(), bytes.slice(from, to - from).toByteArray());
     }
 
     /** Called when a connection is gone. */

@@ -1,5 +1,6 @@
 package io.nemcon.server.ledger;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.protocol.AnswerCodec;
 import io.nemcon.core.protocol.JoinedVote;
@@ -64,7 +65,7 @@ public final class LedgerService implements WireService {
                 (request, named) -> CompletableFuture.failedFuture(new GroupException(
                         GroupException.Knowledge.REFUSED, "the members of this node's group can't be changed")),
                 CompletableFuture::completedFuture,
-                node::copy);
+                () -> node.copy(CompletableFuture::completedFuture));
     }
 
     /**
@@ -78,7 +79,7 @@ public final class LedgerService implements WireService {
             String version,
             Members members,
             Function<NodeStatus, CompletableFuture<NodeStatus>> machine,
-            Supplier<CompletableFuture<byte[]>> state) {
+            Supplier<CompletableFuture<ByteChunks>> state) {
         this.host = host;
         this.node = node;
         this.version = version;

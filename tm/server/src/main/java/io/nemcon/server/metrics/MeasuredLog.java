@@ -1,5 +1,6 @@
 package io.nemcon.server.metrics;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;
@@ -102,10 +103,20 @@ record MeasuredLog(Host host, ReplicatedLog log, NodeMetrics metrics) implements
 
         @Override
         public byte[] takeSnapshot() {
+            return captureSnapshot().toByteArray();
+        }
+
+        @Override
+        public ByteChunks captureSnapshot() {
             long beganNs = host.nanoTime();
-            byte[] snapshot = listener.takeSnapshot();
-            metrics.snapshotTaken(snapshot.length, host.nanoTime() - beganNs);
+            ByteChunks snapshot = listener.captureSnapshot();
+            metrics.snapshotTaken((int) Math.min(Integer.MAX_VALUE, snapshot.length()), host.nanoTime() - beganNs);
             return snapshot;
+        }
+
+        @Override
+        public void loadSnapshot(long index, long term, ByteChunks snapshot) {
+            listener.loadSnapshot(index, term, snapshot);
         }
 
         @Override

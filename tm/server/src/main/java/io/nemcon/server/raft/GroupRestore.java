@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.node.log.LogException;
 import io.nemcon.server.backup.BackupFile;
@@ -19,7 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 
 /**
  * Restores a group from a backup: creates the data folder of one of its nodes. Every founding node of the restored
@@ -64,7 +64,7 @@ public final class GroupRestore {
             Path scratch = Files.createDirectories(making.resolve("scratch"));
             try {
                 SavedState saved = read(copy, scratch);
-                byte[] state = restored(saved, copy);
+                ByteChunks state = restored(saved, copy);
                 Ledger ledger = saved.ledger();
                 requireName(config.group(), state);
                 make(making.resolve("node"), new SnapshotFile(ledger.index(), FIRST_TERM, state), config);
@@ -104,7 +104,7 @@ public final class GroupRestore {
         }
     }
 
-    private static byte[] restored(SavedState backup, Path copy) throws LogException {
+    private static ByteChunks restored(SavedState backup, Path copy) throws LogException {
         try {
             return backup.restore();
         } catch (IllegalArgumentException unusable) {
@@ -127,11 +127,9 @@ public final class GroupRestore {
         }
     }
 
-    private static void requireName(String group, byte[] state) throws LogException {
-        CRC32C checksum = new CRC32C();
-        checksum.update(state);
+    private static void requireName(String group, ByteChunks state) throws LogException {
         var before = RESTORED.matcher(group);
-        String name = (before.matches() ? before.group(1) : group) + MARK + String.format("%08x", checksum.getValue());
+        String name = (before.matches() ? before.group(1) : group) + MARK + String.format("%08x", state.checksum());
         if (!name.equals(group)) {
             throw new LogException("group.name is " + group + ": set group.name=" + name
                     + " on every node of the restored group, so that nodes that were not restored from this"

@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.nemcon.core.check.Invariant;
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.LogListener;
@@ -144,12 +145,12 @@ final class GroupStateMachine extends StateMachineAdapter {
     }
 
     /** Called on the apply thread. */
-    private CompletableFuture<byte[]> takeSnapshot() {
-        CompletableFuture<byte[]> state = listener instanceof DeferredSnapshots deferred
+    private CompletableFuture<ByteChunks> takeSnapshot() {
+        CompletableFuture<ByteChunks> state = listener instanceof DeferredSnapshots deferred
                 ? deferred.beginSnapshot()
-                : CompletableFuture.completedFuture(listener.takeSnapshot());
+                : CompletableFuture.completedFuture(listener.captureSnapshot());
         pace.restart();
-        state.thenAccept(bytes -> pace.stateBytes(bytes.length));
+        state.thenAccept(bytes -> pace.stateBytes(bytes.length()));
         return state;
     }
 

@@ -1,5 +1,6 @@
 package io.nemcon.server.raft;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.ledger.LedgerSnapshot;
 import io.nemcon.core.ledger.Restoration;
@@ -53,15 +54,15 @@ final class SavedState {
      *
      * @throws IllegalArgumentException see {@link Restoration#of}
      */
-    byte[] restore() {
+    ByteChunks restore() {
         Restoration.of(ledger);
         boolean used = tree != null && tree.zxid() != 0;
         if (used) {
             updatePins();
             withTree(Tree::restoreFromBackup);
         }
-        return new GroupState(LedgerSnapshot.write(ledger), used && tree != null ? TreeSnapshot.write(tree) : null)
-                .toBytes();
+        return new GroupState(LedgerSnapshot.capture(ledger), used && tree != null ? TreeSnapshot.write(tree) : null)
+                .toChunks();
     }
 
     private void updatePins() {

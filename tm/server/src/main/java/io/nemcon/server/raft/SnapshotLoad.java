@@ -21,8 +21,8 @@ final class SnapshotLoad extends ApplyThread.Step {
     @Override
     void run() {
         try {
-            listener.restoreSnapshot(snapshot.index(), snapshot.term(), snapshot.state());
-            pace.snapshot(snapshot.state().length);
+            listener.loadSnapshot(snapshot.index(), snapshot.term(), snapshot.state());
+            pace.snapshot(snapshot.state().length());
             restored = true;
         } finally {
             over.countDown();

@@ -1,7 +1,7 @@
 package io.nemcon.server.raft;
 
 /**
- * Counts what was applied since the last snapshot. Apply thread only, except {@link #stateBytes(int)}.
+ * Counts what was applied since the last snapshot. Apply thread only, except {@link #stateBytes(long)}.
  *
  * <p>A node that starts again reads the snapshot and applies what came after it, which is the longer part while the
  * state is small. So a small state is written more often, and a large one no more often than the policy says: writing
@@ -37,13 +37,13 @@ final class SnapshotPace {
     }
 
     /** Called with the size of the state when a snapshot was restored. */
-    void snapshot(int size) {
+    void snapshot(long size) {
         stateBytes(size);
         restart();
     }
 
     /** Called with the size of the state when a snapshot was encoded. */
-    void stateBytes(int size) {
+    void stateBytes(long size) {
         stateBytes = size;
     }
 

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.server.raft.disk.SnapshotFolder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,12 +25,12 @@ final class SnapshotSave extends ApplyThread.Step {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSave.class);
 
-    private final Supplier<CompletableFuture<byte[]>> state;
+    private final Supplier<CompletableFuture<ByteChunks>> state;
     private final SnapshotWriter writer;
     private final Closure done;
     private final Executor disk;
 
-    SnapshotSave(Supplier<CompletableFuture<byte[]>> state, SnapshotWriter writer, Closure done, Executor disk) {
+    SnapshotSave(Supplier<CompletableFuture<ByteChunks>> state, SnapshotWriter writer, Closure done, Executor disk) {
         this.state = state;
         this.writer = writer;
         this.done = done;
@@ -49,7 +50,7 @@ final class SnapshotSave extends ApplyThread.Step {
         }
     }
 
-    private void encoded(byte @Nullable [] bytes, @Nullable Throwable failure) {
+    private void encoded(@Nullable ByteChunks bytes, @Nullable Throwable failure) {
         if (bytes == null) {
             LOG.warn("no snapshot is taken, so the log grows until one succeeds: {}", String.valueOf(failure));
             abandon();
@@ -68,7 +69,7 @@ final class SnapshotSave extends ApplyThread.Step {
         done.run(given("the log has failed or is closing"));
     }
 
-    private void write(byte[] bytes) {
+    private void write(ByteChunks bytes) {
         SnapshotMeta meta = writer.getCurrentMeta();
         try {
             new SnapshotFile(meta.getLastIncludedIndex(), meta.getLastIncludedTerm(), bytes)
@@ -80,7 +81,7 @@ final class SnapshotSave extends ApplyThread.Step {
                     "could not write a snapshot at index {} ({} bytes to {}): the log still works, but"
                             + " grows until a snapshot succeeds",
                     meta.getLastIncludedIndex(),
-                    bytes.length,
+                    bytes.length(),
                     writer.getPath(),
                     e);
             done.run(given(e.toString()));

@@ -1,6 +1,6 @@
 package io.nemcon.server.tree;
 
-import io.nemcon.core.codec.ByteReader;
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.codec.MalformedBytesException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -12,29 +12,34 @@ import org.jspecify.annotations.Nullable;
  * @param ledger a {@link io.nemcon.core.ledger.LedgerSnapshot}
  * @param tree a {@link TreeSnapshot}; null if the tree was never used
  */
-public record GroupState(byte[] ledger, byte @Nullable [] tree) {
+public record GroupState(ByteChunks ledger, byte @Nullable [] tree) {
 
     private static final byte MARKER = 'T';
+    private static final int HEAD_BYTES = 1 + Integer.BYTES;
 
     /** @throws MalformedBytesException if the bytes are cut off */
     public static GroupState of(byte[] bytes) {
-        if (bytes.length == 0 || bytes[0] != MARKER) {
-            return new GroupState(bytes, null);
-        }
-        ByteReader in = new ByteReader(bytes, 1, bytes.length - 1);
-        byte[] ledger = in.readRaw(in.readInt());
-        return new GroupState(ledger, in.readRaw(in.remaining()));
+        return of(ByteChunks.of(bytes));
     }
 
-    public byte[] toBytes() {
+    /** @throws MalformedBytesException if the bytes are cut off */
+    public static GroupState of(ByteChunks bytes) {
+        if (bytes.length() == 0 || bytes.slice(0, 1).toBuffer().get() != MARKER) {
+            return new GroupState(bytes, null);
+        }
+        ByteChunks ledger =
+                bytes.slice(HEAD_BYTES, bytes.slice(1, Integer.BYTES).toBuffer().getInt());
+        return new GroupState(ledger, bytes.from(HEAD_BYTES + ledger.length()).toByteArray());
+    }
+
+    public ByteChunks toChunks() {
         if (tree == null) {
             return ledger;
         }
-        return ByteBuffer.allocate(1 + Integer.BYTES + ledger.length + tree.length)
+        byte[] head = ByteBuffer.allocate(HEAD_BYTES)
                 .put(MARKER)
-                .putInt(ledger.length)
-                .put(ledger)
-                .put(tree)
+                .putInt(Math.toIntExact(ledger.length()))
                 .array();
+        return ByteChunks.of(head).followedBy(ledger).followedBy(ByteChunks.of(tree));
     }
 }

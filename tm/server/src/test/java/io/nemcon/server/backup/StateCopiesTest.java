@@ -3,6 +3,7 @@ package io.nemcon.server.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
@@ -24,7 +25,8 @@ class StateCopiesTest {
             Host.class.getClassLoader(),
             new Class<?>[] {Host.class},
             (proxy, method, none) -> method.getName().equals("timer") ? new Looks() : nowNs);
-    private final StateCopies copies = new StateCopies(host, () -> CompletableFuture.completedFuture(state));
+    private final StateCopies copies =
+            new StateCopies(host, () -> CompletableFuture.completedFuture(ByteChunks.of(state)));
 
     /** A timer whose task a test runs itself. */
     private final class Looks implements Host.Timer {

@@ -1,5 +1,6 @@
 package io.nemcon.server.raft;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.ledger.LedgerSnapshot;
 import io.nemcon.core.protocol.Command;
@@ -62,7 +63,7 @@ final class GrownGroup implements AutoCloseable {
         List<WireEndpoint> members = IntStream.range(0, NODES)
                 .mapToObj(i -> new WireEndpoint("127.0.0.1", port + i))
                 .toList();
-        byte[] state = LedgerSnapshot.write(ledger.ledger);
+        ByteChunks state = LedgerSnapshot.capture(ledger.ledger);
         for (WireEndpoint member : members) {
             Path own = folder.resolve("node-" + member.port());
             RaftLogConfig config = RaftLogConfig.of("nemcon", member, members, List.of(), own);

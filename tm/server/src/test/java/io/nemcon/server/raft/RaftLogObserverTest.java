@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.Role;
+import io.nemcon.wire.WireEndpoint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +35,21 @@ final class RaftLogObserverTest {
             assertThat(observer.state().role()).isEqualTo(Role.OBSERVER);
             assertThat(observer.state().leader())
                     .isEqualTo(group.awaitLeader().self().toString());
+        }
+    }
+
+    @Test
+    void aMemberIsRemovedByAnotherSpellingOfItsName() throws Exception {
+        try (TestGroup group = new TestGroup(folder, 1, 0, UnaryOperator.identity()).start()) {
+            group.commitSurely("formed");
+            int port = group.join(UnaryOperator.identity()).self().port();
+            RaftMembers members = group.awaitLeader().log().members();
+            get(members.addObserver(new WireEndpoint("localhost", port)));
+            assertThat(members.list()).hasSize(2);
+
+            get(members.removeObserver(new WireEndpoint("LocalHost", port)));
+
+            assertThat(members.list()).hasSize(1);
         }
     }
 

@@ -116,7 +116,7 @@ final class RestartBenchmark {
             }
             if (index == entries - kept) {
                 GroupRestore.write(
-                        folder.resolve("snapshots"), new SnapshotFile(index, 1, LedgerSnapshot.write(ledger)), raft);
+                        folder.resolve("snapshots"), new SnapshotFile(index, 1, LedgerSnapshot.capture(ledger)), raft);
             }
             if (index >= first) {
                 batch.add(logEntry(index, EntryCodec.encode(entry)));

@@ -1,5 +1,6 @@
 package io.nemcon.server.tree.service;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.LogListener;
@@ -57,9 +58,9 @@ final class TreeLog implements ReplicatedLog {
     }
 
     /** Adds the tree to the ledger's snapshot. Called on the apply thread, right after that was taken. */
-    CompletableFuture<byte[]> withTree(byte[] ledger) {
+    CompletableFuture<ByteChunks> withTree(ByteChunks ledger) {
         return used
-                ? tree.snapshot().thenApply(bytes -> new GroupState(ledger, bytes).toBytes())
+                ? tree.snapshot().thenApply(bytes -> new GroupState(ledger, bytes).toChunks())
                 : CompletableFuture.completedFuture(ledger);
     }
 
@@ -145,14 +146,19 @@ final class TreeLog implements ReplicatedLog {
         }
 
         @Override
-        public CompletableFuture<byte[]> beginSnapshot() {
-            return withTree(ledger.takeSnapshot());
+        public CompletableFuture<ByteChunks> beginSnapshot() {
+            return withTree(ledger.captureSnapshot());
         }
 
         @Override
         public void restoreSnapshot(long index, long term, byte[] snapshot) {
+            loadSnapshot(index, term, ByteChunks.of(snapshot));
+        }
+
+        @Override
+        public void loadSnapshot(long index, long term, ByteChunks snapshot) {
             GroupState state = GroupState.of(snapshot);
-            ledger.restoreSnapshot(index, term, state.ledger());
+            ledger.loadSnapshot(index, term, state.ledger());
             if (used || state.tree() != null) {
                 used = state.tree() != null;
                 pins = pinsOfLedger.get();

@@ -2,6 +2,7 @@ package io.nemcon.server.tree.service;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.node.LedgerNode;
 import io.nemcon.node.host.Host;
@@ -118,7 +119,7 @@ public final class TreeService implements AutoCloseable {
     }
 
     /** Returns the ledger and the tree for a backup. If the tree has failed, the backup has only the ledger. */
-    public CompletableFuture<byte[]> copy() {
+    public CompletableFuture<ByteChunks> copy() {
         return ledger.get().copy(bytes -> treeLog.withTree(bytes).exceptionally(failed -> {
             LOG.warn("this backup lacks the ZooKeeper tree, because the tree has failed on this node");
             return bytes;

@@ -202,7 +202,7 @@ public final class SimLog implements ReplicatedLog {
         LogEntry last = group.entry(entries - 1);
         Consumer<byte[]> encoded = bytes -> taken.accept(new Disk.Saved(entries, last.index(), last.term(), bytes));
         if (listener() instanceof DeferredSnapshots deferred) {
-            deferred.beginSnapshot().thenAccept(bytes -> machine.after(0, () -> encoded.accept(bytes)));
+            deferred.beginSnapshot().thenAccept(bytes -> machine.after(0, () -> encoded.accept(bytes.toByteArray())));
         } else {
             encoded.accept(listener().takeSnapshot());
         }

@@ -1,5 +1,6 @@
 package io.nemcon.simulation.planted;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.node.log.Role;
 import io.nemcon.server.tree.Code;
 import io.nemcon.server.tree.TreeCommand;
@@ -149,7 +150,8 @@ final class TreeBugs {
     static final class OnWithTree {
         @Advice.OnMethodExit
         static void exit(
-                @Advice.Argument(0) byte[] ledger, @Advice.Return(readOnly = false) CompletableFuture<byte[]> both) {
+                @Advice.Argument(0) ByteChunks ledger,
+                @Advice.Return(readOnly = false) CompletableFuture<ByteChunks> both) {
             if (Plant.FAILED_TREE_IS_LEFT_OUT.grows() && both.isCompletedExceptionally()) {
                 both = CompletableFuture.completedFuture(ledger);
             }

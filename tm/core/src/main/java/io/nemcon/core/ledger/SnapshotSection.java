@@ -1,0 +1,62 @@
+package io.nemcon.core.ledger;
+
+import io.nemcon.core.codec.ByteReader;
+import io.nemcon.core.codec.ByteWriter;
+import io.nemcon.core.protocol.Enums;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The optional sections of a snapshot, from format 16 on. Each is written with its ordinal and its length, and only if
+ * it has content. To add one, add a constant at the end. Its state may only come into being with a ledger version that
+ * knows the section, and adds nothing to the state's hash while it is empty.
+ */
+enum SnapshotSection {
+    OUTCOME_RETENTION {
+        @Override
+        boolean isNeeded(Ledger ledger) {
+            return ledger.sessions.all().stream().anyMatch(session -> !session.retention.isEmpty());
+        }
+
+        @Override
+        void write(ByteWriter out, Ledger ledger) {
+            ledger.sessions.all().forEach(session -> session.retention.writeTo(out));
+        }
+
+        @Override
+        void read(ByteReader in, Ledger ledger) {
+            ledger.sessions.all().forEach(session -> session.retention.readFrom(in));
+            ledger.sessions.noteAwaitedScans();
+        }
+    };
+
+    abstract boolean isNeeded(Ledger ledger);
+
+    abstract void write(ByteWriter out, Ledger ledger);
+
+    /** Reads it into a ledger that has everything but the later sections. */
+    abstract void read(ByteReader in, Ledger ledger);
+
+    static List<SnapshotSection> neededBy(Ledger ledger) {
+        return Stream.of(values()).filter(section -> section.isNeeded(ledger)).toList();
+    }
+
+    static void writeAll(ByteWriter out, List<SnapshotSection> sections, Ledger ledger) {
+        out.writeVar(sections.size());
+        for (SnapshotSection section : sections) {
+            ByteWriter content = new ByteWriter();
+            section.write(content, ledger);
+            Enums.write(out, section);
+            out.writeBytes(content.toByteArray());
+        }
+    }
+
+    static void readAll(ByteReader in, Ledger ledger) {
+        for (int left = in.readCount(in.remaining()); left > 0; left--) {
+            SnapshotSection section = Enums.read(in, values());
+            ByteReader content = in.readPart();
+            section.read(content, ledger);
+            content.requireEnd("section " + section + " of a snapshot");
+        }
+    }
+}
