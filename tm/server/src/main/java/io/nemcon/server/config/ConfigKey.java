@@ -86,7 +86,7 @@ public enum ConfigKey implements Setting {
     RAFT_RPC_TIMEOUT("raft.rpcTimeout", "1s", "timeout of a request to another node"),
     SESSION_DISCONNECT_GRACE(
             "session.disconnectGrace", "1s", "how long a session stays alive after its connection is lost"),
-    OUTCOMES_RETENTION("outcomes.retention", "7d", "how long outcomes are kept after their session has ended");
+    OUTCOMES_RETENTION("outcomes.retention", "7d", "how long outcomes of transactions are kept at least");
 
     private final String key;
     private final String byDefault;
