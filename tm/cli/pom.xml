@@ -48,21 +48,26 @@
     <plugins>
       <plugin>
         <!-- The commit, for BuildVersion. Nothing else is recorded, so every build of a commit has the same file. -->
-        <groupId>io.github.git-commit-id</groupId>
-        <artifactId>git-commit-id-maven-plugin</artifactId>
-        <version>9.0.2</version>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
         <executions>
-          <execution><goals><goal>revision</goal></goals></execution>
+          <execution>
+            <id>commit</id>
+            <phase>generate-resources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <exec executable="git" outputproperty="commit" errorproperty="ignored" failifexecutionfails="false">
+                  <arg value="--git-dir=${maven.multiModuleProjectDirectory}/.git"/>
+                  <arg line="rev-parse --verify --quiet HEAD"/>
+                </exec>
+                <!-- Takes effect only where Git is not installed. Without a repository the output is empty already. -->
+                <property name="commit" value=""/>
+                <echo file="${project.build.outputDirectory}/io/nemcon/cli/commit.properties" message="commit=${commit}"/>
+              </target>
+            </configuration>
+          </execution>
         </executions>
-        <configuration>
-          <dotGitDirectory>${maven.multiModuleProjectDirectory}/.git</dotGitDirectory>
-          <useNativeGit>true</useNativeGit>
-          <failOnNoGitDirectory>false</failOnNoGitDirectory>
-          <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
-          <includeOnlyProperties><includeOnlyProperty>^git.commit.id$</includeOnlyProperty></includeOnlyProperties>
-          <generateGitPropertiesFile>true</generateGitPropertiesFile>
-          <generateGitPropertiesFilename>${project.build.outputDirectory}/io/nemcon/cli/commit.properties</generateGitPropertiesFilename>
-        </configuration>
       </plugin>
       <plugin>
         <!-- OperatedNode, against which the tests of the HTTP API and of the commands run. -->

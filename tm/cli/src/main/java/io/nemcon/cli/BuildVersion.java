@@ -36,7 +36,7 @@ public final class BuildVersion implements IVersionProvider {
     }
 
     static String versionOf(Properties build) {
-        String commit = build.getProperty("git.commit.id", "");
+        String commit = build.getProperty("commit", "");
         String version = build.getProperty("version", "");
         return commit.length() < COMMIT_LENGTH ? version : version + "+" + commit.substring(0, COMMIT_LENGTH);
     }

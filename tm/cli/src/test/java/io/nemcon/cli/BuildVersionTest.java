@@ -13,7 +13,7 @@ class BuildVersionTest {
         build.setProperty("version", "1.2.3");
         assertThat(BuildVersion.versionOf(build)).isEqualTo("1.2.3");
 
-        build.setProperty("git.commit.id", "0123456789abcdef0123456789abcdef01234567");
+        build.setProperty("commit", "0123456789abcdef0123456789abcdef01234567");
         assertThat(BuildVersion.versionOf(build)).isEqualTo("1.2.3+0123456789");
     }
 }
