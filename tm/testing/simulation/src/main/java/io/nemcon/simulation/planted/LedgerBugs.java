@@ -39,7 +39,7 @@ public final class LedgerBugs {
                 new Planting(PACKAGE + "Resources", "allScannedThrough", 0, OnScannedThrough.class),
                 new Planting(PACKAGE + "Resources$Resource", "isOutdated", 2, OnIsOutdated.class),
                 new Planting(PACKAGE + "Ledger", "apply", 3, OnApply.class),
-                new Planting(PACKAGE + "SequenceSet", "readFrom", 1, OnReadSet.class),
+                new Planting(PACKAGE + "SequenceSet", "readBlocksFrom", 2, OnReadSet.class),
                 new Planting(PACKAGE + "Ledger", "newId", 0, OnNewId.class),
                 new Planting(PACKAGE + "Ledger", "group", 0, OnGroup.class),
                 new Planting(PACKAGE + "CommandRunner", "formGroup", 1, OnFormGroup.class),
