@@ -105,6 +105,26 @@ class LedgerNodeTest {
         }
     }
 
+    @Test
+    void theLeaderForgetsOldOutcomesOfALivingSessionOnceItsResourceIsScanned() throws Exception {
+        try (LedgerNode node = start(LedgerNodeConfig.forGroup().withRetention(Duration.ofMillis(100)))) {
+            GroupChannel channel = node.channel("app");
+            SessionId session = open(channel, 1, 600_000);
+            Gtrid old = new Gtrid(status(channel).group(), 1, session, 1);
+            RequestHeader farAhead = new RequestHeader(session, 0, 0, 100_000);
+            get(channel.propose(new Command.FromSession(farAhead, new SessionCommand.RegisterAgent(ORDERS, 1))));
+            assertThat(outcome(channel, old)).isEqualTo(Outcome.ABORTED);
+
+            long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+            while (outcome(channel, old) != Outcome.FORGOTTEN) {
+                assertThat(deadlineNs - System.nanoTime()).as("time left").isPositive();
+                SessionCommand scanned = new SessionCommand.Scanned(ORDERS, node.appliedIndex());
+                get(channel.propose(new Command.FromSession(farAhead, scanned)));
+            }
+            assertThat(status(channel).sessionsAlive()).isOne();
+        }
+    }
+
     /** A snapshot and a purge bring nothing back and lose nothing. */
     @Test
     void aSnapshotStandsInForTheEntriesBeforeIt() throws Exception {
