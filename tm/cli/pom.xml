@@ -47,6 +47,29 @@
     </resources>
     <plugins>
       <plugin>
+        <!-- The commit, for BuildVersion. Nothing else is recorded, so every build of a commit has the same file. -->
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <phase>generate-resources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <exec executable="git" outputproperty="commit" errorproperty="ignored" failifexecutionfails="false">
+                  <arg value="--git-dir=${maven.multiModuleProjectDirectory}/.git"/>
+                  <arg line="rev-parse --verify --quiet HEAD"/>
+                </exec>
+                <!-- Takes effect only where Git is not installed. Without a repository the output is empty already. -->
+                <property name="commit" value=""/>
+                <echo file="${project.build.outputDirectory}/io/nemcon/cli/commit.properties" message="commit=${commit}"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- OperatedNode, against which the tests of the HTTP API and of the commands run. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>

@@ -66,6 +66,7 @@ class MonitoringFilesTest {
         node.opened(new FixedReadings());
         node.answered("decide", "ok", 1_000_000);
         node.measureProblems(() -> new HealthReport(List.of(), Map.of()));
+        node.version("test");
         addOtherProtocols(node);
         HttpRoute page = node.route();
         System.gc(); // the first collection adds its meters, on another thread

@@ -116,7 +116,8 @@ record LastResourceRules(Permissions may, LedgerFacts facts) implements DeciderC
             return false;
         }
         if (outcome == Outcome.FORGOTTEN) {
-            return true; // the group was restored from a backup, which may lack the session's last resources
+            // After a restore the backup may lack the session's last resources. A living session's outcome was pruned.
+return !facts.ledger().isAlive(gtrid.session());
         }
         throw may.notItsOwn(gtrid);
     }
