@@ -19,7 +19,8 @@ import java.util.function.Consumer;
  * @param writeBufferBytes bytes waiting to be sent on one connection at which further calls are BUSY and pushes return
  *     false
  * @param writeBufferBytesMax bytes waiting to be sent at which the connection is closed: its peer does not read
- * @param connectionsMax open connections of one server whose handshake is complete
+ * @param connectionsMax open connections of one server whose handshake is complete; on a node the default of
+ *     {@code node.connectionsMax}
  * @param ioThreads event loops of one server or client
  * @param receivingBytesMax bytes of the large frames that all connections of one server are receiving at a time. A
  *     connection that begins one more is closed. Half of it is reserved for nodes of the group
@@ -71,7 +72,7 @@ public record WireLimits(
             Duration.ofMillis(500),
             8 * MIB,
             64 * MIB,
-            4096,
+            10_000,
             2,
             RECEIVING_BYTES_MAX,
             SENDING_BYTES_MAX);

@@ -24,6 +24,7 @@ import picocli.CommandLine.HelpCommand;
             RegistryBenchmark.class,
             ZooKeeperBenchmark.class,
             MetricsBenchmark.class,
+            IdleBenchmark.class,
             ReportCommand.class,
             HelpCommand.class
         },
