@@ -10,6 +10,7 @@ module io.nemcon.server {
     requires com.lmax.disruptor;
     requires java.logging;
     requires java.management;
+    requires jdk.management;
     requires jdk.unsupported;
     requires org.apache.commons.io;
     requires org.apache.commons.lang3;

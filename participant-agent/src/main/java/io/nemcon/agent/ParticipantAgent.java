@@ -5,11 +5,13 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.recovery.RecoverySettings;
+import io.nemcon.node.host.Host;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The recovery agent inside a client's process: it finishes what killed applications left prepared. Data sources of
@@ -20,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * ParticipantAgent.of(nemcon).register(XaRecoverableResource.of("warehouse", xaDataSource));
  * }</pre>
  *
- * <p>Each resource has a thread. Of all agents of a resource the group makes one the active one; two at once do no
+ * <p>The resources share threads, of which more are started while databases are slow or hung. Of all agents of a resource the group makes one the active one; two at once do no
  * harm.
  */
 public final class ParticipantAgent implements AutoCloseable {
@@ -37,6 +39,12 @@ public final class ParticipantAgent implements AutoCloseable {
      * newer one.
      */
     private final AtomicLong words = new AtomicLong(SessionCommand.RegisterAgent.KNOWS_DECIDERS);
+
+    /** What the agents share. */
+    private record Shared(Host.Timer timer, AgentThreads threads) {}
+
+    /** Null before the first registration, and after {@link #close}. Guarded by {@link #agents}. */
+    private @Nullable Shared shared;
 
     private ParticipantAgent(AgentPort port, RecoverySettings settings) {
         this.port = port;
@@ -74,12 +82,23 @@ public final class ParticipantAgent implements AutoCloseable {
 
     /** Like {@link #register(RecoverableResource)}, with other thresholds for the resource's health. */
     public void register(RecoverableResource resource, Watching watching) {
-        ResourceAgent agent = new ResourceAgent(port, resource, settings, watching, words::incrementAndGet);
+        ResourceAgent agent = new ResourceAgent(port, resource, settings, watching, words::incrementAndGet, threads());
         if (agents.putIfAbsent(resource.name(), agent) != null) {
             throw new IllegalStateException("resource '" + resource.name()
                     + "' is registered already; use one data source per resource, or another name");
         }
         agent.start();
+    }
+
+    private AgentThreads threads() {
+        synchronized (agents) {
+            if (shared == null) {
+                Host.Timer timer = port.host().timer("nemcon-agents");
+                shared = new Shared(timer, new AgentThreads(port.host(), timer));
+                new AgentPoll(port, timer, agents.values()).start();
+            }
+            return shared.threads();
+        }
     }
 
     /**
@@ -166,5 +185,12 @@ public final class ParticipantAgent implements AutoCloseable {
     public void close() {
         agents.values().forEach(ResourceAgent::close);
         agents.clear();
+        synchronized (agents) {
+            if (shared != null) {
+                shared.threads().close();
+                shared.timer().close();
+                shared = null;
+            }
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.nemcon.agent;
 
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.GroupId;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Query;
@@ -14,32 +15,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recovers one resource on its own thread. Registers with the ledger and, while it is the active agent, runs a round
- * every few seconds and whenever it is woken. A failed round is repeated; only {@link #close} ends the thread.
+ * Recovers one resource. Registers with the ledger and, while it is the active agent, runs a round every few seconds and
+ * whenever it is woken. A failed round is repeated; only {@link #close} ends the agent. It registers again only if its
+ * role may have changed, which {@link AgentPoll} finds out.
+ *
+ * <p>Rounds run one at a time on {@link AgentThreads}. "Agent thread" is the thread of the current round.
  */
 final class ResourceAgent implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResourceAgent.class);
 
-    private static final long ROUND_INTERVAL_MS = 3_000;
-
     /** Interval while some branches can't be finished yet. */
     private static final long BUSY_INTERVAL_MS = 200;
 
-    /**
-     * How often an agent asks the ledger whether it is the active one. The ledger notifies a new active agent, but that
-     * message may get lost. The active one asks too: if it is inside an application, it yields to a standalone agent
-     * that came later.
-     */
-    private static final long STANDBY_INTERVAL_MS = 10_000;
-
-    private static final long STANDBY_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(STANDBY_INTERVAL_MS);
+    /** Interval at which an agent that has left its resource to others checks whether the reason still holds. */
+    private static final long ASIDE_INTERVAL_MS = 10_000;
 
     private static final long FAILED_INTERVAL_MS = 1_000;
 
@@ -50,7 +48,7 @@ final class ResourceAgent implements AutoCloseable {
     private static final long SWEEP_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** Minimum time between two counts of the prepared transactions. */
-    private static final long COUNT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(ROUND_INTERVAL_MS);
+    private static final long COUNT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(ScanPace.INTERVAL_MS);
 
     /** Interval at which a standby agent looks for branches that the active one does not finish. */
     private static final long LOOK_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -75,10 +73,21 @@ final class ResourceAgent implements AutoCloseable {
     /** Numbers the registrations and deregistrations as an agent. */
     private final LongSupplier numbers;
 
-    /** Completed when there may be work. Replaced before the next round looks for work, so that no wake-up is lost. */
-    private volatile CompletableFuture<Void> wakeUp = new CompletableFuture<>();
+    private final AgentThreads.Job job;
+    private final ScanPace pace;
 
-    private volatile Host.@Nullable Worker worker;
+    /** Set by a notification: an agent that is not the active one may have become it. */
+    private final AtomicBoolean notified = new AtomicBoolean();
+
+    /** Set when the group may see this agent in another role than it sees itself. */
+    private final AtomicBoolean roleInDoubt = new AtomicBoolean();
+
+    /** Why the last poll failed, until a round has seen that. */
+    private final AtomicReference<@Nullable Throwable> pollFailure = new AtomicReference<>();
+
+    /** Whether this agent has to register before it does anything else. Agent thread only. */
+    private boolean mustRegister = true;
+
     private volatile boolean closed;
     private volatile boolean active;
 
@@ -87,8 +96,6 @@ final class ResourceAgent implements AutoCloseable {
 
     /** See {@link ParticipantAgent#suspension}. */
     private volatile long suspension;
-
-    private long askedNanos;
 
     /** Counts how often the process's session was replaced. */
     private volatile int replacements;
@@ -111,9 +118,9 @@ final class ResourceAgent implements AutoCloseable {
 
     /**
      * The reason for which this agent leaves the resource to others although it reaches both the resource and the
-     * group; empty if it does not leave it. Agent thread only.
+     * group; empty if it does not leave it.
      */
-    private String aside = "";
+    private volatile String aside = "";
 
     private long asideNanos;
 
@@ -128,7 +135,8 @@ final class ResourceAgent implements AutoCloseable {
             RecoverableResource resource,
             RecoverySettings settings,
             Watching watching,
-            LongSupplier numbers) {
+            LongSupplier numbers,
+            AgentThreads threads) {
         this.host = port.host();
         this.port = port;
         this.group = new AskedGroup(port);
@@ -142,6 +150,8 @@ final class ResourceAgent implements AutoCloseable {
         this.sweptNanos = host.nanoTime() - SWEEP_INTERVAL_NANOS;
         this.countedNanos = host.nanoTime() - COUNT_INTERVAL_NANOS;
         this.lookedNanos = host.nanoTime() - LOOK_INTERVAL_NANOS;
+        this.pace = new ScanPace(host);
+        this.job = threads.add(this::run);
     }
 
     /** May be called by any thread. */
@@ -149,20 +159,48 @@ final class ResourceAgent implements AutoCloseable {
         return vitals.signs();
     }
 
+    ResourceName name() {
+        return resource.name();
+    }
+
     void start() {
-        Host.Worker started = host.start("nemcon-agent-" + resource.name(), this::run);
-        worker = started;
-        if (closed) {
-            started.interrupt(); // close() came first, and had no worker to interrupt
-        }
+        job.wake();
         if (shipping != null) {
             shipping.start();
         }
     }
 
-    /** Starts the next round at once. Never blocks. */
+    /** Starts the next round at once, because the group has sent a notification. Never blocks. */
     void wake() {
-        wakeUp.complete(null);
+        notified.set(true);
+        pace.noteActivity();
+        job.wake();
+    }
+
+    /** Has this agent register again, which tells it its role. Never blocks. */
+    void registerAgain() {
+        roleInDoubt.set(true);
+        pace.noteActivity();
+        job.wake();
+    }
+
+    /** Takes the group's answer to a poll, and starts a round if it has news. Never blocks. */
+    void polled(Answer.AgentState state, boolean mayRest) {
+        boolean restIsOver = pace.notePoll(state, mayRest);
+        long incident = state.standing().incident();
+        if (aside.isEmpty() && (!state.registered() || state.active() != active)) {
+            registerAgain();
+        } else if (restIsOver || (incident != 0 && incident != suspension)) {
+            job.wake();
+        }
+    }
+
+    /** Takes the failure of a poll, which a standby agent shows in its health. Never blocks. */
+    void pollFailed(Throwable cause) {
+        if (!active) {
+            pollFailure.set(cause);
+        }
+        registerAgain();
     }
 
     /** Called when the session that this agent registered with is gone. */
@@ -170,65 +208,101 @@ final class ResourceAgent implements AutoCloseable {
     void registerAnew() {
         replacements++;
         active = false;
-        wake();
+        registerAgain();
     }
 
-    private void run() {
-        while (!closed) {
-            long waitMs = roundOrRest();
-            vitals.publish();
-            toldLeader.tell(vitals.signs());
-            await(waitMs);
+    private long run() {
+        if (closed) {
+            return AgentThreads.UNTIL_WOKEN;
         }
+        long waitMs = roundOrRest();
+        vitals.publish();
+        toldLeader.tell(vitals.signs());
+        return waitMs;
     }
 
     /** Runs a round if this agent is the active one. Returns the milliseconds to wait before the next call. */
     private long roundOrRest() {
         try {
+            takeNews();
             long incident = new SetBack(group, port).openIncident(resource.name());
             if (incident != 0) {
                 suspension = incident;
             }
             if (!aside.isEmpty() && staysAside()) {
-                return STANDBY_INTERVAL_MS;
+                return ASIDE_INTERVAL_MS;
             }
-            if (!active || host.nanoTime() - askedNanos >= STANDBY_INTERVAL_NANOS) {
+            if (mustRegister) {
                 int before = replacements;
                 active = register();
+                mustRegister = false;
                 if (before != replacements) {
                     active = false; // the answer was for the previous session
                 }
                 vitals.registered(active);
             }
-            int left = active ? round(incident != 0) : 0;
+            int left = active && !restsOn() ? round(incident != 0) : 0;
             if (!active) {
                 finishNeglected(incident != 0);
             }
             failure.over();
             if (!active) {
-                return STANDBY_INTERVAL_MS;
+                return standbyWaitMs();
             }
             vitals.roundEnded();
-            return left > 0 ? BUSY_INTERVAL_MS : ROUND_INTERVAL_MS;
+            if (left == 0) {
+                return pace.nextWaitMs();
+            }
+            pace.noteActivity();
+            return BUSY_INTERVAL_MS;
         } catch (ResourceUnreachableException unreachable) {
             vitals.resourceSilent(String.valueOf(unreachable.getMessage()));
             failure.happened(unreachable);
         } catch (GroupUnreachableException unreachable) {
-            active = false; // registers again before the next round: the group may not know this agent any more
+            active = false;
+            mustRegister = true; // the group may not know this agent any more
             vitals.groupSilent(String.valueOf(unreachable.getMessage()));
             failure.happened(unreachable);
         } catch (InterruptedException interrupted) {
-            closed = true; // only close() interrupts this thread
+            LOG.debug("resource {}: the round of its agent was interrupted", resource.name()); // by close()
         } catch (RuntimeException fault) {
             failure.happened(fault); // one bad branch must not stop the agent
         }
         vitals.roundFailed();
+        pace.noteActivity();
         return FAILED_INTERVAL_MS;
+    }
+
+    private void takeNews() throws GroupUnreachableException {
+        mustRegister |= roleInDoubt.getAndSet(false);
+        mustRegister |= notified.getAndSet(false) && !active;
+        Throwable cause = pollFailure.getAndSet(null);
+        if (cause != null && !active) {
+            throw new GroupUnreachableException("the group did not answer", cause);
+        }
+    }
+
+    /** Lists the prepared branches if this agent is resting. Returns whether that was enough for this round. */
+    private boolean restsOn() throws ResourceUnreachableException {
+        if (!pace.isListingEnough() || !RecoveryRound.preparedIn(resource).isEmpty()) {
+            return false;
+        }
+        vitals.scanned();
+        return true;
+    }
+
+    private long standbyWaitMs() {
+        if (!aside.isEmpty()) {
+            return ASIDE_INTERVAL_MS;
+        }
+        if (!resource.mayBeMistaken()) {
+            return AgentThreads.UNTIL_WOKEN;
+        }
+        return Math.max(0, TimeUnit.NANOSECONDS.toMillis(lookedNanos + LOOK_INTERVAL_NANOS - host.nanoTime())) + 1;
     }
 
     private boolean register() throws GroupUnreachableException, InterruptedException {
         asked = true;
-        askedNanos = host.nanoTime();
         boolean wasActive = active;
         Result result = group.request(new SessionCommand.RegisterAgent(resource.name(), numbers.getAsLong()));
         if (result instanceof Result.AgentRegistered registered) {
@@ -262,6 +336,7 @@ final class ResourceAgent implements AutoCloseable {
         boolean setBack = suspended || !found.suspended().isEmpty();
         RecoveryRound round = new RecoveryRound(port, resource, of, vitals, answers, setBack);
         int left = round.run();
+        pace.noteCompleteRound(round.listed());
         String hindrance = resource.hindrance();
         if (!hindrance.isEmpty()) {
             round.report(incidentOf(hindrance));
@@ -305,7 +380,10 @@ final class ResourceAgent implements AutoCloseable {
     }
 
     private GroupId askGroupId() throws GroupUnreachableException, InterruptedException {
-        return group.query(new Query.Status(), Answer.Status.class).group();
+        Answer.Group known = group.queryIfKnown(new Query.Group(), Answer.Group.class);
+        return known != null
+                ? known.group()
+                : group.query(new Query.Status(), Answer.Status.class).group();
     }
 
     /**
@@ -355,6 +433,7 @@ final class ResourceAgent implements AutoCloseable {
                 why);
         aside = why;
         asideNanos = host.nanoTime();
+        mustRegister = true;
         active = false;
         vitals.registered(false);
         vitals.resourceSilent(why);
@@ -423,42 +502,20 @@ final class ResourceAgent implements AutoCloseable {
         return more;
     }
 
-    private void await(long waitMs) {
-        if (closed) {
-            return;
-        }
-        try {
-            host.await(wakeUp, TimeUnit.MILLISECONDS.toNanos(waitMs));
-            wakeUp = new CompletableFuture<>();
-        } catch (TimeoutException nothingCame) {
-            return; // time for the next round
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException("internal error: waiting for a wake-up failed unexpectedly", impossible);
-        } catch (InterruptedException interrupted) {
-            closed = true;
-        }
-    }
-
     @Override
     public void close() {
         closed = true;
-        Host.Worker started = worker;
-        if (started != null) {
-            end(started);
+        try {
+            host.await(job.cancel(), TimeUnit.MILLISECONDS.toNanos(CLOSE_WAIT_MS));
+        } catch (ExecutionException | TimeoutException stillRuns) {
+            LOG.debug("resource {}: its agent closes while a round is still running", resource.name());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
         }
         if (shipping != null) {
             shipping.close();
         }
         resource.close();
-    }
-
-    private static void end(Host.Worker started) {
-        started.interrupt();
-        try {
-            started.awaitEnd(TimeUnit.MILLISECONDS.toNanos(CLOSE_WAIT_MS));
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /**

@@ -10,6 +10,7 @@ import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Outcome;
+import io.nemcon.core.protocol.QueryCodec;
 import io.nemcon.core.protocol.SessionCommand;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,8 +25,10 @@ import java.util.Set;
  */
 final class UnreportedCommits {
 
-    /** Sessions that one round looks at. The old records of any further ones are found by the sweep. */
-    private static final int SESSIONS_MAX = 1_000;
+    /**
+     * Sessions that one round looks at: as many as a resource may have agents. The old records of any further ones are found by the sweep.
+     */
+    private static final int SESSIONS_MAX = QueryCodec.GTRIDS_MAX;
 
     private static final int BATCH = DeciderCommand.Settle.GTRIDS_MAX;
 

@@ -17,14 +17,17 @@ import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.GroupChannel;
+import io.nemcon.node.GroupException;
 import io.nemcon.node.GroupNews;
 import io.nemcon.node.LedgerNode;
 import io.nemcon.node.host.Host;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A client's process with its session, as far as an agent sees it; its heartbeats aside, for its ttl is long. */
@@ -35,13 +38,30 @@ final class Process implements AgentPort {
     final GroupId group;
     private @Nullable AgentNews groupListener;
 
+    volatile Host host = Host.real();
+
+    /** Whether notifications for its agents get lost. */
+    volatile boolean deaf;
+
+    /** Queries that the nodes refuse, as those of an older release do. */
+    volatile Predicate<Query> unknown = query -> false;
+
+    /** Whether all its queries fail. */
+    volatile boolean cutOff;
+
+    final List<Query> queries = new CopyOnWriteArrayList<>();
+
     Process(LedgerNode node, String name, long key) throws Exception {
+        this(node, name, key, SessionKind.CLIENT);
+    }
+
+    Process(LedgerNode node, String name, long key, SessionKind kind) throws Exception {
         channel = node.channel(name);
         channel.onNews(new GroupNews() {
             @Override
             public void agentWanted(List<ResourceName> resources) {
                 AgentNews listener = groupListener;
-                if (listener != null) {
+                if (listener != null && !deaf) {
                     listener.wanted(resources);
                 }
             }
@@ -56,7 +76,7 @@ final class Process implements AgentPort {
             @Override
             public void sessionEnded(SessionId ended) {}
         });
-        Result opened = get(channel.propose(new Command.OpenSession(1, key, SessionKind.CLIENT, name, 600_000)));
+        Result opened = get(channel.propose(new Command.OpenSession(1, key, kind, name, 600_000)));
         session = ((Result.SessionOpened) opened).session();
         group = ((Answer.Status) get(channel.query(new Query.Status()))).group();
         channel.heartbeat(session).get(20, TimeUnit.SECONDS);
@@ -105,7 +125,12 @@ final class Process implements AgentPort {
 
     @Override
     public Host host() {
-        return Host.real();
+        return host;
+    }
+
+    @Override
+    public SessionId session() {
+        return session;
     }
 
     @Override
@@ -115,6 +140,13 @@ final class Process implements AgentPort {
 
     @Override
     public CompletableFuture<Answer> query(Query query) {
+        queries.add(query);
+        if (cutOff || unknown.test(query)) {
+            return CompletableFuture.failedFuture(
+                    cutOff
+                            ? new GroupException(GroupException.Knowledge.NOT_DONE, "no connection")
+                            : new GroupException(GroupException.Knowledge.REFUSED, "unknown query"));
+        }
         return channel.query(query);
     }
 

@@ -2,6 +2,7 @@ package io.nemcon.client;
 
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.Query;
@@ -12,6 +13,7 @@ import io.nemcon.node.recent.AgentReport;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client as an agent in the same process uses it: its host, its session and notifications from the group.
@@ -42,6 +44,11 @@ public interface AgentPort {
      * channel.
      */
     CompletableFuture<Result> request(SessionCommand command);
+
+    /** Returns the client's current session; null if this port does not tell it. */
+    default @Nullable SessionId session() {
+        return null;
+    }
 
     /** Queries the ledger. Fails like the group's channel. */
     CompletableFuture<Answer> query(Query query);

@@ -2,6 +2,7 @@ package io.nemcon.client;
 
 import io.nemcon.client.session.Sessions;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.Query;
@@ -68,6 +69,11 @@ final class ClientAgentPort implements AgentPort {
     @Override
     public CompletableFuture<Result> request(SessionCommand command) {
         return sessions.request(command);
+    }
+
+    @Override
+    public SessionId session() {
+        return sessions.id();
     }
 
     @Override

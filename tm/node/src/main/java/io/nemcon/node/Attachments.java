@@ -14,6 +14,9 @@ final class Attachments {
     private final Asked asked;
     private final Map<SessionId, NodeChannel> channels = new HashMap<>();
 
+    /** The same the other way round: thousands of channels may close at once. Never iterated. */
+    private final Map<NodeChannel, Set<SessionId>> sessions = new HashMap<>();
+
     Attachments(Asked asked) {
         this.asked = asked;
     }
@@ -23,23 +26,30 @@ final class Attachments {
      * last, and the session's notifications must not go there again.
      */
     void attach(SessionId session, NodeChannel channel) {
-        channels.merge(session, channel, (there, offered) -> offered.number() > there.number() ? offered : there);
+        NodeChannel there = channels.get(session);
+        if (there == null || channel.number() > there.number()) {
+            detach(session);
+            channels.put(session, channel);
+            sessions.computeIfAbsent(channel, first -> new HashSet<>()).add(session);
+        }
     }
 
     void detach(SessionId session) {
-        channels.remove(session);
+        NodeChannel channel = channels.remove(session);
+        Set<SessionId> attached = sessions.get(channel);
+        if (attached != null && attached.remove(session) && attached.isEmpty()) {
+            sessions.remove(channel);
+        }
     }
 
     /** Detaches all sessions of a closed channel, and returns them. */
     Set<SessionId> closed(NodeChannel channel) {
-        Set<SessionId> sessions = new HashSet<>();
-        channels.forEach((session, attached) -> {
-            if (attached == channel) {
-                sessions.add(session);
-            }
-        });
-        sessions.forEach(channels::remove);
-        return sessions;
+        Set<SessionId> attached = sessions.remove(channel);
+        if (attached == null) {
+            return Set.of();
+        }
+        attached.forEach(channels::remove);
+        return attached;
     }
 
     /** Sends notifications to the session's process, if it is connected to this node. */

@@ -78,6 +78,10 @@ final class LeaderDuties {
     private long forgotNs;
     private long hashedNs;
     private long comparedIndex;
+
+    /** The entry after the last hash that was compared. While it is the newest one, it is that comparison. */
+    private long verifiedIndex;
+
     private long delaysEndedNs;
 
     /** The newest entry at the last tick, and when a tick first saw it. */
@@ -85,9 +89,7 @@ final class LeaderDuties {
 
     private long movedNs;
 
-    /**
-     * When it was last counted whether anything waits for time to pass: that takes longer the more sessions there were.
-     */
+    /** When it was last counted whether anything waits for time to pass. */
     private long countedNs;
 
     /** Whether the ends of sessions from before a restart are being written. */
@@ -301,7 +303,8 @@ final class LeaderDuties {
         leases.due(nowNs).forEach(this::expire);
         if (nowNs - forgotNs >= Math.min(FORGET_INTERVAL_NS, config.retention().toNanos() / FORGET_SHARE)) {
             forgotNs = nowNs;
-            if (ledger.get().hasToForget()) {
+            if (ledger.get()
+                    .hasToForget(estimatedTimeMs(nowNs) - config.retention().toMillis())) {
                 proposeOwn(new Command.ForgetExpired(config.retention().toMillis()));
             }
         }
@@ -327,11 +330,14 @@ final class LeaderDuties {
      * decides by the entry's own time.
      */
     private void expireInstances(long nowNs) {
-        long aboutMs = ledger.get().timeMs() + TimeUnit.NANOSECONDS.toMillis(nowNs - movedNs);
-        if (!expiryUnderWay && ledger.get().instancesDueMs() <= aboutMs) {
+        if (!expiryUnderWay && ledger.get().instancesDueMs() <= estimatedTimeMs(nowNs)) {
             expiryUnderWay = true;
             proposeOwn(new Command.ExpireInstances()).whenComplete((done, failure) -> expiryUnderWay = false);
         }
+    }
+
+    private long estimatedTimeMs(long nowNs) {
+        return ledger.get().timeMs() + TimeUnit.NANOSECONDS.toMillis(nowNs - movedNs);
     }
 
     /**
@@ -347,7 +353,7 @@ final class LeaderDuties {
             movedNs = nowNs;
         } else if (nowNs - movedNs >= IDLE_NS && nowNs - countedNs >= IDLE_NS) {
             countedNs = nowNs;
-            if (nowNs - cameBackNs < SHOWN_NS || now.counts().unfinished() > 0) {
+            if (nowNs - cameBackNs < SHOWN_NS || now.unfinished() > 0) {
                 movedNs = nowNs;
                 proposeOwn(new Command.ForgetExpired(config.retention().toMillis()));
             }
@@ -387,14 +393,16 @@ final class LeaderDuties {
         return propose.apply(new Command.EndSession(session, EndReason.EXPIRED, term), term);
     }
 
+    /** Has the replicas compare their state, unless nothing was written since they last did. */
     private void compareState(long nowNs) {
-        if (nowNs - hashedNs >= config.hashInterval().toNanos()) {
+        if (nowNs - hashedNs >= config.hashInterval().toNanos() && ledger.get().index() != verifiedIndex) {
             hashedNs = nowNs;
             proposeOwn(new Command.NoteHash()).thenAccept(noted -> {
                 long notedIndex = ledger.get().notedIndex();
                 if (leading() && notedIndex != comparedIndex) {
                     comparedIndex = notedIndex;
-                    proposeOwn(new Command.CompareHash(notedIndex, ledger.get().notedHash()));
+                    proposeOwn(new Command.CompareHash(notedIndex, ledger.get().notedHash()))
+                            .thenRun(() -> verifiedIndex = notedIndex + 1);
                 }
             });
         }

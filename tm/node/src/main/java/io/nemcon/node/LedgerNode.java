@@ -265,6 +265,9 @@ public final class LedgerNode implements AutoCloseable {
     }
 
     CompletableFuture<ReadAnswer> read(Query query, ReadLevel level) {
+        if (query instanceof Query.Agents && level.kind() == ReadLevel.Kind.LINEARIZABLE) {
+            return reads.readShared(query, heartbeats); // every process sends it regularly, and nobody waits for it
+        }
         return reads.read(query, level);
     }
 
@@ -419,6 +422,9 @@ public final class LedgerNode implements AutoCloseable {
 
     private void lookForDue() {
         runPostponed();
+        if (duties.leading()) {
+            time.millis(); // each reading corrects it a little, also while no entry is written
+        }
         duties.tick(host.nanoTime());
         joinedCommits.tick(host.nanoTime());
         reads.tick(host.nanoTime());

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * acknowledged before. It is checked after all waiting, so a node that was paused or is cut off notices that its state
  * is old. What passes after the check is counted by the caller ({@link ReadAnswer#ageMs}).
  *
- * <p>Apply thread only, except {@link #read}, {@link #confirm} and {@link #index}.
+ * <p>Apply thread only, except {@link #read}, {@link #readShared}, {@link #confirm} and {@link #index}.
  */
 final class LedgerReads {
 
@@ -72,6 +72,13 @@ final class LedgerReads {
         } else if (!log.execute(() -> readHere(query, level, answer))) {
             fail(answer, "this node has stopped or is overloaded");
         }
+        return answer;
+    }
+
+    /** Answers a linearizable query that may wait for a confirmation which it shares with others. */
+    CompletableFuture<ReadAnswer> readShared(Query query, SharedConfirmation shared) {
+        CompletableFuture<ReadAnswer> answer = new CompletableFuture<>();
+        shared.confirm(answer, () -> complete(query, answer));
         return answer;
     }
 

@@ -13,6 +13,7 @@ import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.host.Host;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -233,6 +234,30 @@ class LeaderDutiesTest {
         assertThat(entriesOfAWhile(duties, nowNs += WHILE_NS)).isZero();
         others = Map.of("tm2", 1, "tm3", 0);
         assertThat(entriesOfAWhile(duties, nowNs + WHILE_NS)).isBetween(4, 6);
+    }
+
+    @Test
+    void anIdleLeaderComparesTheStateOnceAndThenWritesNothingUntilOutcomesAreDue() {
+        apply(new Command.EndSession(ledger.aliveSessions().get(0).session(), EndReason.CLOSED, 0));
+        LeaderDuties duties = duties(LedgerNodeConfig.forGroup().withRetention(Duration.ofHours(1)));
+        duties.lead(1);
+        long startNs = Host.real().nanoTime();
+        taken.clear();
+
+        tickBetween(duties, startNs, 0, 55);
+        assertThat(taken).hasExactlyElementsOfTypes(Command.NoteHash.class, Command.CompareHash.class);
+
+        tickBetween(duties, startNs, 55, 70);
+        assertThat(taken).hasAtLeastOneElementOfType(Command.ForgetExpired.class);
+        assertThat(taken).filteredOn(Command.CompareHash.class::isInstance).hasSizeGreaterThan(1);
+    }
+
+    private static void tickBetween(LeaderDuties duties, long startNs, int fromMinute, int toMinute) {
+        for (long ns = TimeUnit.MINUTES.toNanos(fromMinute);
+                ns < TimeUnit.MINUTES.toNanos(toMinute);
+                ns += Ticks.SELDOM_NS) {
+            duties.tick(startNs + ns);
+        }
     }
 
     private int entriesOfAWhile(LeaderDuties duties, long fromNs) {

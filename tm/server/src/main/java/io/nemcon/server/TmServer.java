@@ -147,7 +147,7 @@ public final class TmServer implements AutoCloseable {
                         config.listen().port(),
                         "",
                         config.security(),
-                        WireLimits.defaults()),
+                        WireLimits.defaults().withConnectionsMax(ConnectionLimit.of(config.connectionsMax()))),
                 Stream.concat(
                                 Stream.of(measured.of(ledgerService), transport.service(), tree.wireService()),
                                 more.stream())

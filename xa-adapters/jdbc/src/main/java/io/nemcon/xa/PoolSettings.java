@@ -139,6 +139,9 @@ final class PoolSettings {
         if (!config.isAutoCommit()) {
             config.setIsolateInternalQueries(true); // else the pool's own queries leave a transaction open
         }
+        if (config.getScheduledExecutor() == null && config.getThreadFactory() == null) {
+            config.setScheduledExecutor(PoolHousekeeping.SHARED);
+        }
         try {
             HikariDataSource pool = new HikariDataSource(config);
             live = pool;

@@ -78,11 +78,11 @@ final class SessionOpener {
 
     private void askGroup(SessionId session) {
         requestStatus().whenComplete((answer, failure) -> {
-            if (answer instanceof Answer.Status status) {
+            if (answer instanceof Answer.Group group) {
                 ClientSession made = new ClientSession(
                         session,
-                        status.group(),
-                        status.incarnation(),
+                        group.group(),
+                        group.incarnation(),
                         new Lease(config.ttl().toNanos(), beganNanos),
                         config.transactionsMax());
                 sessions.succession().adopt(made);
@@ -93,8 +93,19 @@ final class SessionOpener {
         });
     }
 
+    /** Nodes of an older release tell the id only with their status, which lists every agent of the group. */
     private CompletableFuture<Answer> requestStatus() {
-        return sessions.group().query(new Query.Status());
+        return sessions.group()
+                .query(new Query.Group())
+                .exceptionallyCompose(
+                        failure -> Sessions.knowledgeOf(failure).knowledge() == GroupException.Knowledge.REFUSED
+                                ? sessions.group().query(new Query.Status()).thenApply(SessionOpener::groupOf)
+                                : CompletableFuture.failedFuture(failure));
+    }
+
+    private static Answer groupOf(Answer answer) {
+        Answer.Status status = (Answer.Status) answer;
+        return new Answer.Group(status.group(), status.incarnation());
     }
 
     private void failed(@Nullable Throwable failure) {

@@ -163,7 +163,7 @@ public final class Ledger {
     }
 
     /** Returns how many transactions have branches left. */
-    int unfinished() {
+    public int unfinished() {
         return transactions.size() + beingAsked().size() + searches.size();
     }
 
@@ -232,9 +232,10 @@ public final class Ledger {
         return registry.dueMs();
     }
 
-    /** Whether it keeps ended sessions or operators' decisions, which are forgotten in time. */
-    public boolean hasToForget() {
-        return sessions.all().size() > sessions.aliveCount() || resolutions.size() > 0;
+    /** Whether it keeps sessions that ended, or decisions that operators made, at this time or before. */
+    public boolean hasToForget(long untilMs) {
+        return sessions.all().stream().anyMatch(session -> !session.alive() && session.endedMs <= untilMs)
+                || resolutions.all().stream().anyMatch(resolved -> resolved.atMs() <= untilMs);
     }
 
     public long notedIndex() {

@@ -3,6 +3,7 @@ package io.nemcon.core.ledger;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.AnswerCodec;
 import io.nemcon.core.protocol.DecidedBranch;
@@ -44,6 +45,12 @@ final class QueryRunner {
                     .toList());
         } else if (query instanceof Query.Status) {
             return status();
+        } else if (query instanceof Query.Group) {
+            return new Answer.Group(ledger.requireGroup(), ledger.incarnation);
+        } else if (query instanceof Query.Agents agents) {
+            return new Answer.Agents(agents.resources().stream()
+                    .map(name -> agentState(agents.session(), name))
+                    .toList());
         } else if (query instanceof Query.Standing standing) {
             return standing(standing.resource());
         } else if (query instanceof RegistryQuery registry) {
@@ -138,7 +145,10 @@ final class QueryRunner {
 
     private List<Answer.UnfinishedBranch> unfinished(ResourceName resource) {
         List<Answer.UnfinishedBranch> rows = new ArrayList<>();
-        for (Transactions.Transaction transaction : ledger.transactions.all()) {
+        for (Transactions.Transaction transaction : ledger.transactions.in(resource)) {
+            if (rows.size() == AnswerCodec.ROWS_MAX) {
+                break;
+            }
             boolean decided = transaction.decision == Decision.COMMIT
                     || DeciderRunner.lastWord(ledger, transaction.gtrid) != Outcome.PENDING;
             for (DecidedBranch branch : transaction.branches) {
@@ -153,6 +163,20 @@ final class QueryRunner {
             }
         }
         return rows;
+    }
+
+    /** Questions to last resources are rare and short-lived, so any of them counts as work for every resource. */
+    private Answer.AgentState agentState(SessionId agent, ResourceName name) {
+        Resources.Resource resource = ledger.resources.find(name);
+        boolean workWaiting = ledger.isScanWanted(resource)
+                || !ledger.transactions.in(name).isEmpty()
+                || !ledger.settlements.isEmpty()
+                || !ledger.searches.isEmpty();
+        return new Answer.AgentState(
+                resource != null && new AgentRanking(ledger, resource).isRegistered(agent),
+                resource != null && agent.equals(resource.active()),
+                workWaiting,
+                standing(name));
     }
 
     private Answer.Standing standing(ResourceName name) {

@@ -20,7 +20,6 @@ import io.nemcon.core.protocol.RegistryCommand;
 import io.nemcon.core.protocol.RequestHeader;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
-import io.nemcon.core.protocol.SessionKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -257,18 +256,11 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
         if (resource.isOutdated(sender, command.number())) {
             return new Result.NotApplicable();
         }
-        int before = resource.agents.indexOf(sender);
-        if (before < 0 && resource.agents.size() >= Limits.AGENTS_PER_RESOURCE_MAX) {
+        if (!resource.agents.contains(sender) && resource.agents.size() >= Limits.AGENTS_PER_RESOURCE_MAX) {
             return new Result.Refused("limit agentsPerResourceMax of " + Limits.AGENTS_PER_RESOURCE_MAX
                     + " reached for resource " + command.resource());
         }
-        resource.words.put(sender.index(), command.number());
-        int place = placeOf(sender, resource);
-        if (before < 0) {
-            resource.agents.add(place, sender);
-        } else if (place < before) { // the ledger's version was raised since it came
-            resource.agents.add(place, resource.agents.remove(before));
-        }
+        new AgentRanking(ledger, resource).register(sender, command.number());
         return new Result.AgentRegistered(sender.equals(resource.active()));
     }
 
@@ -280,23 +272,6 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
 
     private static Result tooManyResources() {
         return new Result.Refused("limit resourcesMax of " + Limits.RESOURCES_MAX + " reached");
-    }
-
-    /** Returns the place in the list of agents where one like this belongs: before the first that has to come later. */
-    private int placeOf(SessionId agent, Resources.Resource resource) {
-        int rank = rank(agent, resource);
-        int place = 0;
-        while (place < resource.agents.size() && rank(resource.agents.get(place), resource) <= rank) {
-            place++;
-        }
-        return place;
-    }
-
-    private int rank(SessionId agent, Resources.Resource resource) {
-        Session session = ledger.sessions.find(agent);
-        int rank = session != null && session.kind == SessionKind.AGENT ? 0 : 1;
-        boolean leavesSomeAlone = ledger.version >= LedgerVersions.WITH_RANKED_AGENTS && !resource.knowsDeciders(agent);
-        return leavesSomeAlone ? rank + 2 : rank;
     }
 
     /** Withdraws an agent. If this overtakes the registration, the state is the same in the end. */

@@ -78,7 +78,7 @@ final class ResourceRemoval {
 
     private List<BranchId> unfinished() {
         List<BranchId> branches = new ArrayList<>();
-        for (Transactions.Transaction transaction : ledger.transactions.all()) {
+        for (Transactions.Transaction transaction : ledger.transactions.in(name)) {
             for (DecidedBranch branch : transaction.branches) {
                 if (branch.resource().equals(name)) {
                     branches.add(branch.id(transaction.gtrid));

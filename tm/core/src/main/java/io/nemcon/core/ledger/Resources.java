@@ -24,7 +24,10 @@ final class Resources {
     /** One resource. */
     static final class Resource {
         final ResourceName name;
-        final List<SessionId> agents = new ArrayList<>();
+        final List<SessionId> agents = new AgentList();
+
+        /** The ledger version by whose ranks the agents are known to be sorted; else 0. Not part of the state. */
+        int sortedInVersion;
 
         /**
          * For each living session, the number of its newest command about being an agent here. Kept for those that

@@ -58,9 +58,19 @@ final class Transactions {
             this.branches = new ArrayList<>(branches);
             this.joins = joins;
         }
+
+        private boolean hasBranchIn(ResourceName resource) {
+            for (DecidedBranch branch : branches) {
+                if (branch.resource().equals(resource)) {
+                    return true;
+                }
+            }
+            return false;
+        }
     }
 
     private final Map<Gtrid, Transaction> byGtrid = new LinkedHashMap<>();
+    private final ResourceIndex<Transaction> byResource = new ResourceIndex<>();
 
     @Nullable
     Transaction find(Gtrid gtrid) {
@@ -69,6 +79,11 @@ final class Transactions {
 
     Collection<Transaction> all() {
         return byGtrid.values();
+    }
+
+    /** Returns those with an unfinished branch in this resource. */
+    Collection<Transaction> in(ResourceName resource) {
+        return byResource.of(resource);
     }
 
     /** Whether the limit is reached. */
@@ -81,7 +96,13 @@ final class Transactions {
     }
 
     void add(Transaction transaction) {
-        byGtrid.put(transaction.gtrid, transaction);
+        Transaction replaced = byGtrid.put(transaction.gtrid, transaction);
+        if (replaced != null) {
+            replaced.branches.forEach(branch -> byResource.remove(branch.resource(), replaced.gtrid));
+        }
+        for (DecidedBranch branch : transaction.branches) {
+            byResource.add(branch.resource(), transaction.gtrid, transaction);
+        }
     }
 
     /** Takes a report; returns true if it was the last one, so that the transaction retires. */
@@ -94,7 +115,10 @@ final class Transactions {
         for (int i = open.size() - 1; i >= 0; i--) {
             if (open.get(i).number() == branch.number()
                     && open.get(i).resource().hash() == branch.resourceHash()) {
-                open.remove(i);
+                ResourceName resource = open.remove(i).resource();
+                if (!transaction.hasBranchIn(resource)) {
+                    byResource.remove(resource, transaction.gtrid);
+                }
             }
         }
         if (!open.isEmpty()) {

@@ -23,6 +23,8 @@ public sealed interface Answer
                 Answer.Deciders,
                 Answer.Audit,
                 Answer.Status,
+                Answer.Group,
+                Answer.Agents,
                 LockAnswer,
                 RegistryAnswer {
 
@@ -266,6 +268,25 @@ public sealed interface Answer
      * @param incident the open {@link IncidentKind#RESOURCE_SET_BACK}, 0 if there is none
      */
     record Standing(long mark, long incident) implements Answer {}
+
+    /** Answers {@link Query.Group}. */
+    record Group(GroupId group, int incarnation) implements Answer {}
+
+    /** Answers {@link Query.Agents}: one row for each resource, in the order of the question. */
+    record Agents(List<AgentState> agents) implements Answer {
+        public Agents {
+            agents = List.copyOf(agents);
+        }
+    }
+
+    /**
+     * The state of one session's agent of one resource.
+     *
+     * @param registered false if the agent has to register: it is not known, or it ranks before the active one, which
+     *     happens when the ledger's version is raised
+     * @param workWaiting whether the group may have work for the resource's active agent
+     */
+    record AgentState(boolean registered, boolean active, boolean workWaiting, Standing standing) {}
 
     /** Answers {@link DeciderQuery.LogPosition}. Both are 0 if no position is known. */
     record LogPosition(long timeline, long position) implements Answer {}

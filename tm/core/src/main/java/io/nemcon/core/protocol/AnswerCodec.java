@@ -34,6 +34,8 @@ public final class AnswerCodec {
     private static final int DECIDERS = 13;
     private static final int AUDIT = 14;
     private static final int LOG_POSITION = 15;
+    private static final int GROUP = 40;
+    private static final int AGENTS = 41;
 
     private AnswerCodec() {}
 
@@ -69,6 +71,10 @@ public final class AnswerCodec {
             out.writeByte(REHEARSED).writeString(rehearsed.refusal());
         } else if (answer instanceof Answer.Standing standing) {
             out.writeByte(STANDING).writeVar(standing.mark()).writeVar(standing.incident());
+        } else if (answer instanceof Answer.Group group) {
+            out.writeByte(GROUP).writeLong(group.group().bits()).writeInt(group.incarnation());
+        } else if (answer instanceof Answer.Agents agents) {
+            writeList(out.writeByte(AGENTS), agents.agents(), AnswerCodec::writeAgent);
         } else if (answer instanceof Answer.LogPosition reached) {
             out.writeByte(LOG_POSITION).writeLong(reached.timeline()).writeLong(reached.position());
         } else if (answer instanceof Answer.Deciders deciders) {
@@ -115,6 +121,8 @@ public final class AnswerCodec {
             case RESOURCES -> new Answer.Resources(readList(in, OperatorRows::readResource), in.readBoolean());
             case REHEARSED -> new Answer.Rehearsed(in.readString());
             case STANDING -> new Answer.Standing(in.readVar(), in.readVar());
+            case GROUP -> new Answer.Group(new GroupId(in.readLong()), in.readInt());
+            case AGENTS -> new Answer.Agents(readList(in, AnswerCodec::readAgent));
             case LOG_POSITION -> new Answer.LogPosition(in.readLong(), in.readLong());
             case DECIDERS -> new Answer.Deciders(DeciderCodec.readResources(in), DeciderCodec.readResources(in));
             case AUDIT -> new Answer.Audit(in.readBoolean(), readList(in, OperatorRows::readAudit), in.readBoolean());
@@ -125,6 +133,16 @@ public final class AnswerCodec {
                 throw new MalformedBytesException(
                         "this release does not know answers of type " + tag + "; a newer release may have written it");
         };
+    }
+
+    private static void writeAgent(ByteWriter out, Answer.AgentState agent) {
+        out.writeBoolean(agent.registered()).writeBoolean(agent.active()).writeBoolean(agent.workWaiting());
+        out.writeVar(agent.standing().mark()).writeVar(agent.standing().incident());
+    }
+
+    private static Answer.AgentState readAgent(ByteReader in) {
+        return new Answer.AgentState(
+                in.readBoolean(), in.readBoolean(), in.readBoolean(), new Answer.Standing(in.readVar(), in.readVar()));
     }
 
     private static void writeOutcome(ByteWriter out, Answer.OutcomeOf outcome) {

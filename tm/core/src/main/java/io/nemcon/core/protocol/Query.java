@@ -3,6 +3,7 @@ package io.nemcon.core.protocol;
 import io.nemcon.core.id.ForeignText;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,8 @@ public sealed interface Query
                 Query.Standing,
                 Query.Audit,
                 Query.Status,
+                Query.Group,
+                Query.Agents,
                 DeciderQuery,
                 LockQuery,
                 RegistryQuery {
@@ -148,4 +151,19 @@ public sealed interface Query
 
     /** Asks for counts and positions. */
     record Status() implements Query {}
+
+    /**
+     * Asks for the group's id. Unlike {@link Status}, the answer does not grow with the group. Older nodes refuse it.
+     */
+    record Group() implements Query {}
+
+    /**
+     * Asks for the state of a session's agents of these resources. Answered with {@link Answer.Agents}. Older nodes
+     * refuse it.
+     */
+    record Agents(SessionId session, List<ResourceName> resources) implements Query {
+        public Agents {
+            resources = List.copyOf(resources);
+        }
+    }
 }

@@ -32,6 +32,8 @@ public final class QueryCodec {
     private static final int CLAIMS = 21;
     private static final int AWAITED = 22;
     private static final int SEARCH = 17;
+    private static final int GROUP = 40;
+    private static final int AGENTS = 41;
 
     private QueryCodec() {}
 
@@ -46,6 +48,11 @@ public final class QueryCodec {
             out.writeByte(SESSIONS);
         } else if (query instanceof Query.Status) {
             out.writeByte(STATUS);
+        } else if (query instanceof Query.Group) {
+            out.writeByte(GROUP);
+        } else if (query instanceof Query.Agents agents) {
+            out.writeByte(AGENTS).writeVar(agents.session().index());
+            AnswerCodec.writeList(out, agents.resources(), (to, resource) -> to.writeString(resource.value()));
         } else if (query instanceof Query.Standing standing) {
             out.writeByte(STANDING).writeString(standing.resource().value());
         } else if (query instanceof DeciderQuery deciders) {
@@ -130,6 +137,11 @@ public final class QueryCodec {
                 case UNFINISHED -> new Query.Unfinished(new ResourceName(in.readString()));
                 case SESSIONS -> new Query.Sessions();
                 case STATUS -> new Query.Status();
+                case GROUP -> new Query.Group();
+                case AGENTS ->
+                    new Query.Agents(
+                            new SessionId(in.readVar()),
+                            AnswerCodec.readList(in, from -> new ResourceName(from.readString())));
                 case STANDING -> new Query.Standing(new ResourceName(in.readString()));
                 case RegistryCodec.ASK_SERVICES, RegistryCodec.ASK_INSTANCES, RegistryCodec.ASK_INSTANCES_AGAIN ->
                     RegistryCodec.readQuery(tag, in);

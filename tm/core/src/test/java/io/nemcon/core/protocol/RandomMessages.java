@@ -244,7 +244,9 @@ final class RandomMessages {
     }
 
     Query query() {
-        return switch (random.nextInt(25)) {
+        return switch (random.nextInt(27)) {
+            case 25 -> new Query.Group();
+            case 26 -> new Query.Agents(session(), list(4, this::resource));
             case 24 -> new DeciderQuery.LogPosition(resource());
             case 22 -> new DeciderQuery.ReportsOwed(resource());
             case 23 -> new DeciderQuery.ReportsAwaited(resource());
@@ -276,7 +278,16 @@ final class RandomMessages {
     }
 
     Answer answer() {
-        return switch (random.nextInt(18)) {
+        return switch (random.nextInt(20)) {
+            case 18 -> new Answer.Group(gtrid().group(), random.nextInt());
+            case 19 ->
+                new Answer.Agents(list(
+                        4,
+                        () -> new Answer.AgentState(
+                                random.nextBoolean(),
+                                random.nextBoolean(),
+                                random.nextBoolean(),
+                                new Answer.Standing(number(), number()))));
             case 17 -> new Answer.LogPosition(number(), number());
             case 16 -> new Answer.Audit(random.nextBoolean(), list(4, this::auditRow), random.nextBoolean());
             case 15 -> new Answer.Deciders(list(4, this::resource), list(4, this::resource));

@@ -17,7 +17,8 @@
  * nemcon-registry-*      keeps a client's instances registered
  * nemcon-listener-*      calls the application's listeners, which may block
  * nemcon-elected         tells a candidate that it leads, and does what follows, which may block
- * nemcon-agent-RESOURCE  recovers one database
+ * nemcon-agents          tells when the recovery of a database is due
+ * nemcon-agent-*         recovers one database after another
  * </pre>
  *
  * Work and commits run on the application's own threads, which may also write their decision to a ledger inside it.

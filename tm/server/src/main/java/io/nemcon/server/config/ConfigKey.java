@@ -15,6 +15,8 @@ public enum ConfigKey implements Setting {
             "",
             "host:port at which others reach this node; required if node.listen is 0.0.0.0 or IPv6 (default: node.listen)"),
     NODE_NAME("node.name", "", "name of this node in messages (default: its address)"),
+    NODE_CONNECTIONS_MAX(
+            "node.connectionsMax", "10000", "limit of connections at node.listen; each client has one to each node"),
     GROUP_NAME("group.name", "nemcon", "name of the group; a data folder belongs to one group"),
     GROUP_NODES("group.nodes", "", "voting nodes as host:port, comma-separated: 1, 3 or 5 (default: only this node)"),
     GROUP_OBSERVERS("group.observers", "", "observers, which replicate but do not vote: host:port, comma-separated"),

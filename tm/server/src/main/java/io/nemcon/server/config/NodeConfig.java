@@ -1,6 +1,7 @@
 package io.nemcon.server.config;
 
 import io.nemcon.wire.WireEndpoint;
+import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.config.ConfigException;
 import io.nemcon.wire.config.ConfigReader;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param http the HTTP port of {@code nemcon server}
  * @param zooKeeper the port of {@code nemcon server} for ZooKeeper's clients
  * @param discovery the ports of {@code nemcon server} for Eureka's and Consul's clients
+ * @param connectionsMax limit of connections of clients, operators and other nodes
  * @param described every key with its value, secrets masked
  */
 public record NodeConfig(
@@ -44,9 +46,52 @@ public record NodeConfig(
         HttpConfig http,
         ZooKeeperConfig zooKeeper,
         DiscoveryConfig discovery,
+        int connectionsMax,
         String described) {
 
     private static final WireEndpoint HTTP_DEFAULT = new WireEndpoint("127.0.0.1", 7660);
+
+    /** Creates the configuration of a node with the default limit of connections. */
+    public NodeConfig(
+            String name,
+            WireEndpoint listen,
+            WireEndpoint address,
+            String group,
+            List<WireEndpoint> voters,
+            List<WireEndpoint> observers,
+            boolean joins,
+            Path folder,
+            WireSecurity security,
+            Duration electionTimeout,
+            Duration maxElectionDelay,
+            Duration rpcTimeout,
+            Duration disconnectGrace,
+            Duration retention,
+            HttpConfig http,
+            ZooKeeperConfig zooKeeper,
+            DiscoveryConfig discovery,
+            String described) {
+        this(
+                name,
+                listen,
+                address,
+                group,
+                voters,
+                observers,
+                joins,
+                folder,
+                security,
+                electionTimeout,
+                maxElectionDelay,
+                rpcTimeout,
+                disconnectGrace,
+                retention,
+                http,
+                zooKeeper,
+                discovery,
+                WireLimits.defaults().connectionsMax(),
+                described);
+    }
 
     /** Creates the configuration of a node without ports for the clients of other protocols. */
     public NodeConfig(
@@ -148,6 +193,11 @@ public record NodeConfig(
         /** The file in a data folder that says which node the folder belongs to. */
         private static final String IDENTITY = "identity";
 
+        /** Other nodes and operators need connections too. */
+        private static final int CONNECTIONS_LEAST = 64;
+
+        private static final int CONNECTIONS_MOST = 1_000_000;
+
         private static final WireEndpoint NOWHERE = new WireEndpoint("127.0.0.1", 1);
 
         private final ConfigValues values;
@@ -194,6 +244,7 @@ public record NodeConfig(
                     HttpKeys.read(values, read, HTTP_DEFAULT, security, nodes),
                     ZooKeeperConfig.read(values, read, security),
                     DiscoveryConfig.read(values, read, security),
+                    read.number(ConfigKey.NODE_CONNECTIONS_MAX, CONNECTIONS_LEAST, CONNECTIONS_MOST),
                     values.describe());
             checkPorts(config);
             values.check();

@@ -1,16 +1,16 @@
 package io.nemcon.benchmarks;
 
-import io.nemcon.harness.Teardown;
-import io.nemcon.harness.Screen;
-import io.nemcon.harness.RunFolder;
-import java.nio.file.Path;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
-import java.time.Duration;
-import java.util.concurrent.Callable;
 import io.nemcon.benchmarks.idle.IdleClients;
 import io.nemcon.benchmarks.idle.IdleDataSources;
+import io.nemcon.harness.RunFolder;
+import io.nemcon.harness.Screen;
+import io.nemcon.harness.Teardown;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -83,7 +83,8 @@ final class IdleBenchmark implements Callable<Integer> {
         Duration before = Duration.ofSeconds(warmup);
         Duration measured = Duration.ofSeconds(seconds);
         try (Teardown teardown = new Teardown()) {
-            Path folder = teardown.add(RunFolder.create("nemcon-bench-", any -> {})).path();
+            Path folder =
+                    teardown.add(RunFolder.create("nemcon-bench-", any -> {})).path();
             Screen progress = new Screen(command.getErr());
             List<String> lines = subject == Subject.CLIENTS
                     ? new IdleClients(many, before, measured).measure(folder, teardown, progress)

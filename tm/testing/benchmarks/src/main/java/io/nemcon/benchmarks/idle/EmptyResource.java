@@ -1,12 +1,12 @@
 package io.nemcon.benchmarks.idle;
 
-import io.nemcon.core.protocol.Witness;
-import io.nemcon.core.id.ResourceName;
-import java.util.List;
-import io.nemcon.core.id.BranchId;
 import io.nemcon.agent.RecoverableResource;
+import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
+import java.util.List;
 
 /** A database in which nothing is ever prepared. */
 record EmptyResource(ResourceName name) implements RecoverableResource {

@@ -1,27 +1,28 @@
 package io.nemcon.benchmarks.idle;
 
-import io.nemcon.wire.WireSecurity;
-import io.nemcon.client.group.WireLines;
-import io.nemcon.wire.WireLimits;
-import io.nemcon.harness.group.TmNodeProcess;
-import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.Teardown;
-import io.nemcon.harness.Screen;
-import io.nemcon.core.id.ResourceName;
-import java.nio.file.Path;
-import io.nemcon.node.NodeStatus;
-import io.nemcon.client.NemconConfig;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
-import io.nemcon.harness.group.Leaders;
-import io.nemcon.harness.process.JvmLaunch;
-import java.io.IOException;
-import io.nemcon.node.host.Host;
-import io.nemcon.harness.group.GroupLaunch;
-import java.time.Duration;
 import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.client.HostedClient;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.client.group.WireLines;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.harness.Screen;
+import io.nemcon.harness.Teardown;
+import io.nemcon.harness.group.GroupLaunch;
+import io.nemcon.harness.group.Leaders;
+import io.nemcon.harness.group.TmGroup;
+import io.nemcon.harness.group.TmNodeProcess;
+import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.harness.process.Parallel;
+import io.nemcon.node.NodeStatus;
+import io.nemcon.node.host.Host;
+import io.nemcon.wire.WireLimits;
+import io.nemcon.wire.WireSecurity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
 /**
  * Measures what idle clients cost a group of three nodes. Each client has its own session, a connection to every node,
@@ -38,14 +39,18 @@ public record IdleClients(int clients, Duration warmup, Duration measured) {
 
     /** Runs it, and returns the lines of a table. */
     public List<String> measure(Path folder, Teardown teardown, Screen progress) throws Exception {
-        TmGroup group = teardown.add(TmGroup.start(
-                folder, GroupLaunch.of(NODES).with(JvmLaunch.NODE).withSettings(node -> SETTINGS)));
+        TmGroup group = teardown.add(
+                TmGroup.start(folder, GroupLaunch.of(NODES).with(JvmLaunch.NODE).withSettings(node -> SETTINGS)));
         Leaders leaders = teardown.add(new Leaders());
         CrowdedHost host = teardown.add(new CrowdedHost());
         progress.say("Connecting " + clients + " clients ...");
-        for (int number = 0; number < clients; number++) {
-            connect(host, NemconConfig.group(group.endpoints()).name("idle-" + number).requestTimeout(TIMEOUT));
-        }
+        Parallel.run(
+                clients,
+                number -> connect(
+                        host,
+                        NemconConfig.group(group.endpoints())
+                                .name("idle-" + number)
+                                .requestTimeout(TIMEOUT)));
         progress.say("Warming up for " + warmup.toSeconds() + " s ...");
         Thread.sleep(warmup.toMillis());
 

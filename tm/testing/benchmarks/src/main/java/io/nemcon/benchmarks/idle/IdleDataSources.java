@@ -1,24 +1,25 @@
 package io.nemcon.benchmarks.idle;
 
-import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.Teardown;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import io.nemcon.harness.Screen;
-import java.sql.SQLException;
-import io.nemcon.harness.database.PlainSql;
-import java.util.regex.Pattern;
-import java.nio.file.Path;
-import io.nemcon.client.NemconConfig;
 import io.nemcon.client.Nemcon;
-import java.util.Locale;
-import java.util.List;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.time.Duration;
-import io.nemcon.harness.database.DatabaseKind;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.harness.Screen;
+import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankServer;
+import io.nemcon.harness.database.DatabaseKind;
+import io.nemcon.harness.database.PlainSql;
+import io.nemcon.harness.group.TmGroup;
+import io.nemcon.harness.process.Parallel;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Measures what idle data sources cost an application and its PostgreSQL server. Each one is a resource of its own,
@@ -42,9 +43,7 @@ public record IdleDataSources(int sources, int minimumIdle, Duration warmup, Dur
         TmGroup group = teardown.add(TmGroup.start(folder, 1));
         Nemcon nemcon = teardown.add(Nemcon.open(NemconConfig.group(group.endpoints())));
         progress.say("Opening " + sources + " data sources ...");
-        for (int number = 0; number < sources; number++) {
-            open(server, nemcon, "tenant" + number, teardown);
-        }
+        Parallel.run(sources, number -> open(server, nemcon, "tenant" + number, teardown));
         PlainSql.execute(server.admin(), "ALTER SYSTEM SET log_statement = 'all'", "SELECT pg_reload_conf()");
         progress.say("Warming up for " + warmup.toSeconds() + " s ...");
         Thread.sleep(warmup.toMillis());
@@ -59,8 +58,7 @@ public record IdleDataSources(int sources, int minimumIdle, Duration warmup, Dur
         double seconds = (System.nanoTime() - began) / 1e9;
         long statements = statements(folder) - statementsBefore;
         int connections = PlainSql.number(
-                server.admin(),
-                "SELECT count(*) FROM pg_stat_activity WHERE application_name LIKE '%tenant%'");
+                server.admin(), "SELECT count(*) FROM pg_stat_activity WHERE application_name LIKE '%tenant%'");
         return List.of(
                 String.format(Locale.ROOT, "data sources           %,d", sources),
                 String.format(Locale.ROOT, "threads, at most       %,d", threads),

@@ -333,7 +333,7 @@ public final class Ways {
             case AGENT_BEFORE_INCIDENT_REPORTED -> by(Way.BY_HAND);
             case AGENT_BEFORE_FORGET -> never("PostgreSQL never ends a prepared branch by itself");
             case AGENT_BEFORE_OLD_WITNESSES_LISTED, AGENT_BEFORE_TIDIED -> by(Way.TRAFFIC);
-            case AGENT_BEFORE_COPIED, AGENT_COPIED -> by(Way.TRAFFIC);
+            case AGENT_BEFORE_COPIED, AGENT_COPIED, AGENT_BEFORE_POLL -> by(Way.TRAFFIC);
             case AGENT_BEFORE_OLD_OUTCOMES_ASKED,
                     AGENT_BEFORE_OLD_UNFINISHED_ASKED,
                     AGENT_BEFORE_OLD_WITNESSES_REMOVED ->

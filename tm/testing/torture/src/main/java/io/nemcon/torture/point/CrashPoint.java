@@ -132,6 +132,8 @@ public enum CrashPoint {
     AGENT_REGISTERED,
     /** The agent asks for the group's id, once. */
     AGENT_BEFORE_GROUP_ASKED,
+    /** The process asks for the state of all its agents. */
+    AGENT_BEFORE_POLL,
     AGENT_BEFORE_POSITION_ASKED,
     AGENT_BEFORE_STANDING_ASKED,
     AGENT_BEFORE_SET_BACK_REPORTED,

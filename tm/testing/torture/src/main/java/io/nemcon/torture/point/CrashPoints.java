@@ -186,6 +186,7 @@ public final class CrashPoints {
             before(CrashPoint.AGENT_BEFORE_REGISTERED, AGENT + "ResourceAgent.register", 0, NO_GROUP),
             after(CrashPoint.AGENT_REGISTERED, AGENT + "ResourceAgent.register", 0, NO_GROUP),
             before(CrashPoint.AGENT_BEFORE_GROUP_ASKED, AGENT + "ResourceAgent.askGroupId", 0, NO_GROUP),
+            before(CrashPoint.AGENT_BEFORE_POLL, AGENT + "AgentPoll.ask", 1, GROUP_NOT_ASKED),
             before(CrashPoint.AGENT_BEFORE_POSITION_ASKED, AGENT + "ResourcePosition.take", 0, NO_RESOURCE),
             before(CrashPoint.AGENT_BEFORE_STANDING_ASKED, AGENT + "SetBack.look", 2, NO_GROUP),
             before(CrashPoint.AGENT_BEFORE_STANDING_ASKED, AGENT + "SetBack.recognize", 3, NO_GROUP),

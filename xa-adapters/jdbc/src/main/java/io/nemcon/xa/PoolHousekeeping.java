@@ -1,0 +1,112 @@
+package io.nemcon.xa;
+
+import java.util.concurrent.Delayed;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RunnableScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the periodic tasks of all connection pools, for which HikariCP would start a thread in each pool. One thread keeps
+ * the time and hands each task to another, because a keepalive blocks while its database hangs. A pool cancels its tasks
+ * when it closes, and the threads end when there are none, so this is never shut down. Thread-safe.
+ */
+final class PoolHousekeeping extends ScheduledThreadPoolExecutor {
+
+    static final PoolHousekeeping SHARED = new PoolHousekeeping();
+
+    private static final long IDLE_SECONDS = 2;
+
+    /** Limited by the number of tasks: one for each pool, and up to three for each connection. */
+    private final Executor workers = new ThreadPoolExecutor(
+            0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), named("nemcon-pool-task"));
+
+    PoolHousekeeping() {
+        super(1, named("nemcon-pool-timer"));
+        setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+        allowCoreThreadTimeOut(true);
+    }
+
+    private static ThreadFactory named(String name) {
+        return work -> {
+            Thread thread = new Thread(null, work, name, 0, false);
+            thread.setDaemon(true);
+            thread.setContextClassLoader(PoolHousekeeping.class.getClassLoader()); // it outlives the first pool's owner
+            return thread;
+        };
+    }
+
+    @Override
+    protected <V> RunnableScheduledFuture<V> decorateTask(Runnable runnable, RunnableScheduledFuture<V> task) {
+        return new HandedOver<>(task);
+    }
+
+    /** A task that runs on a worker. A periodic one schedules itself again when it has ended there. */
+    private final class HandedOver<V> implements RunnableScheduledFuture<V> {
+        private final RunnableScheduledFuture<V> task;
+
+        /** The threads that open a pool's connections inherit it, and drivers load their plug-ins with it. */
+        private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
+        HandedOver(RunnableScheduledFuture<V> task) {
+            this.task = task;
+        }
+
+        @Override
+        public void run() {
+            workers.execute(() -> {
+                Thread.currentThread().setContextClassLoader(loader);
+                task.run();
+            });
+        }
+
+        /** Removes it at once, or it would keep its pool in memory until it is due. */
+        @Override
+        public boolean cancel(boolean mayInterrupt) {
+            boolean cancelled = task.cancel(mayInterrupt);
+            remove(this);
+            return cancelled;
+        }
+
+        @Override
+        public boolean isPeriodic() {
+            return task.isPeriodic();
+        }
+
+        @Override
+        public long getDelay(TimeUnit unit) {
+            return task.getDelay(unit);
+        }
+
+        @Override
+        public int compareTo(Delayed other) {
+            return task.compareTo(other instanceof HandedOver<?> handedOver ? handedOver.task : other);
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return task.isCancelled();
+        }
+
+        @Override
+        public boolean isDone() {
+            return task.isDone();
+        }
+
+        @Override
+        public V get() throws InterruptedException, ExecutionException {
+            return task.get();
+        }
+
+        @Override
+        public V get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
+            return task.get(timeout, unit);
+        }
+    }
+}
