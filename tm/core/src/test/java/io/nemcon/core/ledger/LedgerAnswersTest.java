@@ -50,13 +50,14 @@ class LedgerAnswersTest {
         commit(3, 1);
         apply(request(new SessionCommand.OpenIncident(IncidentKind.LOST_BRANCH, ORDERS, "b", "gone")));
         assertThat(ledger.counts()).isEqualTo(new Ledger.Counts(2, 2, 3, 1));
-        assertThat(ledger.hasToForget()).isFalse();
+        assertThat(ledger.hasToForget(ledger.timeMs())).isFalse();
         assertThat(ledger.isAlive(other)).isTrue();
         apply(new Command.EndSession(other, EndReason.CLOSED, 1));
         assertThat(ledger.isAlive(other)).isFalse();
         assertThat(ledger.isAlive(new SessionId(4_000_000_000_000L))).isFalse();
         assertThat(ledger.counts()).isEqualTo(new Ledger.Counts(1, 2, 3, 1));
-        assertThat(ledger.hasToForget()).isTrue();
+        assertThat(ledger.hasToForget(ledger.timeMs())).isTrue();
+        assertThat(ledger.hasToForget(ledger.timeMs() - 1)).isFalse();
     }
 
     @Test

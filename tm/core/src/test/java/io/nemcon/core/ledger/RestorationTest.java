@@ -185,7 +185,7 @@ class RestorationTest {
         request(agent, new SessionCommand.Scanned(ORDERS, ledger.index()));
         apply(new Command.ForgetExpired(0));
         apply(new Command.ForgetExpired(0)); // the person's word, once its session is gone
-        assertThat(ledger.hasToForget()).isFalse();
+        assertThat(ledger.hasToForget(ledger.timeMs())).isFalse();
         assertThat(ledger.outcome(tx)).isEqualTo(Outcome.FORGOTTEN);
     }
 

@@ -41,8 +41,8 @@ class CodecTest {
             new Codec<>("entry", 1, CodecTest::entry, EntryCodec::encode, EntryCodec::decode),
             new Codec<>("vote", 1, RandomMessages::vote, JoinedVote::toBytes, JoinedVote::fromBytes),
             new Codec<>("result", 18, RandomMessages::result, ResultCodec::encode, ResultCodec::decode),
-            new Codec<>("query", 25, RandomMessages::query, QueryCodec::encode, QueryCodec::decode),
-            new Codec<>("answer", 18, RandomMessages::answer, AnswerCodec::encode, AnswerCodec::decode),
+            new Codec<>("query", 27, RandomMessages::query, QueryCodec::encode, QueryCodec::decode),
+            new Codec<>("answer", 20, RandomMessages::answer, AnswerCodec::encode, AnswerCodec::decode),
             new Codec<>("change", 3, RandomMessages::change, CodecTest::encodeChange, CodecTest::decodeChange));
 
     private static byte[] encodeChange(Change change) {
