@@ -55,6 +55,9 @@ final class IdleBenchmark implements Callable<Integer> {
             description = "Connections that each data source's pool keeps open (default ${DEFAULT-VALUE}).")
     private int minimumIdle;
 
+    @Option(names = "--leader-only", description = "Connect the clients to the leader only, for a small machine.")
+    private boolean leaderOnly;
+
     @Option(
             names = "--warmup",
             paramLabel = "N",
@@ -87,7 +90,7 @@ final class IdleBenchmark implements Callable<Integer> {
                     teardown.add(RunFolder.create("nemcon-bench-", any -> {})).path();
             Screen progress = new Screen(command.getErr());
             List<String> lines = subject == Subject.CLIENTS
-                    ? new IdleClients(many, before, measured).measure(folder, teardown, progress)
+                    ? new IdleClients(many, leaderOnly, before, measured).measure(folder, teardown, progress)
                     : new IdleDataSources(many, minimumIdle, before, measured).measure(folder, teardown, progress);
             lines.forEach(command.getOut()::println);
             command.getOut().flush();

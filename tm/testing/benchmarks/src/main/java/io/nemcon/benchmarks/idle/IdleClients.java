@@ -27,8 +27,10 @@ import java.util.Map;
 /**
  * Measures what idle clients cost a group of three nodes. Each client has its own session, a connection to every node,
  * and the recovery agents of the same two databases. The clients are not closed: they end with this process.
+ *
+ * @param leaderOnly whether clients connect only to the leader, which makes no difference to it and spares this process
  */
-public record IdleClients(int clients, Duration warmup, Duration measured) {
+public record IdleClients(int clients, boolean leaderOnly, Duration warmup, Duration measured) {
 
     private static final int NODES = 3;
     private static final List<String> DATABASES = List.of("orders", "stock");
@@ -43,14 +45,13 @@ public record IdleClients(int clients, Duration warmup, Duration measured) {
                 TmGroup.start(folder, GroupLaunch.of(NODES).with(JvmLaunch.NODE).withSettings(node -> SETTINGS)));
         Leaders leaders = teardown.add(new Leaders());
         CrowdedHost host = teardown.add(new CrowdedHost());
+        String endpoints = leaderOnly ? group.awaitLeader().endpoint().toString() : group.endpoints();
         progress.say("Connecting " + clients + " clients ...");
         Parallel.run(
                 clients,
                 number -> connect(
                         host,
-                        NemconConfig.group(group.endpoints())
-                                .name("idle-" + number)
-                                .requestTimeout(TIMEOUT)));
+                        NemconConfig.group(endpoints).name("idle-" + number).requestTimeout(TIMEOUT)));
         progress.say("Warming up for " + warmup.toSeconds() + " s ...");
         Thread.sleep(warmup.toMillis());
 
