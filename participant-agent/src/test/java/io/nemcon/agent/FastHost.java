@@ -5,10 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
-/** The real machine, but its clock and timers run twenty times as fast. Waits for answers take as long as ever. */
+/** The real machine, but its clock and timers run forty times as fast. Waits for answers take as long as ever. */
 final class FastHost implements Host {
 
-    private static final int FACTOR = 20;
+    private static final int FACTOR = 40;
 
     private final Host real = Host.real();
 

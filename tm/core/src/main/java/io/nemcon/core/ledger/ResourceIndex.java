@@ -5,6 +5,7 @@ import io.nemcon.core.id.ResourceName;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -30,6 +31,7 @@ final class ResourceIndex<T> {
     }
 
     Collection<T> of(ResourceName resource) {
-        return byResource.getOrDefault(resource, Map.of()).values();
+        Map<Gtrid, T> ofResource = byResource.get(resource);
+        return ofResource == null ? List.of() : ofResource.values();
     }
 }
