@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  *     a write to the tree may come from a superuser
  * 10  the registry may have instances of Eureka's and Consul's clients, with their documents; a session may take
  *     locks for a transaction that it has joined ({@link LockCommand.AcquireJoined})
- * 11  a session may have an owner;
+ * 11  a session may have the name of the credential that opened it;
  *     old outcomes of living sessions are forgotten, and snapshots have outcomes in blocks
  * </pre>
  *
@@ -101,17 +101,17 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     public static final int WITH_JOINED_LOCKS = 10;
 
     /** Since this version the ledger knows which credential has opened a session. */
-    public static final int WITH_OWNERS = 11;
+    public static final int WITH_CREDENTIALS = 11;
 
     /** The versions that this software knows. */
-    public static final LedgerVersions OURS = new LedgerVersions(WITH_OWNERS, LedgerVersions::broughtBy);
+    public static final LedgerVersions OURS = new LedgerVersions(WITH_CREDENTIALS, LedgerVersions::broughtBy);
 
     private static int broughtBy(Command command) {
         if (command instanceof Command.FromOperator operator) {
             return operator.body() instanceof OperatorCommand.Note ? WITH_AUDIT : FIRST;
         }
         if (command instanceof Command.OpenSession open) {
-            return open.credential().isEmpty() ? FIRST : WITH_OWNERS;
+            return open.credential().isEmpty() ? FIRST : WITH_CREDENTIALS;
         }
         if (command instanceof Command.UpdateForeign update) {
             return update.source().hasDocuments() ? WITH_DISCOVERY_PORTS : WITH_FOREIGN_INSTANCES;

@@ -141,6 +141,8 @@ class WireRolesTest {
         Stream.<Query>of(
                         new Query.Outcomes(List.of(gtrid)),
                         new Query.Status(),
+                        new Query.Group(),
+                        new Query.Agents(session, List.of(orders)),
                         new Query.Transaction(gtrid),
                         new Query.Unfinished(orders),
                         new Query.Standing(orders),

@@ -117,7 +117,7 @@ record LastResourceRules(Permissions may, LedgerFacts facts) implements DeciderC
         }
         if (outcome == Outcome.FORGOTTEN) {
             // After a restore the backup may lack the session's last resources. A living session's outcome was pruned.
-return !facts.ledger().isAlive(gtrid.session());
+            return !facts.ledger().isAlive(gtrid.session());
         }
         throw may.notItsOwn(gtrid);
     }

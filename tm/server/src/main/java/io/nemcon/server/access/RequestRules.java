@@ -49,6 +49,8 @@ public final class RequestRules {
     private static final Map<Class<? extends Query>, Set<AccessRole>> QUERIES = Map.ofEntries(
             Map.entry(Query.Outcomes.class, EVERYBODY),
             Map.entry(Query.Status.class, EVERYBODY),
+            Map.entry(Query.Group.class, EVERYBODY),
+            Map.entry(Query.Agents.class, EVERYBODY),
             Map.entry(Query.Transaction.class, EVERYBODY),
             Map.entry(Query.Unfinished.class, EVERYBODY),
             Map.entry(Query.Standing.class, EVERYBODY),
