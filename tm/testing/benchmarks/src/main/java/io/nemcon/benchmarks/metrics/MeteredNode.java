@@ -6,6 +6,7 @@ import io.nemcon.harness.process.ParentPipe;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
 import io.nemcon.wire.config.ConfigException;
+import io.nemcon.wire.server.CredentialStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +48,8 @@ public final class MeteredNode {
     private static void open(NodeMeters meters, Path file, String port) {
         try {
             NodeConfig config = NodeConfig.read(file, Map.of(), List.of("http.listen=127.0.0.1:" + port));
-            HttpPorts.open(config.http(), Map.of("/metrics", meters.route()));
+            HttpPorts.open(
+                    config.http(), CredentialStore.ofPasswords(config.security()), Map.of("/metrics", meters.route()));
         } catch (IOException | ConfigException taken) {
             throw new IllegalStateException(taken);
         }
