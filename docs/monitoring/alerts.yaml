@@ -81,6 +81,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} turns somebody away"
+      - alert: NemconCredentialsRejected
+        expr: nemcon_credentials_rejected == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} ignores its changed credentials file"
 
   - name: nemcon-transactions
     rules:

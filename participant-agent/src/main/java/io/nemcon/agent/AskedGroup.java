@@ -1,5 +1,7 @@
 package io.nemcon.agent;
 
+import static org.awaitility.Awaitility.await;
+
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Answer;
@@ -9,6 +11,7 @@ import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.text.Durations;
 import io.nemcon.node.GroupException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -128,7 +131,11 @@ final class AskedGroup {
             boolean refused =
                     cause instanceof GroupException known && known.knowledge() == GroupException.Knowledge.REFUSED;
             throw new GroupUnreachableException(
-                    refused ? "the group refused the request" : "the group did not answer", cause);
+                    refused
+                            ? "the group refused the request: "
+                                    + Objects.requireNonNull(cause).getMessage()
+                            : "the group did not answer",
+                    cause);
         } catch (TimeoutException silent) {
             throw new GroupUnreachableException(
                     "the group did not answer within " + Durations.exact(timeoutMs), silent);

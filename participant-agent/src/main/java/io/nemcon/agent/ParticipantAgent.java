@@ -133,7 +133,7 @@ public final class ParticipantAgent implements AutoCloseable {
                 return "";
             }
             return "resource " + resource
-                    + ": its server was restarted, and the group can't be asked whether the database was restored to an earlier state: "
+                    + " can't be used before the group has said whether the database was restored to an earlier state, which is checked at the first use and after each restart of its server: "
                     + unreachable.getMessage();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

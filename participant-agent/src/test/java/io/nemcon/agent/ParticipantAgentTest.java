@@ -199,7 +199,7 @@ class ParticipantAgentTest {
                 .contains("suspended by incident " + other.incidents().get(0).incident());
         node.close();
         assertThat(agent.refusal(orders.name(), () -> 961))
-                .contains("can't be asked whether the database was restored to an earlier state");
+                .contains("before the group has said whether the database was restored to an earlier state");
     }
 
     /** Prepared, undecided, and its owner is killed. */

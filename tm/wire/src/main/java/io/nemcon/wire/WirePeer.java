@@ -8,12 +8,12 @@ public interface WirePeer {
     /** The client's name, proved only as far as the secret or its certificate proves it. */
     String name();
 
-    /** The client's credential. Its role and limits may change while the connection is open. */
+    /** The client's credential. Its name and limits may change while the connection is open. */
     default Credential credential() {
         return Credential.SHARED;
     }
 
-    /** Whether the connection is being closed because the client's secret or certificate is no longer accepted. */
+    /** Whether the connection is being closed because the client's secret or certificate has lost its role. */
     default boolean isRevoked() {
         return false;
     }

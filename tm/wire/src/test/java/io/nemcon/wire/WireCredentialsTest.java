@@ -2,7 +2,6 @@ package io.nemcon.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.nemcon.wire.net.Certificates;
 import io.nemcon.wire.net.Eventually;
@@ -13,7 +12,6 @@ import io.nemcon.wire.server.WireServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -73,8 +71,9 @@ class WireCredentialsTest {
 
         assertThat(refusalOf(shop)).contains("it is wrong, or has been revoked");
         assertThat(ofShop.isRevoked()).isTrue();
-        Eventually.until("the role has changed", () -> ofAnna.credential().role() == AccessRole.READER);
-        assertThat(ofAnna.isOpen()).isTrue();
+        Eventually.until("Anna has connected again", () -> service.opened.size() == 3);
+        assertThat(service.opened.get(2).credential().role()).isEqualTo(AccessRole.READER);
+        assertThat(ofAnna.isOpen()).isFalse();
     }
 
     @Test
@@ -98,14 +97,13 @@ class WireCredentialsTest {
         WireConnection shop = wires.up(wires.connection(server.port(), withSecret("first secret")));
 
         credentials("shop.role=applic");
-        await().during(Duration.ofSeconds(2))
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> server.credentials().current().named().size() == 1);
+        Eventually.until("the fault is noticed", server.credentials()::isReloadFailing);
         credentials("shop.role=application", "shop.secret=first secret", "new.role=reader", "new.secret=second secret");
 
         wires.up(wires.connection(server.port(), withSecret("second secret")));
         assertThat(shop.lastFailure()).isEmpty();
         assertThat(service.closed).isEmpty();
+        assertThat(server.credentials().isReloadFailing()).isFalse();
     }
 
     @Test
@@ -132,13 +130,14 @@ class WireCredentialsTest {
                         new WireSecurity(node.certificate(), node.privateKey(), trust, true, null, null, file)))
                 .hasMessageContaining("add nodes.role=node and nodes.certificate=CN=node");
 
-        credentials();
+        credentials("# nobody");
         assertThat(refusalOf(ofAnna)).contains("CN=anna");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             a.role=admin;a.secret=topsecret1                                     | a.role must be node, operator, application or reader
+            ` `                                                                  | it is empty
             a.role=reader                                                        | a needs a.secret or a.certificate
             a.role=reader;a.secret=short                                         | a.secret must have at least 8 characters
             a.role=reader;a.secret="topsecret1"                                  | has quotes around its value

@@ -31,6 +31,7 @@ public record AuditPage(boolean kept, Page<Answer.AuditRow> page) {
             answer = client.query(query, Answer.Audit.class);
         } catch (AskFailedException failed) {
             throw failed.exitCode() == ExitCodes.FAILED
+                            && !String.valueOf(failed.getMessage()).contains("permission denied")
                     ? new AskFailedException(
                             ExitCodes.FAILED,
                             "the audit log can't be read (nodes with ledger version 1 do not have one): "

@@ -93,7 +93,7 @@ public class StatusCommand implements Callable<Integer> {
             err.println(command.qualifiedName()
                     + (anyAnswers(nodes)
                             ? ": no leader answered"
-                            : ": no node answered; check --nodes, and that the nodes are running"));
+                            : ": no node answered; check --nodes, your credential, and that the nodes are running"));
             err.flush();
             return ExitCodes.NO_LEADER;
         }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +72,15 @@ public final class NodeMeters implements NodeMetrics {
     /** Adds the version of this software, as {@code --version} prints it. */
     public void version(String version) {
         meters.version(version);
+    }
+
+    /** Adds whether the node's credentials file has a fault. */
+    public void measureCredentials(BooleanSupplier reloadFailing) {
+        meters.gauge(
+                "credentials.rejected",
+                "",
+                "1 while the changed credentials file has a fault and is ignored",
+                () -> reloadFailing.getAsBoolean() ? 1 : 0);
     }
 
     /** Returns the route for {@code /metrics}. */

@@ -56,6 +56,7 @@ public final class ServedNode implements AutoCloseable {
                 config.zooKeeper().listen() == null ? null : new ZooKeeperPort(config.zooKeeper(), tls, node.tree());
         meters.measure(node.tree(), zooKeeper);
         meters.measure(discovery);
+        meters.measureCredentials(node.credentials()::isReloadFailing);
         try {
             HttpPorts ports = HttpPorts.open(config.http(), node.credentials(), NodeRoutes.of(node, config, meters));
             HttpPort main = ports.main();

@@ -67,6 +67,7 @@ class MonitoringFilesTest {
         node.answered("decide", "ok", 1_000_000);
         node.measureProblems(() -> new HealthReport(List.of(), Map.of()));
         node.version("test");
+        node.measureCredentials(() -> false);
         addOtherProtocols(node);
         HttpRoute page = node.route();
         System.gc(); // the first collection adds its meters, on another thread

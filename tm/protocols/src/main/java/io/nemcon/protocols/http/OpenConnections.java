@@ -114,7 +114,10 @@ final class OpenConnections {
         }
         Channel oldest = connections.keySet().iterator().next();
         connections.remove(oldest);
-        refuse(oldest, why);
+        refusals.incrementAndGet();
+        warnings.warn("the silent " + protocol + " connection from " + oldest.remoteAddress() + " to "
+                + oldest.localAddress() + " is closed to make room: " + why);
+        oldest.close();
         return true;
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.ServerDatabases;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
@@ -72,14 +74,20 @@ class CredentialsEndToEndTest extends EndToEnd {
     }
 
     /** Each of these commits needs the group and an unbroken session, and the first that fails ends the loop. */
-    private static long commitUntil(AtomicBoolean done, LockingTransaction tx) throws Exception {
-        long commits = 0;
-        for (; !done.get(); commits++) {
-            tx.begin();
-            tx.lock("shop/rotation");
-            tx.commit();
-        }
-        return commits;
+    private Future<Long> commitUntil(AtomicBoolean done, NemconConfig config) {
+        LockingTransaction tx =
+                teardown.add(Nemcon.open(config.requestTimeout(TIMEOUT))).userTransaction();
+        FutureTask<Long> loop = new FutureTask<>(() -> {
+            long commits = 0;
+            for (; !done.get(); commits++) {
+                tx.begin();
+                tx.lock("shop/rotation");
+                tx.commit();
+            }
+            return commits;
+        });
+        new Thread(loop).start();
+        return loop;
     }
 
     private GroupLogin shopLogin() {
@@ -112,10 +120,10 @@ class CredentialsEndToEndTest extends EndToEnd {
                         .with(JvmLaunch.SMALL.with("-Dnemcon.log.level=INFO"))
                         .withSettings(node -> settings)));
         TransferProcess app = startShop("rotated", DecidedBy.GROUP);
-        Nemcon locking = teardown.add(Nemcon.open(shopLogin().client().requestTimeout(TIMEOUT)));
         AtomicBoolean rotated = new AtomicBoolean();
-        FutureTask<Long> commits = new FutureTask<>(() -> commitUntil(rotated, locking.userTransaction()));
-        new Thread(commits).start();
+        Future<Long> ofShop = commitUntil(rotated, shopLogin().client());
+        Future<Long> withSharedSecret =
+                commitUntil(rotated, NemconConfig.group(group.endpoints()).secret("old secret of nodes"));
 
         credentials(
                 "shop.secret=new secret of shop",
@@ -127,12 +135,13 @@ class CredentialsEndToEndTest extends EndToEnd {
         secret("shop", "new secret of shop");
         secret("nodes", "new secret of nodes");
         awaitReload();
-        credentials("shop.secret=new secret of shop");
+        credentials("shop.secret=new secret of shop", "shared.role=application", "shared.secret=old secret of nodes");
         awaitReload();
         awaitMoreCommits(app);
 
         rotated.set(true);
-        assertThat(commits.get()).isPositive();
+        assertThat(ofShop.get()).isPositive();
+        assertThat(withSharedSecret.get()).isPositive();
         assertThat(app.counts().unknown()).isZero();
         NemconShell old = new NemconShell(
                 "--nodes",
@@ -167,7 +176,7 @@ class CredentialsEndToEndTest extends EndToEnd {
         for (TmNodeProcess node : group.nodes()) {
             assertThat(folder.resolve("group-1").resolve(node.name() + ".log"))
                     .content()
-                    .doesNotContain("permission denied", "secret of");
+                    .doesNotContain("credential 'shop'", "credential 'bank-", "secret of");
         }
     }
 }

@@ -63,6 +63,10 @@ public final class CredentialsFile {
     private List<Entry> entries(Path file) {
         PropertiesFile content;
         try {
+            if (TextFile.read(file).isBlank()) {
+                faults.add(
+                        "it is empty, as after a failed copy; if it is meant to have no credentials, write a comment into it");
+            }
             content = PropertiesFile.read(file);
         } catch (IOException unreadable) {
             faults.add("it can't be read: " + unreadable.getMessage());
@@ -76,9 +80,10 @@ public final class CredentialsFile {
                         + " characters a-z A-Z 0-9 . _ - @");
             } else if (!FIELDS.contains(parts.group(2))) {
                 faults.add("the key " + key + " is unknown: the fields are " + String.join(", ", FIELDS));
-            } else if (content.repeated().contains(key)) {
-                faults.add(key + " occurs more than once with different values: keep one");
             } else {
+                if (content.repeated().contains(key)) {
+                    faults.add(key + " occurs more than once with different values: keep one");
+                }
                 byName.computeIfAbsent(parts.group(1), name -> new HashMap<>()).put(parts.group(2), value);
             }
         });

@@ -41,6 +41,7 @@ public final class CredentialStore implements AutoCloseable {
     private volatile @Nullable Credentials current;
     private @Nullable ScheduledExecutorService watcher;
     private boolean closed;
+    private volatile boolean reloadFailing;
 
     // These three are used only by the watcher's thread.
     private @Nullable Credentials lastRead;
@@ -90,6 +91,11 @@ public final class CredentialStore implements AutoCloseable {
         return known;
     }
 
+    /** Whether the files have a fault, so that the credentials in force are those from before. */
+    public boolean isReloadFailing() {
+        return reloadFailing;
+    }
+
     /** Has the listener called after each change, on a thread of this store. */
     public void onChange(Runnable listener) {
         listeners.add(listener);
@@ -110,6 +116,7 @@ public final class CredentialStore implements AutoCloseable {
             Credentials now = reader.read(security);
             lastRead = now;
             lastFault = "";
+            reloadFailing = false;
             if (now.isSameAs(before) && !now.isSameAs(current)) {
                 current = now;
                 LOG.info(
@@ -126,6 +133,7 @@ public final class CredentialStore implements AutoCloseable {
         readsWithFault = fault.equals(lastFault) ? readsWithFault + 1 : 0;
         lastFault = fault;
         if (readsWithFault % READS_BETWEEN_ERRORS == 1) {
+            reloadFailing = true;
             LOG.error(
                     "the changed credentials can't be used, so the previous ones stay in force and nothing is added or"
                             + " revoked: {}",

@@ -124,11 +124,18 @@ final class ServerSession extends SimpleChannelInboundHandler<Message> {
         }
     }
 
+    /**
+     * A client whose role has changed has to connect again too. It may have a newer secret by now: a node that stayed
+     * connected with a secret that has been handed down to applications could no longer replicate.
+     */
     private void checkCredential() {
         Credential credential = currentCredential.get();
-        if (credential == null) {
+        if (credential == null || credential.role() != peer.credential().role()) {
             peer.revoked();
-            end("the secret or certificate of this connection has been revoked", true);
+            end(
+                    "the secret or certificate of this connection has "
+                            + (credential == null ? "been revoked" : "another role now"),
+                    true);
         } else {
             peer.credential(credential);
         }
