@@ -1,7 +1,5 @@
 package io.nemcon.agent;
 
-import static org.awaitility.Awaitility.await;
-
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Answer;
