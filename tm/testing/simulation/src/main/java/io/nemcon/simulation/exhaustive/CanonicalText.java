@@ -1,6 +1,7 @@
 package io.nemcon.simulation.exhaustive;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +26,9 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
 final class CanonicalText {
 
     private static final String OURS = "io.nemcon.";
+
+    /** Only its elements count, and not whether it holds them as a bitmap or encoded. */
+    private static final String SEQUENCE_BLOCK = "io.nemcon.core.ledger.SequenceBlock";
 
     /** Fields to leave out, as {@code Class.field} with simple names. */
     private final Set<String> leftOut;
@@ -77,13 +81,23 @@ final class CanonicalText {
             boolean ordered =
                     !(value instanceof Set<?>) || value instanceof LinkedHashSet<?> || value instanceof SortedSet<?>;
             writeAll(message, many, ordered);
-        } else if (value instanceof Roaring64Bitmap bits) {
-            message.append(Arrays.toString(bits.toArray()));
+        } else if (value.getClass().getName().equals(SEQUENCE_BLOCK)) {
+            message.append(Arrays.toString(elementsOf(value).toArray()));
         } else if (value.getClass().getName().startsWith(OURS)) {
             writeFields(message, value);
         } else {
             throw new IllegalStateException(
                     value.getClass() + " can't be told apart: say here what makes two of them equal");
+        }
+    }
+
+    private static Roaring64Bitmap elementsOf(Object block) {
+        try {
+            Method bitmap = block.getClass().getDeclaredMethod("bitmap");
+            bitmap.setAccessible(true);
+            return (Roaring64Bitmap) bitmap.invoke(block);
+        } catch (ReflectiveOperationException changed) {
+            throw new LinkageError("the elements of a " + SEQUENCE_BLOCK + " can't be read", changed);
         }
     }
 

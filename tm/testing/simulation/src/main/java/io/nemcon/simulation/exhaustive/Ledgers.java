@@ -79,7 +79,8 @@ final class Ledgers extends Machines<Ledgers.Replica, Ledgers.Output, Ledgers.Vi
             "LedgerClaim.onlyLock",
             "LockTable.lastToken", // nobody claims anything any more, and who has waited names no token
             "LedgerClaim.token",
-            "Announced.place");
+            "Announced.place",
+            "Resource.sortedInVersion"); // it only saves a check
 
     private static final CanonicalText TEXT = new CanonicalText(LEFT_OUT);
 
