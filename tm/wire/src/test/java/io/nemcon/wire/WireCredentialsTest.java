@@ -92,6 +92,18 @@ class WireCredentialsTest {
     }
 
     @Test
+    void applicationsThatHaveUsedUpTheConnectionsDoNotKeepANodeOut() throws Exception {
+        WireSecurity security = ofNode("shop.role=application", "shop.secret=first secret");
+        WireServer server =
+                wires.server(Wires.config(0, "", security, WireLimits.defaults().withConnectionsMax(1)), service);
+        wires.up(wires.connection(server.port(), withSecret("first secret")));
+
+        WireConnection second = wires.connection(server.port(), withSecret("first secret"));
+        Eventually.until("the limit is reached", () -> second.lastFailure().contains("connectionsMax of 1"));
+        wires.up(wires.connection(server.port(), withSecret(OWN)));
+    }
+
+    @Test
     void aFileWithAFaultRevokesNothingAndALaterGoodOneCounts() throws Exception {
         WireServer server = wires.server(ofNode("shop.role=application", "shop.secret=first secret"), service);
         WireConnection shop = wires.up(wires.connection(server.port(), withSecret("first secret")));

@@ -93,6 +93,11 @@ final class ClientAdmission {
         return proved.credentialIn(credentials);
     }
 
+    /** Without named credentials, every application has the role of a node. */
+    boolean mayUseReserve(Credential credential) {
+        return hasCredentialsFile() && credential.role().mayOperate();
+    }
+
     /** Returns why a client without a credential is refused. */
     String unknownSecret() {
         return hasCredentialsFile()

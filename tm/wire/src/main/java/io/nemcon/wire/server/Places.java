@@ -16,6 +16,9 @@ final class Places {
 
     private static final int HANDSHAKES_SHARE = 4;
 
+    /** Connections beyond {@code connectionsMax}, so that applications cannot keep nodes and operators out. */
+    static final int RESERVED = 64;
+
     private final int connectionsMax;
     private final int handshakesMax;
     private final Set<ServerHandshake> handshakes = new LinkedHashSet<>();
@@ -47,8 +50,8 @@ final class Places {
     }
 
     /** Takes a place for a connection. Returns empty, or the limit's name if there is none. */
-    synchronized String take() {
-        if (connections >= connectionsMax) {
+    synchronized String take(boolean mayUseReserve) {
+        if (connections - (mayUseReserve ? RESERVED : 0) >= connectionsMax) {
             return "can't be accepted: limit connectionsMax of " + connectionsMax + " reached";
         }
         connections++;

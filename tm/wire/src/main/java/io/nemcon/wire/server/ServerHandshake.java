@@ -107,7 +107,7 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Message> {
             refuse(refusal, false);
             return;
         }
-        String full = places.take();
+        String full = places.take(admission.mayUseReserve(credential));
         if (!full.isEmpty()) {
             refuse(full, true);
             return;
