@@ -13,6 +13,10 @@ module io.nemcon.wire {
 
     exports io.nemcon.wire;
     exports io.nemcon.wire.config;
+    exports io.nemcon.wire.access to
+            io.nemcon.server;
+    exports io.nemcon.wire.credentials to
+            io.nemcon.client;
     exports io.nemcon.wire.client to
             io.nemcon.client,
             io.nemcon.server;

@@ -28,7 +28,7 @@ import io.nemcon.node.host.Host;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireSecurity;
-import io.nemcon.wire.config.SecretFile;
+import io.nemcon.wire.credentials.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.nemcon.wire;
 
+import io.nemcon.wire.access.Credential;
 import org.jspecify.annotations.Nullable;
 
 /** The client at the other end of one connection of a server. Thread-safe. */

@@ -3,6 +3,8 @@ package io.nemcon.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.wire.access.AccessRole;
+import io.nemcon.wire.access.Credential;
 import io.nemcon.wire.net.Certificates;
 import io.nemcon.wire.net.Eventually;
 import io.nemcon.wire.net.RecordingService;

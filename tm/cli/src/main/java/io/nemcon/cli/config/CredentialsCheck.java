@@ -1,8 +1,8 @@
 package io.nemcon.cli.config;
 
-import io.nemcon.wire.AccessRole;
-import io.nemcon.wire.Credential;
 import io.nemcon.wire.WireSecurity;
+import io.nemcon.wire.access.AccessRole;
+import io.nemcon.wire.access.Credential;
 import io.nemcon.wire.config.ConfigException;
 import io.nemcon.wire.server.Credentials;
 

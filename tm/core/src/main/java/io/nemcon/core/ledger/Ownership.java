@@ -5,9 +5,7 @@ import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.LockWant;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the questions about a ledger that a node needs to authorize a request. Only for the ledger's thread. */
@@ -36,15 +34,15 @@ public final class Ownership {
     }
 
     /** Returns the resources that a session has registered as last resources. */
-    public Set<ResourceName> lastResourcesOf(SessionId id) {
+    public List<ResourceName> lastResourcesOf(SessionId id) {
         Session session = ledger.sessions.find(id);
-        return session == null ? Set.of() : Collections.unmodifiableSet(session.deciders);
+        return session == null ? List.of() : List.copyOf(session.deciders);
     }
 
     /** Returns the resources that still have to say whether they have committed a transaction. */
-    public Set<ResourceName> resourcesAskedAbout(Gtrid gtrid) {
+    public List<ResourceName> resourcesAskedAbout(Gtrid gtrid) {
         Settlements.Question question = ledger.settlements.find(gtrid);
-        return question == null ? Set.of() : Set.copyOf(question.silent);
+        return question == null ? List.of() : List.copyOf(question.silent);
     }
 
     /** Returns the locks that were granted with a fencing token, as long as they are held or kept. */

@@ -1,6 +1,6 @@
 package io.nemcon.cli.http;
 
-import io.nemcon.wire.Credential;
+import io.nemcon.wire.access.Credential;
 import io.nemcon.wire.server.CredentialStore;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

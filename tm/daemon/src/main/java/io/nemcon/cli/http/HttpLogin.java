@@ -2,8 +2,8 @@ package io.nemcon.cli.http;
 
 import io.nemcon.core.protocol.Command;
 import io.nemcon.protocols.http.ServerExchange;
-import io.nemcon.wire.AccessRole;
-import io.nemcon.wire.Credential;
+import io.nemcon.wire.access.AccessRole;
+import io.nemcon.wire.access.Credential;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.nemcon.cli.group.ActionJson;
 import io.nemcon.cli.group.JsonText;
 import io.nemcon.protocols.http.ServerExchange;
-import io.nemcon.wire.Credential;
+import io.nemcon.wire.access.Credential;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -4,10 +4,10 @@ import ch.qos.logback.classic.LoggerContext;
 import io.nemcon.cli.group.LevelRequest;
 import io.nemcon.cli.group.LevelRow;
 import io.nemcon.core.codec.MalformedBytesException;
-import io.nemcon.wire.Credential;
 import io.nemcon.wire.WireCall;
 import io.nemcon.wire.WireService;
 import io.nemcon.wire.WireStatus;
+import io.nemcon.wire.access.Credential;
 import org.slf4j.LoggerFactory;
 
 /** Lets operators change the log levels of this process over a node's port. */

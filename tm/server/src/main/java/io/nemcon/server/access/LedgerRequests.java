@@ -9,9 +9,9 @@ import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.ReadCodec;
 import io.nemcon.node.recent.AgentReport;
 import io.nemcon.server.members.MemberRequest;
-import io.nemcon.wire.AccessRole;
-import io.nemcon.wire.Credential;
 import io.nemcon.wire.WireCall;
+import io.nemcon.wire.access.AccessRole;
+import io.nemcon.wire.access.Credential;
 import io.nemcon.wire.server.Credentials;
 
 /** Checks the content of a request to the ledger's service, from a role that may call its method. */

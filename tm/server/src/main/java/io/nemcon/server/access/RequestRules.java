@@ -1,9 +1,9 @@
 package io.nemcon.server.access;
 
-import static io.nemcon.wire.AccessRole.APPLICATION;
-import static io.nemcon.wire.AccessRole.NODE;
-import static io.nemcon.wire.AccessRole.OPERATOR;
-import static io.nemcon.wire.AccessRole.READER;
+import static io.nemcon.wire.access.AccessRole.APPLICATION;
+import static io.nemcon.wire.access.AccessRole.NODE;
+import static io.nemcon.wire.access.AccessRole.OPERATOR;
+import static io.nemcon.wire.access.AccessRole.READER;
 
 import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.core.protocol.LockQuery;
@@ -11,7 +11,7 @@ import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.RegistryQuery;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.server.tree.service.TreeImport;
-import io.nemcon.wire.AccessRole;
+import io.nemcon.wire.access.AccessRole;
 import java.util.Map;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package io.nemcon.server.access;
 
-import io.nemcon.wire.AccessRole;
-import io.nemcon.wire.Credential;
+import io.nemcon.wire.access.AccessRole;
+import io.nemcon.wire.access.Credential;
 
 /** Relates credentials to the name that the ledger keeps with each session. */
 public final class SessionOwners {

@@ -1,7 +1,7 @@
 package io.nemcon.wire.client;
 
 import io.nemcon.wire.WireSecurity;
-import io.nemcon.wire.config.SecretFile;
+import io.nemcon.wire.credentials.SecretFile;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -63,6 +65,17 @@ public final class TextFile {
     /** Reads a file with one secret on each line, without empty lines and the comments of {@link #secret}. */
     public static List<String> secrets(Path file) throws IOException {
         return withoutComments(read(file));
+    }
+
+    /**
+     * Reads a properties file, without blanks around its keys and values.
+     *
+     * @param repeated receives each key that occurs more than once with different values; the last one counts
+     */
+    public static Map<String, String> properties(Path file, Consumer<String> repeated) throws IOException {
+        PropertiesFile content = PropertiesFile.read(file);
+        content.repeated().forEach(repeated);
+        return content.values();
     }
 
     private static List<String> withoutComments(String text) {

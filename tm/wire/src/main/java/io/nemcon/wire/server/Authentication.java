@@ -1,7 +1,7 @@
 package io.nemcon.wire.server;
 
-import io.nemcon.wire.Credential;
 import io.nemcon.wire.WireSecurity;
+import io.nemcon.wire.access.Credential;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 

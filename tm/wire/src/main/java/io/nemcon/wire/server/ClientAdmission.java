@@ -1,7 +1,7 @@
 package io.nemcon.wire.server;
 
-import io.nemcon.wire.Credential;
 import io.nemcon.wire.WireName;
+import io.nemcon.wire.access.Credential;
 import io.nemcon.wire.frame.Link;
 import io.nemcon.wire.handshake.Proofs;
 import io.nemcon.wire.handshake.Versions;

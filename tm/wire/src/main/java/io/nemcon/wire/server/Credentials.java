@@ -1,13 +1,13 @@
 package io.nemcon.wire.server;
 
-import io.nemcon.wire.AccessRole;
-import io.nemcon.wire.Credential;
 import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireSecurity;
+import io.nemcon.wire.access.AccessRole;
+import io.nemcon.wire.access.Credential;
 import io.nemcon.wire.config.ConfigException;
-import io.nemcon.wire.config.CredentialsFile;
-import io.nemcon.wire.config.CredentialsFile.Entry;
-import io.nemcon.wire.config.SecretFile;
+import io.nemcon.wire.credentials.CredentialsFile;
+import io.nemcon.wire.credentials.CredentialsFile.Entry;
+import io.nemcon.wire.credentials.SecretFile;
 import io.nemcon.wire.handshake.OwnCertificate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

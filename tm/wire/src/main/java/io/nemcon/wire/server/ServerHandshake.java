@@ -1,8 +1,8 @@
 package io.nemcon.wire.server;
 
 import io.nemcon.core.text.Durations;
-import io.nemcon.wire.Credential;
 import io.nemcon.wire.WireName;
+import io.nemcon.wire.access.Credential;
 import io.nemcon.wire.frame.Claim;
 import io.nemcon.wire.frame.Faults;
 import io.nemcon.wire.frame.Link;

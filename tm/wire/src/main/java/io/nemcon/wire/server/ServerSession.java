@@ -1,9 +1,9 @@
 package io.nemcon.wire.server;
 
-import io.nemcon.wire.Credential;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireService;
 import io.nemcon.wire.WireStatus;
+import io.nemcon.wire.access.Credential;
 import io.nemcon.wire.frame.Faults;
 import io.nemcon.wire.frame.FrameRoom;
 import io.nemcon.wire.frame.Link;

@@ -2,7 +2,7 @@ package io.nemcon.harness.group;
 
 import io.nemcon.harness.process.JvmLaunch;
 import io.nemcon.wire.WireSecurity;
-import io.nemcon.wire.config.SecretFile;
+import io.nemcon.wire.credentials.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -77,6 +77,8 @@ class CrashPointsTest {
             Map.entry("io.nemcon.node.ForwardingGroupChannel", OF_A_CHANNEL),
             Map.entry("io.nemcon.node.GroupChannel", Set.of("propose")),
             Map.entry("io.nemcon.server.ledger.LedgerService", Set.of("answer", "reply")),
+            Map.entry("io.nemcon.server.access.AuthorizedService", Set.of("deny")),
+            Map.entry("io.nemcon.server.access.ChangedCall", Set.of("reply")),
             Map.entry("io.nemcon.server.ledger.FirstTry", Set.of("reply")),
             Map.entry("io.nemcon.server.ledger.PeerWatches", Set.of("open")),
             Map.entry("io.nemcon.server.ledger.PushedNotifications", Set.of("push")),

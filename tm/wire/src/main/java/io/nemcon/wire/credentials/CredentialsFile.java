@@ -1,15 +1,19 @@
-package io.nemcon.wire.config;
+package io.nemcon.wire.credentials;
 
-import io.nemcon.wire.AccessRole;
-import io.nemcon.wire.Credential;
-import io.nemcon.wire.NamePatterns;
 import io.nemcon.wire.WireSecurity;
+import io.nemcon.wire.access.AccessRole;
+import io.nemcon.wire.access.Credential;
+import io.nemcon.wire.access.NamePatterns;
+import io.nemcon.wire.config.ConfigException;
+import io.nemcon.wire.config.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -61,19 +65,20 @@ public final class CredentialsFile {
     }
 
     private List<Entry> entries(Path file) {
-        PropertiesFile content;
+        Set<String> repeated = new HashSet<>();
+        Map<String, String> content;
         try {
             if (TextFile.read(file).isBlank()) {
                 faults.add(
                         "it is empty, as after a failed copy; if it is meant to have no credentials, write a comment into it");
             }
-            content = PropertiesFile.read(file);
+            content = TextFile.properties(file, repeated::add);
         } catch (IOException unreadable) {
             faults.add("it can't be read: " + unreadable.getMessage());
             return List.of();
         }
         Map<String, Map<String, String>> byName = new TreeMap<>();
-        content.values().forEach((key, value) -> {
+        content.forEach((key, value) -> {
             Matcher parts = KEY.matcher(key);
             if (!parts.matches()) {
                 faults.add("a key does not have the form NAME.FIELD, such as shop.role, where NAME has 1 to 64 of the"
@@ -81,7 +86,7 @@ public final class CredentialsFile {
             } else if (!FIELDS.contains(parts.group(2))) {
                 faults.add("the key " + key + " is unknown: the fields are " + String.join(", ", FIELDS));
             } else {
-                if (content.repeated().contains(key)) {
+                if (repeated.contains(key)) {
                     faults.add(key + " occurs more than once with different values: keep one");
                 }
                 byName.computeIfAbsent(parts.group(1), name -> new HashMap<>()).put(parts.group(2), value);

@@ -1,4 +1,4 @@
-package io.nemcon.wire;
+package io.nemcon.wire.access;
 
 import java.util.Locale;
 

@@ -1,6 +1,7 @@
-package io.nemcon.wire.config;
+package io.nemcon.wire.credentials;
 
 import io.nemcon.wire.WireSecurity;
+import io.nemcon.wire.config.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
