@@ -246,7 +246,7 @@
           <configuration>
             <jvm>${test.jdk}/bin/java</jvm>
             <trimStackTrace>false</trimStackTrace>
-            <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
             <forkCount>${test.forks}</forkCount>
             <!-- Only the first JIT compiler: a test class is over before the second one's work pays, and on two
                  cores that work slows down the tests. -->

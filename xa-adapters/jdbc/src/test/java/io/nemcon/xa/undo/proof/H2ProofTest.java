@@ -33,12 +33,14 @@ class H2ProofTest {
     }
 
     @Test
+    @Tag("extended")
     void othersMeetNoRowThatMayHaveToComeBackForLong() throws Exception {
         ProofSeeds.each(6, seed -> crowd(seed, 40, new TreeMap<>()));
     }
 
     /** Ten thousand of them with {@code -Dnemcon.seeds=8}. */
     @Test
+    @Tag("extended")
     void moreThanAThousandTransactionsLeaveNoTrace() throws Exception {
         ProofSeeds.each(25, seed -> live(seed, 50));
     }
@@ -50,6 +52,7 @@ class H2ProofTest {
     }
 
     @Test
+    @Tag("extended")
     void eachRowHasExactlyWhatWasCommittedOnItForLong() throws Exception {
         hammer(Connection.TRANSACTION_READ_COMMITTED, 100);
         hammer(Connection.TRANSACTION_REPEATABLE_READ, 100);

@@ -44,6 +44,7 @@ class PostgresProofTest {
 
     @Test
     @Tag("long")
+    @Tag("extended")
     void othersMeetNoRowThatMayHaveToComeBackForLong() throws Exception {
         ProofSeeds.each(5, seed -> crowd(seed, 40, new TreeMap<>()));
     }
@@ -51,6 +52,7 @@ class PostgresProofTest {
     /** Ten thousand of them with {@code -Dnemcon.seeds=8}. */
     @Test
     @Tag("long")
+    @Tag("extended")
     void moreThanAThousandTransactionsLeaveNoTrace() throws Exception {
         ProofSeeds.each(25, seed -> live(seed, 50));
     }
@@ -63,6 +65,7 @@ class PostgresProofTest {
 
     @Test
     @Tag("long")
+    @Tag("extended")
     void eachRowHasExactlyWhatWasCommittedOnItForLong() throws Exception {
         hammer(Connection.TRANSACTION_READ_COMMITTED, 100);
         hammer(Connection.TRANSACTION_REPEATABLE_READ, 100);
