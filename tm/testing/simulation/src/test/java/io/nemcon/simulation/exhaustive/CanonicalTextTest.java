@@ -41,7 +41,8 @@ class CanonicalTextTest {
             "LedgerClaim.onlyLock",
             "LockTable.lastToken",
             "LedgerClaim.token",
-            "Announced.place");
+            "Announced.place",
+            "Resource.sortedInVersion");
 
     private static final Set<String> OF_AGENTS = Set.of(
             "RecoveryProtocol.unfinished",
@@ -65,11 +66,19 @@ class CanonicalTextTest {
         Class<?> locks = Class.forName("io.nemcon.core.ledger.LockTable");
         Class<?> claim = Class.forName("io.nemcon.core.ledger.LedgerClaim");
         Class<?> announced = Class.forName("io.nemcon.core.ledger.Announcements$Announced");
+        Class<?> resource = Class.forName("io.nemcon.core.ledger.Resources$Resource");
         Class<?> ages = Class.forName("io.nemcon.core.recovery.Ages");
-        Stream.concat(OF_THE_LEDGER.stream(), OF_AGENTS.stream()).forEach(name -> assertThat(
-                        Stream.of(Ledger.class, RecoveryProtocol.class, transaction, locks, claim, announced, ages)
-                                .flatMap(type -> Stream.of(type.getDeclaredFields()))
-                                .map(field -> field.getDeclaringClass().getSimpleName() + "." + field.getName()))
+        Stream.concat(OF_THE_LEDGER.stream(), OF_AGENTS.stream()).forEach(name -> assertThat(Stream.of(
+                                Ledger.class,
+                                RecoveryProtocol.class,
+                                transaction,
+                                locks,
+                                claim,
+                                announced,
+                                resource,
+                                ages)
+                        .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                        .map(field -> field.getDeclaringClass().getSimpleName() + "." + field.getName()))
                 .contains(name));
     }
 
