@@ -43,17 +43,6 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The disk of {{ $labels.instance }} will be full within four hours
-      - alert: NemconZooKeeperTreeFailed
-        expr: nemcon_zookeeper_failed > 0
-        labels: {severity: critical}
-        annotations:
-          summary: The ZooKeeper tree of {{ $labels.instance }} has stopped, and its log grows until it is restarted
-      - alert: NemconZooKeeperTreeFull
-        expr: nemcon_zookeeper_size_bytes / nemcon_zookeeper_size_limit_bytes > 0.8
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: The ZooKeeper tree of group {{ $labels.group }} has {{ $value | humanizePercentage }} of its largest size
       - alert: NemconManyInstancesSilent
         expr: nemcon_discovery_silent_instances > 0
         for: 1m
@@ -81,12 +70,6 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} turns somebody away"
-      - alert: NemconCredentialsRejected
-        expr: nemcon_credentials_rejected == 1
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $labels.instance }} ignores its changed credentials file"
 
   - name: nemcon-transactions
     rules:

@@ -9,6 +9,9 @@ import io.nemcon.node.log.Role;
 import io.nemcon.node.recent.ElectionSeen;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +51,26 @@ public record NodeStatus(
      * @param diskFree bytes that are free on the disk of its data folder; with {@code diskTotal} 0 if it did not answer
      * @param dataBytes size of its data folder
      * @param http address of its HTTP port; empty if it has none
+     * @param faults what is wrong with parts of the node, which goes on working without them
      */
-    public record Machine(long upMs, long diskFree, long diskTotal, long dataBytes, String http) {}
+    public record Machine(long upMs, long diskFree, long diskTotal, long dataBytes, String http, Set<Fault> faults) {
+
+        public Machine {
+            faults = Set.copyOf(faults);
+        }
+
+        /** Creates one without faults. */
+        public Machine(long upMs, long diskFree, long diskTotal, long dataBytes, String http) {
+            this(upMs, diskFree, diskTotal, dataBytes, http, Set.of());
+        }
+    }
+
+    /** A fault that only the node itself can see. Constants are sent as bits, so new ones are added at the end. */
+    public enum Fault {
+        CREDENTIALS_REJECTED,
+        TREE_FAILED,
+        TREE_NEARLY_FULL
+    }
 
     public NodeStatus {
         elections = List.copyOf(elections);
@@ -134,6 +155,9 @@ public record NodeStatus(
         if (machine != null) {
             out.writeVar(machine.upMs).writeVar(machine.diskFree).writeVar(machine.diskTotal);
             out.writeVar(machine.dataBytes).writeString(machine.http);
+            out.writeVar(machine.faults.stream()
+                    .mapToLong(fault -> 1L << fault.ordinal())
+                    .sum());
         }
         return out.toByteArray();
     }
@@ -170,7 +194,14 @@ public record NodeStatus(
 
     private static @Nullable Machine readMachine(ByteReader in) {
         return in.readBoolean()
-                ? new Machine(in.readVar(), in.readVar(), in.readVar(), in.readVar(), in.readString())
+                ? new Machine(in.readVar(), in.readVar(), in.readVar(), in.readVar(), in.readString(), readFaults(in))
                 : null;
+    }
+
+    private static Set<Fault> readFaults(ByteReader in) {
+        long bits = in.remaining() == 0 ? 0 : in.readVar();
+        return Stream.of(Fault.values())
+                .filter(fault -> (bits & 1L << fault.ordinal()) != 0)
+                .collect(Collectors.toSet());
     }
 }

@@ -8,6 +8,7 @@ import io.nemcon.node.log.Role;
 import io.nemcon.node.recent.ElectionSeen;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Nodes of different releases understand each other's status: it only ever grows at its end. */
@@ -27,7 +28,8 @@ class NodeStatusTest {
                     5,
                     List.of(new ElectionSeen(1_700_000_000_000L, 7, "tm1:7650")),
                     null)
-            .on(new NodeStatus.Machine(60_000, 5L << 30, 9L << 30, 1 << 20, "http://tm1:7660"));
+            .on(new NodeStatus.Machine(
+                    60_000, 5L << 30, 9L << 30, 1 << 20, "http://tm1:7660", Set.of(NodeStatus.Fault.TREE_FAILED)));
 
     /** All that the first release writes, and all that it reads. */
     private static byte[] ofTheFirstRelease() {

@@ -24,6 +24,7 @@ import io.nemcon.server.raft.RaftLogConfig;
 import io.nemcon.server.raft.RaftTimings;
 import io.nemcon.server.raft.rpc.RaftTransport;
 import io.nemcon.server.raft.rpc.WirePeerLinks;
+import io.nemcon.server.tree.TreeLimits;
 import io.nemcon.server.tree.mirror.ServiceMirror;
 import io.nemcon.server.tree.service.LeaderConnector;
 import io.nemcon.server.tree.service.TreeService;
@@ -36,7 +37,9 @@ import io.nemcon.wire.server.CredentialStore;
 import io.nemcon.wire.server.WireServer;
 import io.nemcon.wire.server.WireServerConfig;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -60,6 +63,9 @@ public final class TmServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TmServer.class);
 
     private static final long CAUGHT_UP_WITHIN_MS = 5_000;
+
+    /** Share of its largest size above which the tree counts as nearly full. */
+    private static final double TREE_SHARE_MAX = 0.8;
 
     private final NodeConfig config;
     private final WireClient toPeers;
@@ -157,6 +163,21 @@ public final class TmServer implements AutoCloseable {
                                 host, service, node, () -> credentials().current()))
                         .toList());
         measured.opened(config.address(), config.folder(), log, node, wire);
+        machine.faults(this::faults);
+    }
+
+    private Set<NodeStatus.Fault> faults() {
+        Set<NodeStatus.Fault> faults = EnumSet.noneOf(NodeStatus.Fault.class);
+        if (credentials().isReloadFailing()) {
+            faults.add(NodeStatus.Fault.CREDENTIALS_REJECTED);
+        }
+        if (tree.hasFailed()) {
+            faults.add(NodeStatus.Fault.TREE_FAILED);
+        }
+        if (tree.figures().bytes() > TREE_SHARE_MAX * TreeLimits.TREE_BYTES_MAX) {
+            faults.add(NodeStatus.Fault.TREE_NEARLY_FULL);
+        }
+        return faults;
     }
 
     /** Returns the credentials that this node accepts, for its HTTP port. Not part of the API. */

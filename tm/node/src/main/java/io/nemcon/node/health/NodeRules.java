@@ -56,6 +56,9 @@ public final class NodeRules {
                         "A node whose disk is full stops.",
                         "Free up disk space"));
             }
+            if (machine != null) {
+                machine.faults().stream().sorted().forEach(fault -> found.add(problem(fault, node.address)));
+            }
             if (node.behind > BEHIND_MAX) {
                 found.add(problem(
                         Rule.NODE_BEHIND,
@@ -120,6 +123,32 @@ public final class NodeRules {
                 node.status == null
                         ? "Start it, or read in its log why it stopped"
                         : "Check the network between the nodes");
+    }
+
+    private static Problem problem(NodeStatus.Fault fault, String address) {
+        return switch (fault) {
+            case CREDENTIALS_REJECTED ->
+                problem(
+                        Rule.CREDENTIALS_REJECTED,
+                        address,
+                        "Node " + address + " ignores its changed credentials file",
+                        "No credential is added or revoked on that node.",
+                        "Correct the mistake that its log names");
+            case TREE_FAILED ->
+                problem(
+                        Rule.TREE_FAILED,
+                        address,
+                        "The ZooKeeper tree of " + address + " has stopped",
+                        "Transactions go on, but the node serves no ZooKeeper clients, and its log grows.",
+                        "Restart the node, and report the error in its log");
+            case TREE_NEARLY_FULL ->
+                problem(
+                        Rule.TREE_NEARLY_FULL,
+                        address,
+                        "The ZooKeeper tree of " + address + " is nearly full",
+                        "At the limit, writes that add to it fail.",
+                        "Delete the nodes of the tree that are not needed");
+        };
     }
 
     private static Problem problem(Rule rule, String address, String summary, String detail, String advice) {

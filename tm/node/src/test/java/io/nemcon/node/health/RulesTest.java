@@ -16,6 +16,7 @@ import io.nemcon.node.log.Role;
 import io.nemcon.node.recent.AgentReport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -132,7 +133,7 @@ class RulesTest {
     }
 
     @Test
-    void aNodeThatLagsOnAFullDiskHasBothProblems() {
+    void everyProblemOfANodeIsReported() {
         NodeStatus status = new NodeStatus(
                 "1",
                 Role.FOLLOWER,
@@ -146,13 +147,18 @@ class RulesTest {
                 1,
                 1,
                 List.of(),
-                new NodeStatus.Machine(1, 9, 100, 1, ""));
+                new NodeStatus.Machine(1, 9, 100, 1, "", Set.of(NodeStatus.Fault.values())));
 
         assertThat(NodeRules.of(
                         List.of(new NodeRules.Node("tm2:7650", status, "", false, false, NodeRules.BEHIND_MAX + 1)),
                         true,
                         false))
                 .extracting(Problem::rule)
-                .containsExactly(Rule.DISK_NEARLY_FULL, Rule.NODE_BEHIND);
+                .containsExactly(
+                        Rule.DISK_NEARLY_FULL,
+                        Rule.CREDENTIALS_REJECTED,
+                        Rule.TREE_FAILED,
+                        Rule.TREE_NEARLY_FULL,
+                        Rule.NODE_BEHIND);
     }
 }

@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
  * The machine of a node, for its status. The disk is looked at beside the node's work, and whoever asks while it hangs
@@ -34,6 +36,7 @@ public final class NodeMachine implements AutoCloseable {
     private long lookedNs;
     private volatile Disk seen = new Disk(0, 0, 0);
     private volatile String http = "";
+    private volatile Supplier<Set<NodeStatus.Fault>> faults = Set::of;
 
     /** @param folder the node's data folder */
     public NodeMachine(Host host, Path folder) {
@@ -48,10 +51,20 @@ public final class NodeMachine implements AutoCloseable {
         http = address;
     }
 
+    /** Sets the source of the node's faults, which must not block. */
+    public void faults(Supplier<Set<NodeStatus.Fault>> source) {
+        faults = source;
+    }
+
     /** Adds what is known of the machine to a node's status. */
     public CompletableFuture<NodeStatus> addTo(NodeStatus status) {
         return disk().thenApply(disk -> status.on(new NodeStatus.Machine(
-                TimeUnit.NANOSECONDS.toMillis(host.nanoTime() - startedNs), disk.free, disk.total, disk.data, http)));
+                TimeUnit.NANOSECONDS.toMillis(host.nanoTime() - startedNs),
+                disk.free,
+                disk.total,
+                disk.data,
+                http,
+                faults.get())));
     }
 
     private CompletableFuture<Disk> disk() {
