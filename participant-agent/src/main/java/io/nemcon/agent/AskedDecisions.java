@@ -319,6 +319,12 @@ final class AskedDecisions implements UnreportedCommits.Group {
             throws GroupUnreachableException, InterruptedException {
         LOG.info("resource {}: {}", resource.name(), description);
         asked.request(answer);
+        if (answer instanceof DeciderCommand.Committed commits) {
+            List<Gtrid> gtrids = commits.transactions().stream()
+                    .map(DeciderCommand.CommittedThere::gtrid)
+                    .toList();
+            asked.requestIfKnown(new DeciderCommand.UsedDatabases(gtrids, List.of(resource.name())));
+        }
     }
 
     /**

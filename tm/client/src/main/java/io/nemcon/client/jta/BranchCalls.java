@@ -64,11 +64,15 @@ final class BranchCalls {
         this.status = status;
         this.branches = parts.branches().freeze(why);
         this.ends = new BranchIncidents(
-                parts.environment().sessions(), parts.transaction().gtrid());
+                parts.environment().sessions(), parts.transaction().gtrid(), branches);
     }
 
     List<Enlistment> all() {
         return branches;
+    }
+
+    BranchIncidents incidents() {
+        return ends;
     }
 
     List<Participant> participants() {

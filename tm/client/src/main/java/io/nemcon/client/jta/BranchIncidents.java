@@ -7,8 +7,10 @@ import io.nemcon.client.session.Sessions;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.SessionCommand;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Looks at how the branches of one transaction ended. Opens an incident for a branch that ended against the decision:
  * its resource need not have an agent that would. An agent that finds the same opens the same incident. Thread-safe.
  */
-record BranchIncidents(Sessions sessions, Gtrid gtrid) {
+record BranchIncidents(Sessions sessions, Gtrid gtrid, List<Enlistment> branches) {
 
     private static final Logger LOG = LoggerFactory.getLogger(BranchIncidents.class);
 
@@ -85,6 +87,12 @@ record BranchIncidents(Sessions sessions, Gtrid gtrid) {
     private void callAPerson(IncidentKind kind, Enlistment branch, String evidence) {
         LOG.error("tx {}: {}", gtrid, evidence);
         BranchId id = BranchId.of(gtrid, branch.resource(), branch.number());
-        sessions.report(SessionCommand.OpenIncident.of(kind, branch.resource(), id.toString(), evidence));
+        sessions.report(
+                SessionCommand.OpenIncident.of(kind, branch.resource(), id.toString(), evidence), gtrid, databases());
+    }
+
+    /** Returns the databases of the transaction in this process. */
+    List<ResourceName> databases() {
+        return branches.stream().map(Enlistment::resource).toList();
     }
 }

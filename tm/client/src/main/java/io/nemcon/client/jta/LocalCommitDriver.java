@@ -258,7 +258,7 @@ final class LocalCommitDriver {
         branches.noteOnePhaseEnd(only, end);
         String why = BranchIncidents.description(only, end);
         if (end.ended() == Ended.MIXED) {
-            new BranchIncidents(environment.sessions(), slot.gtrid()).mixedInOnePhase(only, why);
+            branches.incidents().mixedInOnePhase(only, why);
             mixedStatus = Status.STATUS_COMMITTED;
         }
         return protocol.onePhaseEnded(end.ended(), why);
@@ -279,6 +279,11 @@ final class LocalCommitDriver {
         Enlistment decider = branches.branch(done.decider());
         List<DecidedBranch> marks = LastResource.marks(done, decider);
         Consumer<Boolean> told = lastResource.whenReported(decider, done.left().isEmpty());
+        if (!done.left().isEmpty()) {
+            told = told.andThen(known -> environment
+                    .sessions()
+                    .reportDatabases(slot.gtrid(), branches.incidents().databases()));
+        }
         Deciders deciders = environment.sessions().deciders();
         if (locks.isReliedOn()) {
             closedWhenTold = true;

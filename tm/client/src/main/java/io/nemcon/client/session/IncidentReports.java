@@ -31,15 +31,22 @@ final class IncidentReports {
         this.sessions = sessions;
     }
 
-    void add(SessionCommand.OpenIncident incident) {
+    /** Returns a future that completes when the group has answered, or at once if the incident is not sent. */
+    CompletableFuture<Void> add(SessionCommand.OpenIncident incident) {
         if (unanswered.size() >= WAITING_MAX) {
             LOG.error(
                     "limit incidentsWaitingMax of {} reached, so this incident is not reported to the group: {}",
                     WAITING_MAX,
                     incident);
-        } else if (unanswered.putIfAbsent(incident, new CompletableFuture<>()) == null) {
-            send(incident);
+            return CompletableFuture.completedFuture(null);
         }
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        CompletableFuture<Void> earlier = unanswered.putIfAbsent(incident, answered);
+        if (earlier != null) {
+            return earlier;
+        }
+        send(incident);
+        return answered;
     }
 
     private void send(SessionCommand.OpenIncident incident) {

@@ -1,5 +1,6 @@
 package io.nemcon.client.session;
 
+import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Command;
@@ -148,6 +149,20 @@ public final class Sessions implements AutoCloseable {
     /** Reports an incident, for a person to settle. Repeated until the group has it. */
     public void report(SessionCommand.OpenIncident incident) {
         incidents.add(incident);
+    }
+
+    /** Reports an incident about a transaction, and then the databases of that transaction. */
+    public void report(SessionCommand.OpenIncident incident, Gtrid gtrid, List<ResourceName> databases) {
+        incidents.add(incident).thenRun(() -> reportDatabases(gtrid, databases));
+    }
+
+    /** Names the databases of a transaction that is unfinished or has an incident. Nothing depends on the answer. */
+    public void reportDatabases(Gtrid gtrid, List<ResourceName> databases) {
+        request(new DeciderCommand.UsedDatabases(List.of(gtrid), databases)).whenComplete((result, failure) -> {
+            if (failure != null) {
+                LOG.debug("tx {}: its databases could not be reported to the group", gtrid, failure);
+            }
+        });
     }
 
     /** Returns the databases that decide transactions of this process. */

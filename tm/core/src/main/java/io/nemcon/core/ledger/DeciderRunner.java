@@ -159,7 +159,11 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         if (question == null) {
             return List.of();
         }
-        question.silent.removeIf(resource -> !decider.includes(resource));
+        for (ResourceName resource : List.copyOf(question.silent)) {
+            if (!decider.includes(resource)) {
+                ledger.settlements.answered(question, resource);
+            }
+        }
         return question.silent.isEmpty() ? abortForGood(gtrid) : question.silent;
     }
 
@@ -239,7 +243,9 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         boolean setBack = knowsTags() && ledger.incidents.setBack(command.decider()) != null;
         for (Gtrid gtrid : setBack ? List.<Gtrid>of() : command.not()) {
             Settlements.Question question = ledger.settlements.find(gtrid);
-            if (question != null && question.silent.remove(command.decider()) && question.silent.isEmpty()) {
+            if (question != null
+                    && ledger.settlements.answered(question, command.decider())
+                    && question.silent.isEmpty()) {
                 wanted.addAll(abortForGood(gtrid));
             }
         }
@@ -364,6 +370,12 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
     @Override
     public Result lookedThrough(DeciderCommand.LookedThrough command) {
         new KeptLocks(ledger).lookedThrough(command.resource(), command.gtrids());
+        return new Result.Done();
+    }
+
+    @Override
+    public Result usedDatabases(DeciderCommand.UsedDatabases command) {
+        command.gtrids().forEach(gtrid -> new UsedDatabases(ledger).reported(gtrid, command.resources()));
         return new Result.Done();
     }
 

@@ -8,6 +8,7 @@ import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.SessionCommand;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -40,6 +41,9 @@ final class Incidents {
 
     /** Closed ones in the order of their closing: the first makes room. */
     private final Deque<Long> closedInOrder = new ArrayDeque<>();
+
+    /** The databases of the incidents' transactions, where they are known. */
+    private final TreeMap<Long, List<ResourceName>> databases = new TreeMap<>();
 
     /** Counts one more report of an open incident, and returns it; null if there is none for that subject. */
     @Nullable
@@ -107,8 +111,22 @@ final class Incidents {
         closed.put(settled.incident(), settled);
         closedInOrder.add(settled.incident());
         if (closedInOrder.size() > Limits.INCIDENTS_CLOSED_MAX) {
-            closed.remove(closedInOrder.remove());
+            Long oldest = closedInOrder.remove();
+            closed.remove(oldest);
+            databases.remove(oldest);
         }
+    }
+
+    void addDatabases(long incident, List<ResourceName> names) {
+        names.forEach(name -> UsedDatabases.add(databases.computeIfAbsent(incident, first -> new ArrayList<>()), name));
+    }
+
+    List<ResourceName> databasesOf(long incident) {
+        return databases.getOrDefault(incident, List.of());
+    }
+
+    Map<Long, List<ResourceName>> databases() {
+        return databases;
     }
 
     /** Returns an open or closed incident; null if there is none, or it is no longer kept. */
@@ -173,6 +191,8 @@ final class Incidents {
         open.values().forEach(incident -> hashInto(hash, incident));
         hash.add(closed.size());
         closed().forEach(incident -> hashInto(hash, incident));
+        databases.forEach(
+                (incident, names) -> names.forEach(name -> hash.add(incident).add(name.value())));
     }
 
     private static void hashInto(StateHash hash, IncidentInfo incident) {

@@ -156,19 +156,9 @@ public final class Ledger {
         return List.copyOf(joins.of(gtrid));
     }
 
-    /**
-     * Returns the resources in which branches of an unfinished transaction are finished. Only for display: a replica that
-     * has loaded a snapshot since then knows fewer.
-     */
+    /** Returns the resources in which a transaction is finished, while it is unfinished in others or has an incident. */
     public List<ResourceName> finishedResources(Gtrid gtrid) {
-        Transactions.Transaction transaction = transactions.find(gtrid);
-        return transaction == null
-                ? List.of()
-                : transaction.initialBranches.stream()
-                        .filter(branch -> !transaction.branches.contains(branch))
-                        .map(DecidedBranch::resource)
-                        .distinct()
-                        .toList();
+        return new UsedDatabases(this).finished(gtrid);
     }
 
     /** Numbers for monitoring. */
@@ -493,7 +483,7 @@ public final class Ledger {
         if (!announcements.isEmpty()) {
             announcements.finished(branch);
         }
-        if (transactions.finished(branch)) {
+        if (transactions.finished(branch, version >= LedgerVersions.WITH_USED_DATABASES)) {
             Session owner = ownerOf(branch.gtrid());
             if (owner != null) {
                 owner.unfinished--;

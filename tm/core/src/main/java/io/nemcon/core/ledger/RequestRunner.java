@@ -412,6 +412,7 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
                 1,
                 null);
         ledger.incidents.add(incident);
+        new UsedDatabases(ledger).opened(incident);
         ledger.emit(new Effect.IncidentOpened(incident));
         Resources.Resource resource = ledger.resources.find(command.resource());
         if (command.kind() == IncidentKind.RESOURCE_SET_BACK && resource != null) {

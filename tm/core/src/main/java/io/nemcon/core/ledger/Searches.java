@@ -3,7 +3,6 @@ package io.nemcon.core.ledger;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +37,7 @@ final class Searches {
     }
 
     private final Map<Gtrid, Search> open = new LinkedHashMap<>();
+    private final ResourceIndex<Search> bySilent = new ResourceIndex<>();
 
     boolean isEmpty() {
         return open.isEmpty();
@@ -52,12 +52,17 @@ final class Searches {
     }
 
     void add(Search search) {
-        open.put(search.gtrid, search);
+        Search replaced = open.put(search.gtrid, search);
+        if (replaced != null) {
+            replaced.silent.forEach(resource -> bySilent.remove(resource, search.gtrid));
+        }
+        search.silent.forEach(resource -> bySilent.add(resource, search.gtrid, search));
     }
 
     /** Takes the answer of a resource. Returns whether it was the last one that was awaited. */
     boolean answered(Gtrid gtrid, ResourceName resource) {
         Search search = open.get(gtrid);
+        bySilent.remove(resource, gtrid);
         if (search == null || !search.silent.remove(resource) || !search.silent.isEmpty()) {
             return false;
         }
@@ -67,13 +72,10 @@ final class Searches {
 
     /** Returns the transactions whose branches are searched for in this resource, the oldest first. */
     List<Gtrid> in(ResourceName resource, int max) {
-        List<Gtrid> asked = new ArrayList<>();
-        for (Search search : open.values()) {
-            if (asked.size() < max && search.silent.contains(resource)) {
-                asked.add(search.gtrid);
-            }
-        }
-        return asked;
+        return bySilent.of(resource).stream()
+                .limit(max)
+                .map(search -> search.gtrid)
+                .toList();
     }
 
     /** Adds the sessions that began them: agents who find a branch ask for its outcome. */

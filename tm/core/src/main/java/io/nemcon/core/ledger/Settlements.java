@@ -31,7 +31,7 @@ final class Settlements {
         /** Resources with branches of it. */
         final TreeSet<ResourceName> branches = new TreeSet<>();
 
-        /** Databases that have not answered. */
+        /** Databases that have not answered. Once the question is added, only {@link #answered} changes them. */
         final TreeSet<ResourceName> silent = new TreeSet<>();
 
         Question(long place, Gtrid gtrid, long askedMs) {
@@ -42,6 +42,7 @@ final class Settlements {
     }
 
     private final Map<Gtrid, Question> open = new LinkedHashMap<>();
+    private final ResourceIndex<Question> bySilent = new ResourceIndex<>();
 
     boolean isEmpty() {
         return open.isEmpty();
@@ -66,11 +67,22 @@ final class Settlements {
 
     void add(Question question) {
         open.put(question.gtrid, question);
+        question.silent.forEach(resource -> bySilent.add(resource, question.gtrid, question));
+    }
+
+    /** Stops waiting for a database. Returns whether its answer was awaited. */
+    boolean answered(Question question, ResourceName decider) {
+        bySilent.remove(decider, question.gtrid);
+        return question.silent.remove(decider);
     }
 
     @Nullable
     Question remove(Gtrid gtrid) {
-        return open.remove(gtrid);
+        Question question = open.remove(gtrid);
+        if (question != null) {
+            question.silent.forEach(resource -> bySilent.remove(resource, gtrid));
+        }
+        return question;
     }
 
     /** Returns the sessions that began them: their outcomes are kept until these questions are settled. */
@@ -82,19 +94,13 @@ final class Settlements {
 
     /** Returns how many wait for this resource's answer. */
     long waitingFor(ResourceName decider) {
-        return open.values().stream()
-                .filter(question -> question.silent.contains(decider))
-                .count();
+        return bySilent.of(decider).size();
     }
 
     /** Returns the transactions that this resource has to answer for, the oldest first. */
     List<Gtrid> askedOf(ResourceName decider, int max) {
         List<Gtrid> asked = new ArrayList<>();
-        for (Question question : open.values()) {
-            if (question.silent.contains(decider) && asked.size() < max) {
-                asked.add(question.gtrid);
-            }
-        }
+        bySilent.of(decider).stream().limit(max).forEach(question -> asked.add(question.gtrid));
         return asked;
     }
 

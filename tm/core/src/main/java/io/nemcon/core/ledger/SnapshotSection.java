@@ -45,6 +45,23 @@ enum SnapshotSection {
         void read(ByteReader in, Ledger ledger) {
             ledger.sessions.all().forEach(session -> session.credential = in.readString());
         }
+    },
+
+    USED_DATABASES {
+        @Override
+        boolean isNeeded(Ledger ledger) {
+            return !new UsedDatabases(ledger).isEmpty();
+        }
+
+        @Override
+        void write(ByteWriter out, Ledger ledger) {
+            new UsedDatabases(ledger).writeTo(out);
+        }
+
+        @Override
+        void read(ByteReader in, Ledger ledger) {
+            new UsedDatabases(ledger).readFrom(in);
+        }
     };
 
     abstract boolean isNeeded(Ledger ledger);

@@ -37,8 +37,8 @@ final class Transactions {
 
         final List<DecidedBranch> branches;
 
-        /** The branches that it had when it was decided or loaded from a snapshot. Not part of the replicated state. */
-        final List<DecidedBranch> initialBranches;
+        /** Its databases that {@link #branches} may not name: finished ones, and the last resource. */
+        final List<ResourceName> otherDatabases = new ArrayList<>(1);
 
         /** For COMMIT: the sessions that had joined it. Some of them may have branches of it to finish. */
         final List<SessionId> joins;
@@ -59,7 +59,6 @@ final class Transactions {
             this.decidedMs = decidedMs;
             this.branchCount = branchCount;
             this.branches = new ArrayList<>(branches);
-            this.initialBranches = List.copyOf(branches);
             this.joins = joins;
         }
 
@@ -102,6 +101,7 @@ final class Transactions {
     void add(Transaction transaction) {
         Transaction replaced = byGtrid.put(transaction.gtrid, transaction);
         if (replaced != null) {
+            transaction.otherDatabases.addAll(replaced.otherDatabases);
             replaced.branches.forEach(branch -> byResource.remove(branch.resource(), replaced.gtrid));
         }
         for (DecidedBranch branch : transaction.branches) {
@@ -109,8 +109,12 @@ final class Transactions {
         }
     }
 
-    /** Takes a report; returns true if it was the last one, so that the transaction retires. */
-    boolean finished(BranchId branch) {
+    /**
+     * Takes a report; returns true if it was the last one, so that the transaction retires.
+     *
+     * @param keepName whether the transaction goes on naming the branch's database
+     */
+    boolean finished(BranchId branch, boolean keepName) {
         Transaction transaction = byGtrid.get(branch.gtrid());
         if (transaction == null) {
             return false;
@@ -122,6 +126,9 @@ final class Transactions {
                 ResourceName resource = open.remove(i).resource();
                 if (!transaction.hasBranchIn(resource)) {
                     byResource.remove(resource, transaction.gtrid);
+                }
+                if (keepName) {
+                    UsedDatabases.add(transaction.otherDatabases, resource);
                 }
             }
         }
@@ -156,6 +163,7 @@ final class Transactions {
                         .add(branch.number())
                         .add(branch.witness().evidence());
             }
+            transaction.otherDatabases.forEach(name -> hash.add(name.value()));
             if (!transaction.joins.isEmpty()) {
                 Joins.hashInto(hash, transaction.joins);
             }

@@ -136,6 +136,7 @@ public final class CommandCodec {
                     DeciderCodec.SETTLED,
                     DeciderCodec.COMMITTED,
                     DeciderCodec.KEEPS_LOCKS,
+                    DeciderCodec.USED_DATABASES,
                     DeciderCodec.LOOKED_THROUGH -> new Command.FromSession(readHeader(in), DeciderCodec.read(tag, in));
             case EXPIRE_INSTANCES -> new Command.ExpireInstances();
             case UPDATE_FOREIGN -> RegistryCodec.readForeign(in);

@@ -25,6 +25,7 @@ final class DeciderCodec {
     static final int ADMITTED = 68;
     static final int UNREPORTED = 69;
     static final int REACHED = 70;
+    static final int USED_DATABASES = 71;
 
     /** Tags of queries. */
     static final int TO_SETTLE = 14;
@@ -47,6 +48,8 @@ final class DeciderCodec {
             return UNREPORTED;
         } else if (command instanceof DeciderCommand.Reached) {
             return REACHED;
+        } else if (command instanceof DeciderCommand.UsedDatabases) {
+            return USED_DATABASES;
         } else if (command instanceof DeciderCommand.Settle settle) {
             return settle.deciders().isEmpty() ? SETTLE : SETTLE_WITH_TAGS;
         }
@@ -79,6 +82,7 @@ final class DeciderCodec {
             case SETTLED ->
                 new DeciderCommand.Settled(new ResourceName(in.readString()), readGtrids(in), readGtrids(in));
             case COMMITTED -> new DeciderCommand.Committed(readCommitted(in), CommandCodec.readDecidedBranches(in));
+            case USED_DATABASES -> new DeciderCommand.UsedDatabases(readGtrids(in), readResources(in));
             case KEEPS_LOCKS -> new DeciderCommand.KeepsLocks(readResources(in));
             case LOOKED_THROUGH -> new DeciderCommand.LookedThrough(new ResourceName(in.readString()), readGtrids(in));
             default -> throw new MalformedBytesException("tag " + tag + " is not a known command about last resources");
@@ -221,6 +225,12 @@ final class DeciderCodec {
         public ByteWriter lookedThrough(DeciderCommand.LookedThrough command) {
             out.writeString(command.resource().value());
             return gtrids(command.gtrids());
+        }
+
+        @Override
+        public ByteWriter usedDatabases(DeciderCommand.UsedDatabases command) {
+            writeResources(gtrids(command.gtrids()), command.resources());
+            return out;
         }
 
         private ByteWriter gtrids(List<Gtrid> gtrids) {

@@ -246,6 +246,23 @@ public sealed interface DeciderCommand extends SessionCommand {
     }
 
     /**
+     * Names databases of transactions that the ledger has just heard of, as unfinished or in an incident. Only for
+     * operators: the ledger does not otherwise learn a transaction's last resource, or its finished branches.
+     */
+    record UsedDatabases(List<Gtrid> gtrids, List<ResourceName> resources) implements DeciderCommand {
+        public UsedDatabases {
+            gtrids = List.copyOf(gtrids);
+            resources =
+                    resources.stream().distinct().limit(DecidesIn.RESOURCES_MAX).toList();
+        }
+
+        @Override
+        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
+            return visitor.usedDatabases(this);
+        }
+    }
+
+    /**
      * A transaction that was committed by a database's own decision.
      *
      * @param left its branches that are not known to be committed, for agents to finish
@@ -277,5 +294,7 @@ public sealed interface DeciderCommand extends SessionCommand {
         R keepsLocks(KeepsLocks command);
 
         R lookedThrough(LookedThrough command);
+
+        R usedDatabases(UsedDatabases command);
     }
 }

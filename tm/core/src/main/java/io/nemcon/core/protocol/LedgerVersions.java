@@ -31,7 +31,8 @@ import java.util.stream.Collectors;
  * 10  the registry may have instances of Eureka's and Consul's clients, with their documents; a session may take
  *     locks for a transaction that it has joined ({@link LockCommand.AcquireJoined})
  * 11  a session may have the name of the credential that opened it;
- *     old outcomes of living sessions are forgotten, and snapshots have outcomes in blocks
+ *     old outcomes of living sessions are forgotten, and snapshots have outcomes in blocks;
+ *     unfinished transactions and incidents name all their databases ({@link DeciderCommand.UsedDatabases})
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -103,6 +104,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version the ledger knows which credential has opened a session. */
     public static final int WITH_CREDENTIALS = 11;
 
+    /** Since this version unfinished transactions and incidents name all their databases. */
+    public static final int WITH_USED_DATABASES = 11;
+
     /** The versions that this software knows. */
     public static final LedgerVersions OURS = new LedgerVersions(WITH_CREDENTIALS, LedgerVersions::broughtBy);
 
@@ -118,6 +122,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
         }
         if (!(command instanceof Command.FromSession request)) {
             return FIRST;
+        }
+        if (request.body() instanceof DeciderCommand.UsedDatabases) {
+            return WITH_USED_DATABASES;
         }
         if (request.body() instanceof LockCommand.AcquireJoined) {
             return WITH_JOINED_LOCKS;

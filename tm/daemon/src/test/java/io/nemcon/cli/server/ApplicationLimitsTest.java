@@ -187,6 +187,7 @@ class ApplicationLimitsTest {
                 new DeciderCommand.Settle(ORDERS, List.of(gtrid)),
                 new DeciderCommand.KeepsLocks(List.of(ORDERS)),
                 new DeciderCommand.LookedThrough(ORDERS, List.of(gtrid)),
+                new DeciderCommand.UsedDatabases(List.of(gtrid), List.of(ORDERS)),
                 acquire("shop/a"),
                 acquire("election/shop/leader"),
                 acquire("election/outbox/orders"),

@@ -73,7 +73,7 @@ public final class RecentHistory {
 
     /**
      * Returns what is remembered of a transaction. A branch whose report is no longer remembered gets an event without a
-     * time, so that all databases of an unfinished transaction can still be named.
+     * time, so that all its databases can still be named.
      */
     public List<TransactionEvent> eventsOf(Gtrid gtrid, Ledger ledger) {
         List<TransactionEvent> events = new ArrayList<>(eventsOf(gtrid, ledger::nameOf));

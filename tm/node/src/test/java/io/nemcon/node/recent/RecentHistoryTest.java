@@ -8,6 +8,7 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.ledger.Ledger;
+import io.nemcon.core.ledger.LedgerSnapshot;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
@@ -16,6 +17,8 @@ import io.nemcon.core.protocol.EndReason;
 import io.nemcon.core.protocol.Entry;
 import io.nemcon.core.protocol.EntryCodec;
 import io.nemcon.core.protocol.FinishedBranch;
+import io.nemcon.core.protocol.IncidentKind;
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.RequestHeader;
 import io.nemcon.core.protocol.Result;
@@ -132,6 +135,7 @@ class RecentHistoryTest {
 
     @Test
     void theDatabasesOfAnUnfinishedTransactionOutlastItsEvents() {
+        apply(new Command.RaiseVersion(LedgerVersions.WITH_USED_DATABASES));
         decide(shop, tx(1), Decision.COMMIT, Reason.NONE, ORDERS, STOCK);
         finish(shop, tx(1), ORDERS);
         for (int i = 2; i <= 30; i++) {
@@ -142,6 +146,47 @@ class RecentHistoryTest {
         assertThat(history.eventsOf(tx(1), ledger))
                 .extracting(TransactionEvent::resource)
                 .containsExactly("orders");
+    }
+
+    @Test
+    void anIncidentKeepsTheDatabasesOfItsTransactionWhenThatIsFinishedAndInASnapshot() {
+        ResourceName billing = new ResourceName("billing");
+        apply(new Command.RaiseVersion(LedgerVersions.WITH_USED_DATABASES));
+        decide(shop, tx(1), Decision.COMMIT, Reason.NONE, ORDERS, STOCK, billing);
+        finish(shop, tx(1), ORDERS);
+        loseBranch(tx(1), STOCK);
+        assertThat(restored().finishedResources(tx(1))).containsExactly(ORDERS);
+
+        finish(agent, tx(1), billing);
+        finish(agent, tx(1), STOCK);
+
+        assertThat(ledger.unfinished()).isZero();
+        assertThat(restored().finishedResources(tx(1))).containsExactly(billing, ORDERS);
+    }
+
+    @Test
+    void theLastResourceIsNamedWhetherItIsReportedBeforeOrAfterTheIncident() {
+        apply(new Command.RaiseVersion(LedgerVersions.WITH_USED_DATABASES));
+        List<DecidedBranch> left = List.of(new DecidedBranch(STOCK, 0, Witness.NONE));
+        ask(shop, DeciderCommand.Committed.of(List.of(new DeciderCommand.CommittedThere(tx(1), left)), List.of()));
+        loseBranch(tx(2), STOCK);
+
+        ask(shop, new DeciderCommand.UsedDatabases(List.of(tx(1), tx(2), tx(3)), List.of(ORDERS, STOCK)));
+        loseBranch(tx(1), STOCK);
+        finish(agent, tx(1), STOCK);
+
+        assertThat(restored().finishedResources(tx(1))).containsExactly(ORDERS);
+        assertThat(restored().finishedResources(tx(2))).containsExactly(ORDERS);
+        assertThat(restored().finishedResources(tx(3))).isEmpty();
+    }
+
+    private void loseBranch(Gtrid gtrid, ResourceName resource) {
+        String branch = BranchId.of(gtrid, resource, 0).toString();
+        ask(agent, new SessionCommand.OpenIncident(IncidentKind.LOST_BRANCH, resource, branch, "gone"));
+    }
+
+    private Ledger restored() {
+        return LedgerSnapshot.read(LedgerSnapshot.write(ledger));
     }
 
     @Test

@@ -54,6 +54,15 @@ record LastResourceRules(Permissions may, LedgerFacts facts) implements DeciderC
     }
 
     @Override
+    public SessionCommand usedDatabases(DeciderCommand.UsedDatabases command) {
+        command.resources().forEach(may::requireResource);
+        List<Gtrid> gtrids = command.gtrids().stream()
+                .filter(gtrid -> may.owns(gtrid) || mayReport(gtrid))
+                .toList();
+        return new DeciderCommand.UsedDatabases(gtrids, command.resources());
+    }
+
+    @Override
     public SessionCommand unreported(DeciderCommand.Unreported command) {
         may.requireResource(command.decider());
         return !may.owns(command.owner()) && sharesLastResourceWith(command.owner())
