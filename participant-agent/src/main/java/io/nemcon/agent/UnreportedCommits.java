@@ -151,8 +151,8 @@ final class UnreportedCommits {
         if (!events.isEmpty()) {
             group.report(
                     DeciderCommand.Committed.of(events, marks),
-                    "as the last resource it committed " + events.size() + " transactions that their application has"
-                            + " not reported to the group; reporting them now");
+                    "its decision table has " + events.size()
+                            + " committed transactions that their application has not reported to the group; reporting them now");
         }
     }
 }

@@ -52,6 +52,13 @@ class KubernetesTest {
     }
 
     @Test
+    void theScriptFailsIfTheLastNodeDoesNotComeBack() throws Exception {
+        assertThat(restartNodes("[ $(wc -l <calls) -le 3 ]")).isOne();
+
+        assertThat(evictions()).containsExactly("nemcon-2", "nemcon-1", "nemcon-0");
+    }
+
+    @Test
     void theScriptGoesNoFurtherWhileANodeIsDown() throws Exception {
         assertThat(restartNodes("false")).isOne();
 
@@ -76,6 +83,7 @@ class KubernetesTest {
 
     private List<String> evictions() throws Exception {
         return Files.readAllLines(keys.resolve("calls")).stream()
+                .filter(call -> !call.contains("?dryRun=All"))
                 .map(call -> call.replaceFirst("^create --raw /api/v1/namespaces/shop/pods/(.*)/eviction -f -$", "$1"))
                 .toList();
     }

@@ -20,6 +20,7 @@ import io.nemcon.wire.WireStatus;
 import io.nemcon.wire.access.AccessRole;
 import io.nemcon.wire.access.Credential;
 import io.nemcon.wire.server.Credentials;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -76,7 +77,8 @@ public final class AuthorizedService implements WireService {
         if (credential.role() == AccessRole.NODE) {
             service.handle(call);
         } else if (!RequestRules.rolesFor(number(), call.method()).contains(credential.role())) {
-            String why = credential.denial("send the " + WireRequest.nameOf(number(), call.method()));
+            String why = credential.denial("send the " + WireRequest.nameOf(number(), call.method()))
+                    + "; that needs the role " + rolesFor(call);
             warn(call.peer(), why);
             call.fail(WireStatus.REFUSED, why, "");
         } else if (number() == LedgerProtocol.SERVICE) {
@@ -84,6 +86,16 @@ public final class AuthorizedService implements WireService {
         } else {
             service.handle(call);
         }
+    }
+
+    /** Names the roles that may send the request. The role of nodes is named only if no other one may. */
+    private String rolesFor(WireCall call) {
+        List<String> roles = RequestRules.rolesFor(number(), call.method()).stream()
+                .filter(role -> role != AccessRole.NODE)
+                .sorted()
+                .map(AccessRole::toString)
+                .toList();
+        return roles.isEmpty() ? AccessRole.NODE.toString() : String.join(" or ", roles);
     }
 
     private void checkContent(WireCall call, Credential credential) {
