@@ -17,6 +17,11 @@ module io.nemcon.core {
             io.nemcon.node,
             io.nemcon.server,
             io.nemcon.xa;
+    exports io.nemcon.core.deadlock to
+            io.nemcon.client,
+            io.nemcon.node,
+            io.nemcon.server,
+            io.nemcon.xa;
     exports io.nemcon.core.lease to
             io.nemcon.node;
     exports io.nemcon.core.ledger to

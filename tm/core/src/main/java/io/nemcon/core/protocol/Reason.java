@@ -31,5 +31,7 @@ public enum Reason {
     /** The session of a process that joined it ended before the decision. */
     JOINED_SESSION_ENDED,
     /** A lock that it depended on was lost. */
-    LOCK_LOST
+    LOCK_LOST,
+    /** It was chosen as the victim of a deadlock, or it waited for another branch of itself. */
+    DEADLOCK
 }

@@ -38,7 +38,9 @@ public sealed interface SessionCommand
             List<SessionId> joins,
             List<Long> tokens)
             implements SessionCommand {
+        /** Earlier releases can't read the reason DEADLOCK, so it never reaches the ledger. */
         public Decide {
+            reason = reason == Reason.DEADLOCK ? Reason.APPLICATION : reason;
             branches = List.copyOf(branches);
             joins = List.copyOf(joins);
             tokens = List.copyOf(tokens);

@@ -1,0 +1,165 @@
+package io.nemcon.core.deadlock;
+
+import io.nemcon.core.codec.ByteReader;
+import io.nemcon.core.codec.ByteWriter;
+import io.nemcon.core.codec.MalformedBytesException;
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Encodes the messages about waits. Decoding throws {@link MalformedBytesException} or IllegalArgumentException. */
+public final class WaitCodec {
+
+    private static final int CONNECTION = 1;
+    private static final int TRANSACTION = 2;
+    private static final int CLAIM = 3;
+
+    /** Limit of a reported time, so that sums of times don't overflow. */
+    private static final long MILLIS_MAX = 1L << 40;
+
+    private static final int SERVER_LENGTH_MAX = 400;
+
+    private WaitCodec() {}
+
+    public static byte[] encode(WaitReport report) {
+        ByteWriter out = new ByteWriter().writeVar(report.session().index()).writeLong(report.round());
+        writeList(out, report.parts(), part -> {
+            part.gtrid().writeTo(out);
+            out.writeVar(part.ageMs()).writeBoolean(part.ending());
+            writeList(out, part.holds(), holder -> write(out, holder));
+            writeList(out, part.waits(), wait -> write(out, wait));
+        });
+        return out.toByteArray();
+    }
+
+    public static WaitReport decodeReport(byte[] bytes) {
+        ByteReader in = new ByteReader(bytes);
+        WaitReport report = new WaitReport(
+                new SessionId(in.readVar()), in.readLong(), readList(in, WaitReport.PARTS_MAX, WaitCodec::readPart));
+        in.requireEnd("a report of waits");
+        return report;
+    }
+
+    private static WaitReport.Part readPart(ByteReader in) {
+        return new WaitReport.Part(
+                Gtrid.readFrom(in),
+                readMillis(in),
+                in.readBoolean(),
+                readList(in, WaitReport.ITEMS_MAX, WaitCodec::readHolder),
+                readList(in, WaitReport.ITEMS_MAX, WaitCodec::readWait));
+    }
+
+    private static void write(ByteWriter out, WaitReport.Wait wait) {
+        out.writeLong(wait.number()).writeBoolean(wait instanceof WaitReport.RowWait);
+        if (wait instanceof WaitReport.RowWait row) {
+            out.writeString(row.resource().value()).writeVar(row.waitedMs());
+            writeList(out, row.blockers(), holder -> write(out, holder));
+        }
+    }
+
+    private static WaitReport.Wait readWait(ByteReader in) {
+        long number = in.readLong();
+        return in.readBoolean()
+                ? new WaitReport.RowWait(
+                        number,
+                        new ResourceName(in.readString()),
+                        readMillis(in),
+                        readList(in, WaitReport.ITEMS_MAX, WaitCodec::readHolder))
+                : new WaitReport.LockWait(number);
+    }
+
+    public static byte[] encode(WaitNotice notice) {
+        ByteWriter out = new ByteWriter().writeLong(notice.round());
+        writeList(out, notice.wanted(), gtrid -> gtrid.writeTo(out));
+        writeList(out, notice.victims(), victim -> {
+            victim.gtrid().writeTo(out);
+            out.writeString(victim.why());
+        });
+        return out.toByteArray();
+    }
+
+    public static WaitNotice decodeNotice(byte[] bytes) {
+        ByteReader in = new ByteReader(bytes);
+        WaitNotice notice = new WaitNotice(
+                in.readLong(),
+                readList(in, in.remaining(), Gtrid::readFrom),
+                readList(in, in.remaining(), from -> new WaitNotice.Victim(Gtrid.readFrom(from), from.readString())));
+        in.requireEnd("a notice about waits");
+        return notice;
+    }
+
+    public static byte[] encode(List<BlockedTransaction> blocked) {
+        ByteWriter out = new ByteWriter();
+        writeList(out, blocked, one -> {
+            one.gtrid().writeTo(out);
+            out.writeString(one.application())
+                    .writeString(one.resource().value())
+                    .writeVar(one.waitedMs());
+            write(out, one.holder());
+            out.writeString(one.holderApplication());
+        });
+        return out.toByteArray();
+    }
+
+    public static List<BlockedTransaction> decodeBlocked(byte[] bytes) {
+        return readList(
+                new ByteReader(bytes),
+                BlockedTransaction.LISTED_MAX,
+                in -> new BlockedTransaction(
+                        Gtrid.readFrom(in),
+                        in.readString(),
+                        new ResourceName(in.readString()),
+                        in.readVar(),
+                        readHolder(in),
+                        in.readString()));
+    }
+
+    private static void write(ByteWriter out, LockHolder holder) {
+        if (holder instanceof LockHolder.Connection connection) {
+            out.writeByte(CONNECTION).writeString(connection.server()).writeLong(connection.id());
+        } else if (holder instanceof LockHolder.Transaction transaction) {
+            transaction.gtrid().writeTo(out.writeByte(TRANSACTION));
+        } else if (holder instanceof LockHolder.Claim claim) {
+            out.writeByte(CLAIM).writeVar(claim.session().index()).writeLong(claim.number());
+        }
+    }
+
+    private static LockHolder readHolder(ByteReader in) {
+        int tag = in.readByte();
+        return switch (tag) {
+            case CONNECTION -> new LockHolder.Connection(readServer(in), in.readLong());
+            case TRANSACTION -> new LockHolder.Transaction(Gtrid.readFrom(in));
+            case CLAIM -> new LockHolder.Claim(new SessionId(in.readVar()), in.readLong());
+            default -> throw new MalformedBytesException("tag " + tag + " is not a known kind of lock holder");
+        };
+    }
+
+    private static String readServer(ByteReader in) {
+        String server = in.readString();
+        if (server.length() > SERVER_LENGTH_MAX) {
+            throw new MalformedBytesException("the name of a server is longer than " + SERVER_LENGTH_MAX);
+        }
+        return server;
+    }
+
+    private static long readMillis(ByteReader in) {
+        return Math.max(0, Math.min(in.readVar(), MILLIS_MAX));
+    }
+
+    private static <T> void writeList(ByteWriter out, List<T> items, Consumer<T> writer) {
+        out.writeVar(items.size());
+        items.forEach(writer);
+    }
+
+    private static <T> List<T> readList(ByteReader in, int countMax, Function<ByteReader, T> reader) {
+        List<T> items = new ArrayList<>();
+        for (int left = in.readCount(countMax); left > 0; left--) {
+            items.add(reader.apply(in));
+        }
+        return items;
+    }
+}

@@ -1,0 +1,57 @@
+package io.nemcon.core.deadlock;
+
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
+import java.util.List;
+
+/**
+ * The waiting transactions of one process. It replaces the session's previous report.
+ *
+ * @param round the latest {@link WaitNotice#round} that the process had received before it looked at its databases
+ */
+public record WaitReport(SessionId session, long round, List<Part> parts) {
+
+    /** Transactions in one report. */
+    public static final int PARTS_MAX = 1_000;
+
+    /** Waits of a transaction, blockers of a wait, and connections and locks of a transaction. */
+    public static final int ITEMS_MAX = 64;
+
+    public WaitReport {
+        parts = List.copyOf(parts);
+    }
+
+    /**
+     * What this process does in a transaction.
+     *
+     * @param ageMs the time since this process began or joined it
+     * @param ending whether its commit or rollback has reached the databases, so that branches may be prepared
+     * @param holds its connections, and the locks of threads that it keeps until it ends
+     * @param waits empty if the transaction waits in another process
+     */
+    public record Part(Gtrid gtrid, long ageMs, boolean ending, List<LockHolder> holds, List<Wait> waits) {
+        public Part {
+            holds = holds.stream().limit(ITEMS_MAX).toList();
+            waits = waits.stream().limit(ITEMS_MAX).toList();
+        }
+    }
+
+    /** One wait of a transaction. */
+    public sealed interface Wait {
+
+        /** Returns a number that stays the same for as long as this wait lasts, and differs for the next one. */
+        long number();
+    }
+
+    /** A statement that waits for a lock in a database. */
+    public record RowWait(long number, ResourceName resource, long waitedMs, List<LockHolder> blockers)
+            implements Wait {
+        public RowWait {
+            blockers = List.copyOf(blockers);
+        }
+    }
+
+    /** A wait for the group's locks, with the number of the request. The ledger knows who holds them. */
+    public record LockWait(long number) implements Wait {}
+}
