@@ -1,5 +1,7 @@
 package io.nemcon.node;
 
+import io.nemcon.core.deadlock.WaitNotice;
+import io.nemcon.core.deadlock.WaitReport;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
@@ -68,6 +70,11 @@ public abstract class ForwardingGroupChannel implements GroupChannel {
     @Override
     public CompletableFuture<Void> report(AgentReport report) {
         return channel.report(report);
+    }
+
+    @Override
+    public CompletableFuture<WaitNotice> reportWaits(WaitReport report) {
+        return channel.reportWaits(report);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.nemcon.node;
 
+import io.nemcon.core.deadlock.WaitNotice;
+import io.nemcon.core.deadlock.WaitReport;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
@@ -84,6 +86,11 @@ public interface GroupChannel extends AutoCloseable {
      */
     default CompletableFuture<Void> report(AgentReport report) {
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** Reports the transactions that wait, for the detection of deadlocks. An older node refuses. */
+    default CompletableFuture<WaitNotice> reportWaits(WaitReport report) {
+        return CompletableFuture.completedFuture(WaitNotice.NONE);
     }
 
     /**

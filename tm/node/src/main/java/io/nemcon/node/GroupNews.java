@@ -1,5 +1,6 @@
 package io.nemcon.node;
 
+import io.nemcon.core.deadlock.WaitNotice;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
@@ -11,6 +12,9 @@ import java.util.List;
  * itself. Implementations must not block.
  */
 public interface GroupNews {
+
+    /** The leader wants a report of this process's waits at once, or has chosen the victim of a deadlock. */
+    default void waitsWanted(WaitNotice notice) {}
 
     /** There may be work for the agent of these resources: a session ended, or this agent became the active one. */
     default void agentWanted(List<ResourceName> resources) {}

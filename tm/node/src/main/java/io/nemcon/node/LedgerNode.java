@@ -3,6 +3,9 @@ package io.nemcon.node;
 import io.nemcon.core.check.CorruptStateError;
 import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.codec.MalformedBytesException;
+import io.nemcon.core.deadlock.BlockedTransaction;
+import io.nemcon.core.deadlock.WaitNotice;
+import io.nemcon.core.deadlock.WaitReport;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.ledger.Applied;
@@ -68,6 +71,7 @@ public final class LedgerNode implements AutoCloseable {
     private final VersionGate versions;
     private final LeaderDuties duties;
     private final JoinedCommits joinedCommits;
+    private final DeadlockDetector detector;
     private final LedgerReads reads;
     private final SharedConfirmation heartbeats;
     private final Leaderless leaderless;
@@ -108,6 +112,7 @@ public final class LedgerNode implements AutoCloseable {
                 command -> proposeOwn(command, this.log.state().term()),
                 (session, gtrid) ->
                         attachments.tell(session, listener -> listener.votesWanted(session, List.of(gtrid))));
+        this.detector = new DeadlockDetector(host, () -> ledger, attachments);
         this.effectDispatcher =
                 new EffectDispatcher(host, duties, joinedCommits, attachments, timeout, config.routineLog());
         this.leaderless = new Leaderless(host::nanoTime);
@@ -237,6 +242,16 @@ public final class LedgerNode implements AutoCloseable {
     /** Returns the events of a transaction that the leader remembers, the oldest first. */
     public CompletableFuture<List<TransactionEvent>> events(Gtrid gtrid) {
         return atLeader(answer -> answer.complete(recent.eventsOf(gtrid, ledger)));
+    }
+
+    /** Returns the transactions that have been reported to the leader as waiting in databases. */
+    public CompletableFuture<List<BlockedTransaction>> rowWaits() {
+        return atLeader(answer -> answer.complete(detector.blocked()));
+    }
+
+    /** Returns how many deadlocks among transactions this node has broken since it was started. */
+    public long deadlocks() {
+        return detector.deadlocks();
     }
 
     /** Returns the changes of the ledger since this node was started. */
@@ -381,6 +396,10 @@ public final class LedgerNode implements AutoCloseable {
         return atLeader(answer -> joinedCommits.commit(decide, votesWithinMs, answer));
     }
 
+    CompletableFuture<WaitNotice> reportWaits(WaitReport report) {
+        return atLeader(answer -> answer.complete(detector.onReport(report)));
+    }
+
     CompletableFuture<Void> vote(JoinedVote vote) {
         return atLeader(taken -> {
             joinedCommits.voted(vote);
@@ -516,6 +535,7 @@ public final class LedgerNode implements AutoCloseable {
         @Override
         public void onStateChange(LogState state) {
             recent.follow(state, host.currentTimeMillis());
+            detector.beginTerm(state.term());
             if (state.role() == Role.LEADER) {
                 time.lead(ledger.timeMs());
                 joinedCommits.follow(state.leader());

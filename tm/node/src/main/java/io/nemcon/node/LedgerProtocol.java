@@ -87,6 +87,12 @@ public final class LedgerProtocol {
      */
     public static final int REPORT_HISTORY = 25;
 
+    /** A {@code WaitCodec} report; answered by the leader with a notice. Known from ledger version 11 on. */
+    public static final int REPORT_WAITS = 26;
+
+    /** An empty request; answered by the leader with the transactions that wait in databases, by {@code WaitCodec}. */
+    public static final int ROW_WAITS = 27;
+
     /** Notification: a {@link WatchCodec.Told}. */
     public static final int WATCH_TOLD = 20;
 
@@ -110,6 +116,9 @@ public final class LedgerProtocol {
 
     /** Notification: a {@link LockNews}. */
     public static final int LOCK_NEWS = 6;
+
+    /** Notification: a {@code WaitCodec} notice. */
+    public static final int WAITS_WANTED = 7;
 
     private static final int RESOURCES_MAX = 10_000;
 

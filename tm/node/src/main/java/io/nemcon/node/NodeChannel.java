@@ -1,5 +1,7 @@
 package io.nemcon.node;
 
+import io.nemcon.core.deadlock.WaitNotice;
+import io.nemcon.core.deadlock.WaitReport;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
@@ -143,6 +145,11 @@ final class NodeChannel implements GroupChannel {
     @Override
     public CompletableFuture<Void> inquire(List<Gtrid> gtrids) {
         return node.inquire(gtrids);
+    }
+
+    @Override
+    public CompletableFuture<WaitNotice> reportWaits(WaitReport report) {
+        return node.reportWaits(report);
     }
 
     @Override

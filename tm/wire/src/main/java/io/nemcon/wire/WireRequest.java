@@ -21,6 +21,8 @@ public final class WireRequest {
             Map.entry(23, "REPORT"),
             Map.entry(24, "REPORTS"),
             Map.entry(25, "REPORT_HISTORY"),
+            Map.entry(26, "REPORT_WAITS"),
+            Map.entry(27, "ROW_WAITS"),
             Map.entry(20, "WATCH"),
             Map.entry(21, "UNWATCH"));
 

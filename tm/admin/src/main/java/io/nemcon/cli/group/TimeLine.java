@@ -142,6 +142,7 @@ final class TimeLine {
             case JOINED_UNANSWERED -> ": a process that had joined it did not vote in time";
             case JOINED_SESSION_ENDED -> ": the session of a process that had joined it ended";
             case LOCK_LOST -> ": a lock that it relied on was lost";
+            case DEADLOCK -> ": it was the victim of a deadlock";
         };
     }
 }

@@ -1,6 +1,9 @@
 package io.nemcon.client.group;
 
 import io.nemcon.core.codec.MalformedBytesException;
+import io.nemcon.core.deadlock.WaitCodec;
+import io.nemcon.core.deadlock.WaitNotice;
+import io.nemcon.core.deadlock.WaitReport;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
@@ -145,6 +148,15 @@ public final class RemoteGroup implements GroupChannel {
     }
 
     @Override
+    public CompletableFuture<WaitNotice> reportWaits(WaitReport report) {
+        return ask(
+                LedgerProtocol.REPORT_WAITS,
+                WaitCodec.encode(report),
+                config.heartbeatTimeout(),
+                WaitCodec::decodeNotice);
+    }
+
+    @Override
     public Watch watch(Topics topics, WatchPoint from, WatchListener listener) {
         return watches.open(topics, from, listener);
     }
@@ -222,6 +234,7 @@ public final class RemoteGroup implements GroupChannel {
                     listener.joinedDecided(decided.gtrid(), decided.outcome());
                 }
                 case LedgerProtocol.LOCK_NEWS -> listener.lockNews(LedgerProtocol.decodeLockNews(payload));
+                case LedgerProtocol.WAITS_WANTED -> listener.waitsWanted(WaitCodec.decodeNotice(payload));
                 case LedgerProtocol.WATCH_TOLD -> watches.told(WatchCodec.decodeTold(payload));
                 case LedgerProtocol.WATCH_LOST -> watches.lost(WatchCodec.decodeLost(payload));
                 default ->

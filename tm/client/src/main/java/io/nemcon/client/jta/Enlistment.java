@@ -4,6 +4,7 @@ import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.PrepareAnswer;
+import io.nemcon.client.internal.WaitingBranch;
 import io.nemcon.client.metrics.Answered;
 import io.nemcon.client.metrics.TransactionMetrics;
 import io.nemcon.core.commit.Ended;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,8 +45,8 @@ final class Enlistment {
     /** Whether the branch's end has begun, so that it is not parked any more. Guarded by {@link #calls}. */
     private boolean ending;
 
-    /** Guarded by both locks. */
-    private boolean released;
+    /** Written while both locks are held. */
+    private volatile boolean released;
 
     private volatile boolean busy;
 
@@ -265,6 +267,16 @@ final class Enlistment {
         if (busy) {
             cancel();
         }
+    }
+
+    /** Returns null if its lock waits can't be seen, or if its connection is back in the pool. Never blocks. */
+    WaitingBranch.@Nullable ServerConnection serverConnection() {
+        return !released && branch instanceof WaitingBranch waiting ? waiting.serverConnection() : null;
+    }
+
+    /** Whether a statement or a step of its end is running. Never blocks. */
+    boolean isInDatabase() {
+        return busy || (branch instanceof WaitingBranch waiting && waiting.isWorking());
     }
 
     String describe() {

@@ -54,7 +54,7 @@ final class JoinedCommitDriver implements Terminator {
     private int scopes;
 
     private boolean voteWanted;
-    private boolean timedOut;
+    private boolean abandoned;
     private @Nullable Outcome outcome;
 
     /** Whether a pool thread is at work on it. */
@@ -92,7 +92,7 @@ final class JoinedCommitDriver implements Terminator {
     boolean enter() {
         lock.lock();
         try {
-            boolean open = protocolIsActive() && !voteWanted && !timedOut && outcome == null;
+            boolean open = protocolIsActive() && !voteWanted && !abandoned && outcome == null;
             if (open) {
                 scopes++;
             }
@@ -155,18 +155,25 @@ final class JoinedCommitDriver implements Terminator {
     @Override
     public void timeUp() {
         BranchCalls voting = end;
-        if (parts().lifecycle().mark(timeIsUp())) {
-            lock.lock();
-            try {
-                timedOut = true;
-            } finally {
-                lock.unlock();
-            }
-            giveUpBeside();
-            goOn();
-        } else if (voting != null) {
+        if (!rollBackSoon(timeIsUp()) && voting != null) {
             environment.workers().phases().tryRun(voting::cancelVoting);
         }
+    }
+
+    @Override
+    public boolean rollBackSoon(RollbackCause why) {
+        if (!parts().lifecycle().mark(why)) {
+            return false;
+        }
+        lock.lock();
+        try {
+            abandoned = true;
+        } finally {
+            lock.unlock();
+        }
+        giveUpBeside();
+        goOn();
+        return true;
     }
 
     private RollbackCause timeIsUp() {
@@ -200,7 +207,7 @@ final class JoinedCommitDriver implements Terminator {
         }
         JoinProtocol.Phase phase = protocol.phase();
         if (phase == JoinProtocol.Phase.ACTIVE) {
-            if (known != null || timedOut) {
+            if (known != null || abandoned) {
                 return this::giveUp;
             }
             return voteWanted && scopes == 0 ? this::prepare : null;

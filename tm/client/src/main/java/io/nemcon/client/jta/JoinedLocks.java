@@ -63,7 +63,9 @@ final class JoinedLocks {
         LockClaim claim = Claiming.awaitOnce(
                 environment.host(),
                 missing,
-                () -> environment.sessions().joinRequests().claim(session, command),
+                () -> parts.transaction()
+                        .waits()
+                        .onLockRequest(environment.sessions().joinRequests().claim(session, command)),
                 timeout);
         if (claim == null) {
             return false;

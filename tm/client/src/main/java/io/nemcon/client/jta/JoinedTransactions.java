@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -220,6 +221,14 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
                 LOG.debug("tx {}: the vote {} is not delivered now", vote.gtrid(), vote.vote(), failure);
             }
         });
+    }
+
+    /** Visits the transactions in the order of their ids. */
+    void forEach(Consumer<NemconTransaction> visitor) {
+        parts.values().stream()
+                .map(JoinedCommitDriver::transaction)
+                .sorted(Comparator.comparing(NemconTransaction::gtrid))
+                .forEach(visitor);
     }
 
     boolean hasParts() {

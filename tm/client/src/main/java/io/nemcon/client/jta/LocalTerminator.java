@@ -43,9 +43,7 @@ final class LocalTerminator implements Terminator {
         this.parts = parts;
         this.transaction = parts.transaction();
         this.lifecycle = parts.lifecycle();
-        Environment environment = parts.environment();
-        this.locks =
-                new TransactionLocks(environment.host(), slot, parts.deadline(), parts.branches(), environment.holds());
+        this.locks = new TransactionLocks(slot, parts);
     }
 
     @Override
@@ -188,14 +186,22 @@ final class LocalTerminator implements Terminator {
         RollbackCause cause = spansServices
                 ? RollbackCause.timeoutAcrossServices(parts.deadline())
                 : new RollbackCause(Reason.TIMEOUT, parts.deadline().describe());
-        if (lifecycle.mark(cause)) {
+        if (rollBackSoon(cause)) {
             if (spansServices) { // a thread that waits for a service sees only that service's error
                 LOG.warn("{} is rolled back: {}", transaction, cause.why());
             }
-            stopAndRollBack();
         } else if (end != null) {
             parts.environment().workers().phases().tryRun(end::cancelVoting);
         }
+    }
+
+    @Override
+    public boolean rollBackSoon(RollbackCause why) {
+        boolean marked = lifecycle.mark(why);
+        if (marked) {
+            stopAndRollBack();
+        }
+        return marked;
     }
 
     /** Cancels statements first, so that the rollback does not wait for them. Uses whichever pool has a thread free. */

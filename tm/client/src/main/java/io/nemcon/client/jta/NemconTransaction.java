@@ -46,6 +46,7 @@ public class NemconTransaction implements Transaction {
     private final Values values = new Values();
     private final Context context = new Context();
     private final Terminator terminator;
+    private final TransactionWaits waits;
 
     private final Object lock = new Object();
 
@@ -87,8 +88,10 @@ public class NemconTransaction implements Transaction {
                 environment.config().branchesMax(),
                 metrics);
         this.environment = environment;
-        this.terminator = end.apply(
-                new TransactionParts(this, deadline, branches, lifecycle, synchronizations, values, environment));
+        TransactionParts parts =
+                new TransactionParts(this, deadline, branches, lifecycle, synchronizations, values, environment);
+        this.waits = new TransactionWaits(parts);
+        this.terminator = end.apply(parts);
     }
 
     /** Creates a transaction that begins here. */
@@ -96,6 +99,7 @@ public class NemconTransaction implements Transaction {
         NemconTransaction begun = new NemconTransaction(
                 slot.gtrid(), 0, deadline, environment, parts -> new LocalTerminator(slot, parts));
         begun.associations = 1; // with the calling thread
+        slot.attach(begun.waits);
         slot.onTimeout(begun.terminator::timeUp); // last, for from now on other threads know it
         return begun;
     }
@@ -123,6 +127,15 @@ public class NemconTransaction implements Transaction {
     /** Marks it for rollback, unless its end has begun. */
     void markForRollback(RollbackCause why) {
         lifecycle.mark(why);
+    }
+
+    TransactionWaits waits() {
+        return waits;
+    }
+
+    /** See {@link Terminator#rollBackSoon}. */
+    boolean rollBackSoon(RollbackCause why) {
+        return terminator.rollBackSoon(why);
     }
 
     /** Whether other processes may have joined it. */
@@ -399,13 +412,17 @@ public class NemconTransaction implements Transaction {
 
         @Override
         public void requireActive() throws SQLException {
-            if (deadline.nanosLeft() <= 0
+            long nowNanos = environment.host().nanoTime();
+            waits.onWork(nowNanos);
+            if (deadline.atNanos() - nowNanos <= 0
                     && (lifecycle.status() == Status.STATUS_ACTIVE || lifecycle.isMarkedByApplication())) {
                 terminator.timeUp();
             }
             String refusal = lifecycle.refusalOfWork();
             if (!refusal.isEmpty()) {
-                throw new SQLTransactionRollbackException(refusal, "40000");
+                RollbackCause cause = lifecycle.cause();
+                boolean victim = cause != null && cause.reason() == Reason.DEADLOCK;
+                throw new SQLTransactionRollbackException(refusal, victim ? RollbackCause.DEADLOCK_STATE : "40000");
             }
         }
 

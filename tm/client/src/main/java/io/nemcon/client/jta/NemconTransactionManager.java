@@ -18,6 +18,7 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps each thread's transaction (JTA 2.0, TransactionManager). Thread-safe. */
@@ -31,6 +32,7 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
     private final Environment environment;
     private final JoinedTransactions joined;
     private final ThreadPropagation propagation;
+    private final WaitReporter waits;
 
     /** @param holds the locks that threads hold; what they commit relies on them */
     public NemconTransactionManager(Host host, Sessions sessions, ThreadHolds holds, JtaConfig config) {
@@ -48,19 +50,26 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
                 host, sessions, workers, threads, holds, new RecoveryNotice(sessions, workers), config, metrics);
         this.joined = new JoinedTransactions(environment);
         this.propagation = new ThreadPropagation(threads, joined, new CallClaims(environment));
+        this.waits = new WaitReporter(environment, this::forEachOpen);
         if (config.databasesDecide()) {
             sessions.deciders().find();
         }
     }
 
     private boolean hasOpen() {
-        return sessions.open() > 0 || joined.hasParts() || propagation.hasHandedOut();
+        return sessions.open() > 0 || joined.hasParts() || propagation.hasHandedOut() || waits.isBusy();
+    }
+
+    private void forEachOpen(Consumer<TransactionWaits> visitor) {
+        sessions.forEachAttached(TransactionWaits.class, visitor);
+        joined.forEach(transaction -> visitor.accept(transaction.waits()));
     }
 
     private void tick() {
         sessions.ringAlarms(host.nanoTime());
         joined.tick(host.nanoTime());
         propagation.tick();
+        waits.tick();
     }
 
     @Override
@@ -202,5 +211,6 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
     public void close() {
         joined.close();
         workers.close();
+        waits.close();
     }
 }

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 record RollbackCause(Reason reason, String why, @Nullable Throwable exception) {
 
+    /** The SQLSTATE for the victim of a deadlock, on which frameworks retry a transaction. */
+    static final String DEADLOCK_STATE = "40001";
+
     private static final String WAITS_FOR_ITSELF = "; it spans several services, which do not share their row locks:"
             + " if two of them write the same row, the transaction waits for itself, and more time does not help."
             + " Let only one service, and one instance of it, write that row";

@@ -26,6 +26,12 @@ interface Terminator {
     /** The transaction has timed out. Called again every second until its end. Never blocks. */
     void timeUp();
 
+    /**
+     * Cancels its statements and rolls it back, on other threads. Returns false, and does nothing, if its end has begun.
+     * Never blocks.
+     */
+    boolean rollBackSoon(RollbackCause why);
+
     /** Takes locks for the transaction. Waits at most this long; false if they are not granted. */
     boolean lock(List<LockWant> wants, long nanos) throws InterruptedException;
 

@@ -2,6 +2,7 @@ package io.nemcon.client.jta;
 
 import io.nemcon.client.lock.OpenTransaction;
 import io.nemcon.client.lock.ThreadHolds;
+import io.nemcon.client.session.LockClaim;
 import io.nemcon.core.id.Gtrid;
 import org.jspecify.annotations.Nullable;
 
@@ -114,6 +115,11 @@ final class ThreadTransactions {
         @Override
         public Gtrid gtrid() {
             return transaction.gtrid();
+        }
+
+        @Override
+        public void onLockRequest(LockClaim claim) {
+            transaction.waits().onLockRequest(claim);
         }
 
         @Override

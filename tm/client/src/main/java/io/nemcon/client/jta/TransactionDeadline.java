@@ -20,6 +20,10 @@ record TransactionDeadline(Host host, long timeoutMs, long atNanos) {
         return new TransactionDeadline(host, timeoutMs, host.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs));
     }
 
+    long begunNanos() {
+        return atNanos - TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+    }
+
     long nanosLeft() {
         return atNanos - host.nanoTime();
     }

@@ -25,6 +25,7 @@ final class TransactionLocks {
     private final TransactionDeadline deadline;
     private final BranchList branches;
     private final ThreadHolds holds;
+    private final TransactionWaits waits;
 
     /** Claims of the transaction, and those that it was told to depend on. Guarded by this. */
     private Set<LockClaim> claims = Set.of();
@@ -32,13 +33,13 @@ final class TransactionLocks {
     /** The claims that it relied on when its end began. */
     private volatile List<LockClaim> relied = List.of();
 
-    TransactionLocks(
-            Host host, TransactionSlot slot, TransactionDeadline deadline, BranchList branches, ThreadHolds holds) {
-        this.host = host;
+    TransactionLocks(TransactionSlot slot, TransactionParts parts) {
+        this.host = parts.environment().host();
         this.slot = slot;
-        this.deadline = deadline;
-        this.branches = branches;
-        this.holds = holds;
+        this.deadline = parts.deadline();
+        this.branches = parts.branches();
+        this.holds = parts.environment().holds();
+        this.waits = parts.transaction().waits();
     }
 
     /**
@@ -58,7 +59,7 @@ final class TransactionLocks {
         LockCommand.Acquire acquire =
                 new LockCommand.Acquire(holds.thread(), slot.gtrid().sequence(), missing, nanos > 0, 0, "");
         long timeout = nanos > 0 ? Math.min(nanos, deadline.nanosLeft()) : deadline.nanosLeft();
-        LockClaim claim = Claiming.awaitOnce(host, missing, () -> slot.claim(acquire), timeout);
+        LockClaim claim = Claiming.awaitOnce(host, missing, () -> waits.onLockRequest(slot.claim(acquire)), timeout);
         if (claim == null) {
             return false;
         }

@@ -1,11 +1,15 @@
 package io.nemcon.client.lock;
 
+import io.nemcon.client.session.LockClaim;
 import io.nemcon.core.id.Gtrid;
 
 /** An open transaction, as the lock classes see it. Thread-safe. */
 public interface OpenTransaction {
 
     Gtrid gtrid();
+
+    /** Called by a thread of the transaction that is about to wait for this request. */
+    default void onLockRequest(LockClaim claim) {}
 
     /**
      * Runs the action when the transaction has ended here, on the thread that ended it; at once if it has ended. The

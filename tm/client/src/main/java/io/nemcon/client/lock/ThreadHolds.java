@@ -64,6 +64,15 @@ public final class ThreadHolds {
         return transactions.get();
     }
 
+    /** Tells the calling thread's transaction that the thread is about to wait for this request. Returns the request. */
+    LockClaim requested(LockClaim claim) {
+        OpenTransaction open = transaction();
+        if (open != null) {
+            open.onLockRequest(claim);
+        }
+        return claim;
+    }
+
     /** The number by which the ledger tells this process's threads apart. */
     public long thread() {
         Long number = numbers.get();

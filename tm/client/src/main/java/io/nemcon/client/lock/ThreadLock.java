@@ -88,8 +88,10 @@ final class ThreadLock implements DistributedLock {
         }
         holds.refuseTooMany(wants);
         long thread = holds.thread();
-        LockClaim claim =
-                claiming.await(wants, () -> claiming.claim(claiming.acquire(thread, wants, waits, delay, note)), nanos);
+        LockClaim claim = claiming.await(
+                wants,
+                () -> holds.requested(claiming.claim(claiming.acquire(thread, wants, waits, delay, note))),
+                nanos);
         if (claim == null) {
             return false;
         }

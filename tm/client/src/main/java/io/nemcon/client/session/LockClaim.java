@@ -1,6 +1,7 @@
 package io.nemcon.client.session;
 
 import io.nemcon.client.metrics.Answered;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.Result;
 import java.util.concurrent.CompletableFuture;
@@ -146,6 +147,29 @@ public final class LockClaim extends NumberWindow.Slot {
 
     LockCommand command() {
         return command;
+    }
+
+    public SessionId sessionId() {
+        return session.id();
+    }
+
+    /** Returns its number among the requests of its session. */
+    public long requestNumber() {
+        return number();
+    }
+
+    /** Whether it is neither answered nor given up. */
+    public boolean isWaiting() {
+        return !over && !answer.isDone();
+    }
+
+    /** Ends the wait because of a deadlock, and withdraws the claim. Does nothing if it is answered already. */
+    public void refuseAsVictim(String cycle) {
+        Result deadlock = new Result.LockDeadlock(cycle);
+        if (answer.complete(deadlock)) {
+            measure(inWord(deadlock));
+            release();
+        }
     }
 
     /** Returns what the claim asks for. */

@@ -1,5 +1,6 @@
 package io.nemcon.client.session;
 
+import io.nemcon.core.deadlock.WaitNotice;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
@@ -33,6 +34,7 @@ final class SessionNotifications implements GroupNews {
     private final List<Runnable> replacedListeners = new CopyOnWriteArrayList<>();
     private volatile @Nullable Consumer<List<ResourceName>> agent;
     private volatile @Nullable JoinedListener joined;
+    private volatile Consumer<WaitNotice> waits = notice -> {};
 
     SessionNotifications(Sessions sessions) {
         this.sessions = sessions;
@@ -44,6 +46,10 @@ final class SessionNotifications implements GroupNews {
 
     void tellJoined(JoinedListener listener) {
         joined = listener;
+    }
+
+    void tellWaits(Consumer<WaitNotice> listener) {
+        waits = listener;
     }
 
     void tellReplaced(Runnable listener) {
@@ -89,6 +95,11 @@ final class SessionNotifications implements GroupNews {
         if (listener != null) {
             listener.decided(gtrid, outcome);
         }
+    }
+
+    @Override
+    public void waitsWanted(WaitNotice notice) {
+        waits.accept(notice);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.nemcon.client.session;
 
+import io.nemcon.core.deadlock.WaitNotice;
+import io.nemcon.core.deadlock.WaitReport;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
@@ -243,6 +245,33 @@ public final class Sessions implements AutoCloseable {
             });
         }
         due.forEach(TransactionSlot::alarm);
+    }
+
+    /** Visits what is attached to the open transactions. The visitor must be quick, and must not call this object. */
+    public <T> void forEachAttached(Class<T> type, Consumer<T> visitor) {
+        for (ClientSession session : succession.all()) {
+            session.sequences().forEachOpen(slot -> {
+                Object attached = slot.attachment();
+                if (type.isInstance(attached)) {
+                    visitor.accept(type.cast(attached));
+                }
+            });
+        }
+    }
+
+    /** Reports the transactions that wait. Completes on a thread that must not block. */
+    public CompletableFuture<WaitNotice> reportWaits(WaitReport report) {
+        return group.reportWaits(report);
+    }
+
+    /** Sets the listener for the leader's notices about waits. Must not block. */
+    public void onWaitsWanted(Consumer<WaitNotice> listener) {
+        events.tellWaits(listener);
+    }
+
+    /** Whether a request has failed because the group refused it, so that repeating it does not help. */
+    public static boolean isRefusal(@Nullable Throwable failure) {
+        return knowledgeOf(failure).knowledge() == GroupException.Knowledge.REFUSED;
     }
 
     /** Returns the current session's id. */

@@ -25,6 +25,7 @@ public final class TransactionSlot extends NumberWindow.Slot {
     private final ClientSession session;
     private volatile @Nullable Gtrid gtrid;
     private volatile @Nullable Runnable onTimeout;
+    private volatile @Nullable Object attachment;
 
     /** The database that the group has confirmed for this very transaction, which began before the group knew it. */
     private volatile @Nullable Registration confirmed;
@@ -215,6 +216,16 @@ public final class TransactionSlot extends NumberWindow.Slot {
         }
         alarmNanos = nowNanos + AGAIN_NANOS;
         return true;
+    }
+
+    /** Keeps an object for {@link Sessions#forEachAttached}. */
+    public void attach(Object value) {
+        attachment = value;
+    }
+
+    @Nullable
+    Object attachment() {
+        return attachment;
     }
 
     void alarm() {

@@ -58,6 +58,8 @@ class WireRolesTest {
             ledger(LedgerProtocol.COMMIT_JOINED, "operator application"),
             ledger(LedgerProtocol.VOTE, "operator application"),
             ledger(LedgerProtocol.REPORT, "operator application"),
+            ledger(LedgerProtocol.REPORT_WAITS, "operator application"),
+            ledger(LedgerProtocol.ROW_WAITS, "operator reader"),
             ledger(LedgerProtocol.QUERY, "operator application reader"),
             ledger(LedgerProtocol.READ, "operator application reader"),
             ledger(LedgerProtocol.WATCH, "operator application reader"),

@@ -1,5 +1,6 @@
 package io.nemcon.server.access;
 
+import io.nemcon.core.deadlock.WaitCodec;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.JoinedVote;
@@ -52,6 +53,11 @@ record LedgerRequests(Credential credential, Permissions may, LedgerFacts facts)
             }
             case LedgerProtocol.REPORT ->
                 may.requireResource(AgentReport.fromBytes(payload).resource());
+            case LedgerProtocol.REPORT_WAITS -> {
+                if (isApplication()) {
+                    may.requireSession(WaitCodec.decodeReport(payload).session());
+                }
+            }
             default -> {} // the role is enough; the node itself checks whose session a heartbeat is for
         }
         return call;

@@ -34,6 +34,8 @@ public final class RequestRules {
             Map.entry(LedgerProtocol.COMMIT_JOINED, APPLICATIONS),
             Map.entry(LedgerProtocol.VOTE, APPLICATIONS),
             Map.entry(LedgerProtocol.REPORT, APPLICATIONS),
+            Map.entry(LedgerProtocol.REPORT_WAITS, APPLICATIONS),
+            Map.entry(LedgerProtocol.ROW_WAITS, READERS),
             Map.entry(LedgerProtocol.QUERY, EVERYBODY),
             Map.entry(LedgerProtocol.READ, EVERYBODY),
             Map.entry(LedgerProtocol.WATCH, EVERYBODY),

@@ -2,6 +2,7 @@ package io.nemcon.server.ledger;
 
 import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.codec.MalformedBytesException;
+import io.nemcon.core.deadlock.WaitCodec;
 import io.nemcon.core.protocol.AnswerCodec;
 import io.nemcon.core.protocol.JoinedVote;
 import io.nemcon.core.protocol.QueryCodec;
@@ -195,6 +196,9 @@ public final class LedgerService implements WireService {
                 ReportHistory known = reports().historyOf(LedgerProtocol.decodeResource(call.payload()));
                 reply(call, CompletableFuture.completedFuture(known), ReportHistory::toBytes);
             }
+            case LedgerProtocol.REPORT_WAITS ->
+                reply(call, channel.reportWaits(WaitCodec.decodeReport(call.payload())), WaitCodec::encode);
+            case LedgerProtocol.ROW_WAITS -> reply(call, node.rowWaits(), WaitCodec::encode);
             case LedgerProtocol.WATCH -> {
                 watches(call.peer()).open(channel, WatchCodec.decodeRequest(call.payload()));
                 reply(call, CompletableFuture.completedFuture(new byte[0]), done -> done);

@@ -1,5 +1,7 @@
 package io.nemcon.server.ledger;
 
+import io.nemcon.core.deadlock.WaitCodec;
+import io.nemcon.core.deadlock.WaitNotice;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
@@ -44,6 +46,11 @@ record PushedNotifications(WirePeer peer) implements GroupNews {
     @Override
     public void sessionEnded(SessionId session) {
         push(LedgerProtocol.SESSION_ENDED, LedgerProtocol.encodeSession(session));
+    }
+
+    @Override
+    public void waitsWanted(WaitNotice notice) {
+        push(LedgerProtocol.WAITS_WANTED, WaitCodec.encode(notice));
     }
 
     private void push(int method, byte[] event) {

@@ -40,6 +40,11 @@ public interface NodeReadings {
     /** Returns how many connections were refused so far. */
     long refusedConnections();
 
+    /** Returns how many deadlocks among transactions this node has broken. */
+    default long deadlocks() {
+        return 0;
+    }
+
     /** Returns the data folder. */
     Path folder();
 }

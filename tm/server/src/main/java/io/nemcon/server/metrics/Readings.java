@@ -55,6 +55,11 @@ record Readings(WireEndpoint self, Path folder, RaftLog log, LedgerNode node, Wi
     }
 
     @Override
+    public long deadlocks() {
+        return node.deadlocks();
+    }
+
+    @Override
     public int connections() {
         return wire.connections();
     }

@@ -28,6 +28,7 @@ final class RequestKinds {
             case LedgerProtocol.EVENTS -> "events";
             case LedgerProtocol.BACKUP -> "backup";
             case LedgerProtocol.REPORT, LedgerProtocol.REPORTS, LedgerProtocol.REPORT_HISTORY -> "report";
+            case LedgerProtocol.REPORT_WAITS, LedgerProtocol.ROW_WAITS -> "waits";
             case LedgerProtocol.WATCH, LedgerProtocol.UNWATCH -> "watch";
             default -> UNKNOWN;
         };

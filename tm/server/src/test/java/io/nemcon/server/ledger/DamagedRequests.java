@@ -1,6 +1,9 @@
 package io.nemcon.server.ledger;
 
 import io.nemcon.core.codec.ByteWriter;
+import io.nemcon.core.deadlock.LockHolder;
+import io.nemcon.core.deadlock.WaitCodec;
+import io.nemcon.core.deadlock.WaitReport;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
@@ -137,6 +140,8 @@ final class DamagedRequests {
                 LedgerProtocol.REPORT,
                 LedgerProtocol.REPORTS,
                 LedgerProtocol.REPORT_HISTORY,
+                LedgerProtocol.REPORT_WAITS,
+                LedgerProtocol.ROW_WAITS,
                 LedgerProtocol.WATCH,
                 LedgerProtocol.UNWATCH));
         return new Request(LedgerProtocol.SERVICE, method, payload(method));
@@ -160,9 +165,20 @@ final class DamagedRequests {
             case LedgerProtocol.REPORT -> report().toBytes();
             case LedgerProtocol.REPORTS -> LedgerProtocol.encodeResources(List.of(report().resource()));
             case LedgerProtocol.REPORT_HISTORY -> LedgerProtocol.encodeResource(report().resource());
+            case LedgerProtocol.REPORT_WAITS -> WaitCodec.encode(waits());
             case LedgerProtocol.BACKUP -> BackupPiece.request(random.nextInt(3) * 5L);
             default -> new byte[0];
         };
+    }
+
+    private WaitReport waits() {
+        Gtrid gtrid = gtrid();
+        List<LockHolder> connection = List.of(new LockHolder.Connection(any(TEXTS), random.nextInt(3)));
+        List<WaitReport.Wait> waits = List.of(
+                new WaitReport.RowWait(1, new ResourceName("orders"), random.nextInt(9), connection),
+                new WaitReport.LockWait(random.nextInt(9)));
+        WaitReport.Part part = new WaitReport.Part(gtrid, random.nextInt(9), random.nextBoolean(), connection, waits);
+        return new WaitReport(gtrid.session(), random.nextLong(), List.of(part));
     }
 
     private AgentReport report() {

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection beside the application's pool, on which several threads take turns at the table of decisions. It is
+ * One connection beside the application's pool, on which several threads take turns. It is
  * opened when it is needed, and again after it broke. Every wait and every answer has a time limit. Thread-safe.
  */
 public final class SharedConnection {
@@ -136,7 +136,7 @@ public final class SharedConnection {
         try {
             open.close();
         } catch (SQLException e) {
-            LOG.debug("could not close the connection to the decision table", e);
+            LOG.debug("could not close a connection beside the pool", e);
         }
     }
 }

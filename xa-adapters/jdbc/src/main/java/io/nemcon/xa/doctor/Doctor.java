@@ -16,6 +16,7 @@ import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.install.UndoCommandLine;
 import io.nemcon.xa.vendor.VendorAdapter;
+import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -125,7 +126,12 @@ public final class Doctor {
             AdaptedDatabase database = adapter.open(settings);
             database.configure(config);
             try (HikariDataSource pool = new HikariDataSource(config)) {
-                return new Trial(settings, probe, database, pool, timeLeft).run();
+                List<Finding> found = new ArrayList<>(new Trial(settings, probe, database, pool, timeLeft).run());
+                DatabaseLockWaits waits = database instanceof DatabaseLockWaits.Owner owner ? owner.lockWaits() : null;
+                if (waits != null && timeLeft.millis() > 0) {
+                    waits.check().ifPresent(found::add);
+                }
+                return found;
             }
         } catch (SQLException | PoolInitializationException e) {
             return List.of(Finding.problem("connection pool", String.valueOf(e.getMessage()), ""));

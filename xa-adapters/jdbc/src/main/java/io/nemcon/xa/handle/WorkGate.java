@@ -280,7 +280,8 @@ public final class WorkGate {
         }
     }
 
-    boolean isSealed() {
+    /** Whether the end of the branch has begun. */
+    public boolean isSealed() {
         return inside.get() < 0;
     }
 
@@ -294,20 +295,27 @@ public final class WorkGate {
     /** The error of a sealed branch, with the transaction's own reason if it has one. */
     private SQLException over() {
         SQLException why = refusal();
-        return new SQLException(
-                (why == null
-                                ? "transaction " + id.gtrid() + " takes no more work: it has ended, or its commit or"
-                                        + " rollback has begun"
-                                : why.getMessage())
-                        + "; this connection can no longer be used: get a new one from the data source",
-                "25000",
-                why);
+        return why != null && isDeadlock(why)
+                ? why
+                : new SQLException(
+                        (why == null
+                                        ? "transaction " + id.gtrid()
+                                                + " takes no more work: it has ended, or its commit or"
+                                                + " rollback has begun"
+                                        : why.getMessage())
+                                + "; this connection can no longer be used: get a new one from the data source",
+                        "25000",
+                        why);
     }
 
     /** Adds the transaction's reason to the error of a cancelled statement, which does not know it. */
     private SQLException explained(SQLException error) {
         String state = error.getSQLState();
         SQLException why = state == null || CANCELLED.contains(state) ? refusal() : null;
+        if (why != null && isDeadlock(why)) {
+            why.addSuppressed(error); // as a cause it would mislead frameworks that go by the innermost SQLSTATE
+            return why;
+        }
         return why == null
                 ? error
                 : new SQLException(
@@ -315,6 +323,11 @@ public final class WorkGate {
                         error.getSQLState(),
                         error.getErrorCode(),
                         error);
+    }
+
+    /** The victim of a deadlock keeps its SQLSTATE, on which frameworks retry the transaction. */
+    private static boolean isDeadlock(SQLException refusal) {
+        return "40001".equals(refusal.getSQLState());
     }
 
     /** Why the transaction takes no more work; null if it still does. */

@@ -56,6 +56,11 @@ final class ConnectionOwners {
         }
     }
 
+    /** Returns false if the driver was given another id than the server has, as it is behind a proxy. */
+    static boolean isDirect(Connection connection, Owner owner) {
+        return !hasReconnected(connection, owner);
+    }
+
     /** Connector/J is never allowed to reconnect. */
     private static boolean hasReconnected(Connection connection, Owner before) {
         return Drivers.isMariaDb(connection)

@@ -14,6 +14,7 @@ import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
+import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -24,7 +25,7 @@ import java.util.Objects;
  * A MariaDB database that was checked to be able to prepare. It never decides a transaction by its own commit: after a
  * restore or a failover, it could not be told from a database that never committed. Thread-safe.
  */
-final class MariaDbDatabase implements AdaptedDatabase {
+final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
 
     private final AdapterSettings settings;
     private final WitnessTable table;
@@ -34,6 +35,7 @@ final class MariaDbDatabase implements AdaptedDatabase {
     private final ConnectionOwners owners = new ConnectionOwners();
     private final ReadOnlyHint readOnlyHint = new ReadOnlyHint();
     private final MariaDbKeeping keeping;
+    private final DatabaseLockWaits lockWaits;
 
     /** Why a branch could not write its witness; empty if it can, or can create the table for it. */
     private volatile String hindrance;
@@ -46,6 +48,8 @@ final class MariaDbDatabase implements AdaptedDatabase {
         this.hindrance = hindrance;
         this.tableMaker = new WitnessTableMaker(settings, table);
         this.keeping = new MariaDbKeeping(settings);
+        this.lockWaits = new DatabaseLockWaits(
+                settings, MariaDbInspection.connectionFactory(settings), new InnoDbLockWaits(false));
     }
 
     /** Checks that the server can take part in transactions. */
@@ -94,8 +98,8 @@ final class MariaDbDatabase implements AdaptedDatabase {
             }
             boolean readOnly = readOnlyHint.isEnforced(context, borrowed);
             MariaDbKeeping.Words kept = readOnly ? null : keeping.wordsOf(id, connection);
-            MariaDbSession session =
-                    new MariaDbSession(connection, owners.of(connection), table, id, settings.answerTimeout(), kept);
+            Owner owner = owners.of(connection);
+            MariaDbSession session = new MariaDbSession(connection, owner, table, id, settings.answerTimeout(), kept);
             session.start(readOnly);
             MariaDbWork work = new MariaDbWork(readOnly, readsMayWrite);
             WorkGate gate = new WorkGate(id, borrowed.connection(), context, work);
@@ -108,7 +112,7 @@ final class MariaDbDatabase implements AdaptedDatabase {
                     tableMaker,
                     owners.hasBinaryLog(connection),
                     kept == null ? null : keeping.reports());
-            return new TwoPhaseBranch(id, settings, borrowed, gate, commands);
+            return new TwoPhaseBranch(id, settings, borrowed, gate, commands).on(owner.seenBy(lockWaits), false);
         } catch (SQLException e) {
             borrowed.discard();
             throw e;
@@ -142,6 +146,16 @@ final class MariaDbDatabase implements AdaptedDatabase {
     @Override
     public Position<SQLException> whereaboutsOf(Connection connection) {
         return new PlacePosition<>(() -> MariaDbPlace.of(connection, table));
+    }
+
+    @Override
+    public void close() {
+        lockWaits.close();
+    }
+
+    @Override
+    public DatabaseLockWaits lockWaits() {
+        return lockWaits;
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.undo.Settler;
 import io.nemcon.xa.undo.UndoCommands;
 import io.nemcon.xa.undo.UndoRecovery;
+import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * One MariaDB or MySQL database in undo mode: no XA is asked of it. Like {@link MariaDbDatabase}, it never decides a
  * transaction by its own commit. Thread-safe.
  */
-final class MariaDbUndoDatabase implements AdaptedDatabase {
+final class MariaDbUndoDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
 
     /** Phase two of many branches costs the server little more than that of one. */
     private static final Duration COMMITS_GATHER = Duration.ofMillis(10);
@@ -39,6 +40,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     private final ConnectionOwners owners = new ConnectionOwners();
     private final ReadOnlyHint readOnlyHint = new ReadOnlyHint();
     private final VoteNumbers numbers;
+    private final DatabaseLockWaits lockWaits;
     private final RowLogging rowLogging = new RowLogging();
 
     /**
@@ -56,7 +58,9 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     /** Whether a writer that waits for a branch may keep it from being committed: see {@link RowLogging}. */
     private volatile boolean triggersLock;
 
-    private MariaDbUndoDatabase(AdapterSettings settings, boolean readsMayWrite) {
+    private MariaDbUndoDatabase(AdapterSettings settings, boolean readsMayWrite, boolean mySql) {
+        this.lockWaits = new DatabaseLockWaits(
+                settings, MariaDbInspection.connectionFactory(settings), new InnoDbLockWaits(mySql));
         this.settings = settings;
         this.readsMayWrite = readsMayWrite;
         this.log = new MariaDbUndoLog(settings);
@@ -69,7 +73,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     static MariaDbUndoDatabase check(AdapterSettings settings) throws SQLException {
         MariaDbFacts asked = MariaDbFacts.of(settings);
         asked.require(settings);
-        return new MariaDbUndoDatabase(settings, asked.readsMayWrite());
+        return new MariaDbUndoDatabase(settings, asked.readsMayWrite(), asked.isMySql());
     }
 
     @Override
@@ -91,10 +95,11 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
                     this::beforeDecidedRows,
                     log.newTables(),
                     new UncapturedWrites(connection, place.database(), log.checkedTables()));
+            Owner owner = owners.of(connection);
             MariaDbUndoSession session = new MariaDbUndoSession(
                     id,
                     connection,
-                    owners.of(connection),
+                    owner,
                     work,
                     settings,
                     place,
@@ -104,7 +109,8 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
             session.begin();
             WorkGate gate = new WorkGate(id, borrowed.connection(), context, work);
             return new TwoPhaseBranch(
-                    id, settings, borrowed, gate, new UndoCommands(id, settings, session, log, settler));
+                            id, settings, borrowed, gate, new UndoCommands(id, settings, session, log, settler))
+                    .on(ConnectionOwners.isDirect(connection, owner) ? owner.seenBy(lockWaits) : null, false);
         } catch (SQLException e) {
             borrowed.discard();
             throw e;
@@ -154,6 +160,11 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     }
 
     @Override
+    public DatabaseLockWaits lockWaits() {
+        return lockWaits;
+    }
+
+    @Override
     public RecoverableResource recoverable() {
         return new UndoRecovery(settings, log);
     }
@@ -169,5 +180,6 @@ final class MariaDbUndoDatabase implements AdaptedDatabase {
     @Override
     public void close() {
         settler.close();
+        lockWaits.close();
     }
 }

@@ -1,9 +1,13 @@
 package io.nemcon.xa.mysql;
 
+import io.nemcon.client.internal.LockWaitSource;
+import io.nemcon.client.internal.WaitingBranch;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.mariadb.InnoDbLockWaits;
 import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.redo.RedoCapture;
 import io.nemcon.xa.vendor.VendorDialect;
+import io.nemcon.xa.waits.LockWaitDialect;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -111,6 +115,16 @@ final class MySqlChecks implements VendorDialect {
                 ResultSet row = statement.executeQuery("SELECT @@transaction_read_only")) {
             return row.next() && row.getBoolean(1);
         }
+    }
+
+    @Override
+    public LockWaitDialect lockWaits() {
+        return new InnoDbLockWaits(true);
+    }
+
+    @Override
+    public WaitingBranch.ServerConnection identify(Connection connection, LockWaitSource source) throws SQLException {
+        return InnoDbLockWaits.identify(connection, source);
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.zaxxer.hikari.SQLExceptionOverride;
 import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
+import io.nemcon.client.internal.WaitingBranch;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.decision.SharedConnection;
@@ -22,6 +23,7 @@ import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
+import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -33,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A PostgreSQL database whose branches are prepared, or decide their transactions. Thread-safe. */
-final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
+final class PostgresDatabase implements AdaptedDatabase, ChangingServer, DatabaseLockWaits.Owner {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresDatabase.class);
 
@@ -46,6 +48,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
     private final PostgresTimelines timelines = new PostgresTimelines();
     private final LeftReports reports;
     private final Decisions decisions;
+    private final DatabaseLockWaits lockWaits;
 
     /** Whether the server accepts prepared transactions. */
     private final boolean preparable;
@@ -69,6 +72,8 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
                 new SharedConnection(PostgresInspection.connectionFactory(settings), settings.verifyTimeout(), false),
                 !preparable);
         this.reports = new LeftReports(settings.url());
+        this.lockWaits = new DatabaseLockWaits(
+                settings, PostgresInspection.connectionFactory(settings), new PostgresLockWaits());
     }
 
     /** Returns one that need not be able to prepare, without asking the server. */
@@ -227,26 +232,33 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
             PostgresWork work = new PostgresWork(session);
             long timeline = timelines.of(connection.connection());
             WorkGate gate = new WorkGate(id, connection.connection(), context, work);
-            return new TwoPhaseBranch(
-                    id,
-                    settings,
-                    connection,
-                    gate,
-                    new PostgresCommands(
+            return withLockWaits(
+                    session,
+                    new TwoPhaseBranch(
                             id,
                             settings,
-                            session,
-                            work,
-                            new Timeline(timeline, timelinesTaken),
-                            decisions.of(id.gtrid()),
-                            preparable,
-                            timelines.areTagsAllowed(),
-                            newestCommitOn(timeline),
-                            timelines.isWorkKept() ? reports : null));
+                            connection,
+                            gate,
+                            new PostgresCommands(
+                                    id,
+                                    settings,
+                                    session,
+                                    work,
+                                    new Timeline(timeline, timelinesTaken),
+                                    decisions.of(id.gtrid()),
+                                    preparable,
+                                    timelines.areTagsAllowed(),
+                                    newestCommitOn(timeline),
+                                    timelines.isWorkKept() ? reports : null)));
         } catch (SQLException e) {
             connection.discard();
             throw e;
         }
+    }
+
+    TwoPhaseBranch withLockWaits(PostgresSession session, TwoPhaseBranch branch) {
+        Backend backend = session.backend();
+        return branch.on(new WaitingBranch.ServerConnection(lockWaits, backend.pid(), 0), backend.isShared());
     }
 
     NewestCommit.OfBranch newestCommitOn(Connection pooled) throws SQLException {
@@ -320,6 +332,11 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
     }
 
     @Override
+    public DatabaseLockWaits lockWaits() {
+        return lockWaits;
+    }
+
+    @Override
     public RecoverableResource recoverable() {
         return new PostgresRecovery(settings);
     }
@@ -332,5 +349,6 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer {
     @Override
     public void close() {
         decisions.close();
+        lockWaits.close();
     }
 }

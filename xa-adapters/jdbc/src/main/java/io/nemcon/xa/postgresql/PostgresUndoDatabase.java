@@ -21,6 +21,7 @@ import io.nemcon.xa.undo.Settler;
 import io.nemcon.xa.undo.UndoCommands;
 import io.nemcon.xa.undo.UndoRecovery;
 import io.nemcon.xa.undo.UndoSession;
+import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
 import java.sql.SQLException;
 
@@ -28,7 +29,7 @@ import java.sql.SQLException;
  * A PostgreSQL database in undo mode. It need not be able to prepare. Opening it does not check the installation;
  * {@link #damageOf} does. Thread-safe.
  */
-final class PostgresUndoDatabase implements AdaptedDatabase, ChangingServer {
+final class PostgresUndoDatabase implements DatabaseLockWaits.Owner, AdaptedDatabase, ChangingServer {
 
     /**
      * Property that makes the first branch of a transaction its decider, if databases may decide. That branch is not
@@ -100,22 +101,24 @@ final class PostgresUndoDatabase implements AdaptedDatabase, ChangingServer {
             PostgresWork work = new PostgresWork(session, settler::settle);
             WorkGate gate = new WorkGate(id, connection.connection(), context, work);
             if (!captured) {
-                return new TwoPhaseBranch(
-                        id,
-                        settings,
-                        connection,
-                        gate,
-                        new PostgresCommands(
+                return plain.withLockWaits(
+                        session,
+                        new TwoPhaseBranch(
                                 id,
                                 settings,
-                                session,
-                                work,
-                                Timeline.UNKNOWN,
-                                decision,
-                                false,
-                                false,
-                                plain.newestCommitOn(connection.connection()),
-                                null));
+                                connection,
+                                gate,
+                                new PostgresCommands(
+                                        id,
+                                        settings,
+                                        session,
+                                        work,
+                                        Timeline.UNKNOWN,
+                                        decision,
+                                        false,
+                                        false,
+                                        plain.newestCommitOn(connection.connection()),
+                                        null)));
             }
             UndoCommands commands = new UndoCommands(
                     id,
@@ -123,7 +126,7 @@ final class PostgresUndoDatabase implements AdaptedDatabase, ChangingServer {
                     new PostgresUndoSession(session, work, log, decision, reports, othersMax),
                     log,
                     settler);
-            return new TwoPhaseBranch(id, settings, connection, gate, commands);
+            return plain.withLockWaits(session, new TwoPhaseBranch(id, settings, connection, gate, commands));
         } catch (SQLException e) {
             connection.discard();
             throw e;
@@ -179,6 +182,11 @@ final class PostgresUndoDatabase implements AdaptedDatabase, ChangingServer {
     public Position<SQLException> whereaboutsOf(Connection connection) {
         return new UndoPosition(
                 plain.whereaboutsOf(connection), question -> PostgresTimelines.ask(connection, question, 1)[0]);
+    }
+
+    @Override
+    public DatabaseLockWaits lockWaits() {
+        return plain.lockWaits();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.nemcon.xa.twophase;
 
+import io.nemcon.client.internal.WaitingBranch;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.node.host.Host;
@@ -10,15 +11,21 @@ import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.WorkBranch;
 import java.sql.Connection;
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 
 /** A branch whose work is done over JDBC, on a connection of a pool. Threads: see {@link BranchStateMachine}. */
-public final class TwoPhaseBranch extends BranchStateMachine implements WorkBranch {
+public final class TwoPhaseBranch extends BranchStateMachine implements WorkBranch, WaitingBranch {
 
     private final BranchId id;
     private final ResourceName resource;
     private final WorkGate gate;
     private final BranchCommands database;
     private final BranchConnection connection;
+
+    /** Null if the database does not show its lock waits. Set before another thread knows the branch. */
+    private @Nullable ServerConnection serverConnection;
+
+    private boolean behindPooler;
 
     /** @param borrowed its connection, on which the branch has begun or begins with its first statement */
     public TwoPhaseBranch(
@@ -42,6 +49,27 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
         this.gate = gate;
         this.database = database;
         this.connection = connection;
+    }
+
+    /**
+     * Makes its lock waits known. Returns this branch.
+     *
+     * @param pooled whether the server's connection passes to other clients when the branch is prepared or ended
+     */
+    public TwoPhaseBranch on(@Nullable ServerConnection known, boolean pooled) {
+        serverConnection = known;
+        behindPooler = pooled;
+        return this;
+    }
+
+    @Override
+    public @Nullable ServerConnection serverConnection() {
+        return behindPooler && gate.isSealed() ? null : serverConnection;
+    }
+
+    @Override
+    public boolean isWorking() {
+        return gate.isBusy();
     }
 
     @Override

@@ -201,19 +201,17 @@ class TwoServicesTest {
     void aTransactionWhoseServicesWriteTheSameRowIsToldThatItWaitsForItself() throws Exception {
         int port = service(CalledBy.REST_CLIENT).port();
         int order = ORDERS.incrementAndGet();
-        transaction.setTransactionTimeout(5);
         transaction.begin();
-        transaction.setTransactionTimeout(0);
         execute(application.getBean("stock", DataSource.class), "INSERT INTO taken VALUES (" + order + ")");
 
-        // It ends at the timeout: with an error, or with an answer if the caller's rollback frees the row first.
+        // The call ends with an error, or with an answer if the caller's rollback frees the row first.
         catchThrowable(() -> CalledBy.REST_CLIENT.take(order, port, application));
         Transaction own = application.getBean(Nemcon.class).transactionManager().getTransaction();
         await().atMost(TIMEOUT).until(() -> own.getStatus() == Status.STATUS_ROLLEDBACK);
 
         assertThatThrownBy(transaction::commit)
                 .isInstanceOf(RollbackException.class)
-                .hasMessageContaining("if two of them write the same row, the transaction waits for itself")
+                .hasMessageContaining("it waits in database stock for another branch of itself")
                 .hasMessageNotContaining("setTransactionTimeout");
         assertDone(order, 0);
     }

@@ -1,5 +1,6 @@
 package io.nemcon.simulation.database;
 
+import io.nemcon.client.internal.WaitingBranch;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.node.host.Host;
 import io.nemcon.simulation.machine.Machine;
@@ -8,7 +9,7 @@ import java.sql.SQLException;
 import java.util.function.IntConsumer;
 
 /** The product's branch state machine on a simulated database. */
-public final class SimBranch extends BranchStateMachine implements WorkingBranch {
+public final class SimBranch extends BranchStateMachine implements WorkingBranch, WaitingBranch {
 
     private final SimTransaction transaction;
 
@@ -42,6 +43,16 @@ public final class SimBranch extends BranchStateMachine implements WorkingBranch
     @Override
     public long add(int account, long delta) throws SQLException {
         return transaction.add(account, delta);
+    }
+
+    @Override
+    public ServerConnection serverConnection() {
+        return transaction.serverConnection();
+    }
+
+    @Override
+    public boolean isWorking() {
+        return transaction.isWorking();
     }
 
     @Override

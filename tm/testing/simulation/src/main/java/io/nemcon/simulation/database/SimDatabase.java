@@ -1,5 +1,7 @@
 package io.nemcon.simulation.database;
 
+import io.nemcon.core.deadlock.LockHolder;
+import io.nemcon.core.deadlock.ServerWaits;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
@@ -310,6 +312,23 @@ public final class SimDatabase {
         work.changes.merge(one.account(), one.delta(), Long::sum);
         one.answer().complete(store.balances[one.account()] + work.changes.getOrDefault(one.account(), 0L));
         return true;
+    }
+
+    /** The ids of connections are never given out twice, so the name is enough to identify the server. */
+    ServerWaits lockWaits() {
+        Map<Long, List<LockHolder>> blockers = new TreeMap<>();
+        for (Waiting one : waiting) {
+            Work holder = locks.get(one.account());
+            if (holder != null && holder.state == Work.State.PREPARED) {
+                blockers.put(one.backend().id, List.of(new LockHolder.Transaction(holder.branch.gtrid())));
+            } else if (holder != null) {
+                backends.values().stream()
+                        .filter(backend -> backend.work == holder)
+                        .forEach(backend -> blockers.put(
+                                one.backend().id, List.of(new LockHolder.Connection(name.value(), backend.id))));
+            }
+        }
+        return new ServerWaits(name.value(), 0, blockers);
     }
 
     long read(int account) {

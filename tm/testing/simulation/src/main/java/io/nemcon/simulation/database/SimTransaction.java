@@ -1,5 +1,6 @@
 package io.nemcon.simulation.database;
 
+import io.nemcon.client.internal.WaitingBranch;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.node.host.Host;
 import io.nemcon.simulation.machine.Machine;
@@ -21,6 +22,7 @@ abstract class SimTransaction implements LocalTransaction, ObservedWork, Connect
     private final Machine machine;
 
     private boolean worked;
+    private boolean working;
     private boolean readOnly = true;
     private @Nullable SQLException failure;
 
@@ -64,12 +66,23 @@ abstract class SimTransaction implements LocalTransaction, ObservedWork, Connect
 
     private long work(Supplier<String> what, DatabaseSession.Command<Long> command) throws SQLException {
         worked = true;
+        working = true;
         try {
             return session.call(what, command);
         } catch (DatabaseException failed) {
             failure = failed;
             throw failed;
+        } finally {
+            working = false;
         }
+    }
+
+    final boolean isWorking() {
+        return working;
+    }
+
+    final WaitingBranch.ServerConnection serverConnection() {
+        return new WaitingBranch.ServerConnection(new SimLockWaits(database, machine, host), session.backendId(), 0);
     }
 
     @Override

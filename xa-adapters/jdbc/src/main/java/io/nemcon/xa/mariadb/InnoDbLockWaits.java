@@ -1,0 +1,109 @@
+package io.nemcon.xa.mariadb;
+
+import io.nemcon.client.internal.LockWaitSource;
+import io.nemcon.client.internal.WaitingBranch;
+import io.nemcon.core.deadlock.LockHolder;
+import io.nemcon.core.deadlock.ServerWaits;
+import io.nemcon.xa.waits.LockWaitDialect;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads InnoDB's lock waits, in MariaDB and MySQL.
+ *
+ * <p>The table {@code INNODB_TRX} is a cache that is filled again only if nobody has read it for 100 ms, so while
+ * several processes ask, it can show waits that are long over. Each question therefore runs in a transaction and has a
+ * unique mark in its text, and an answer counts only if the table shows that mark.
+ */
+public final class InnoDbLockWaits implements LockWaitDialect {
+
+    private static final int ATTEMPTS = 4;
+    private static final int ROWS_MAX = 100_000;
+
+    /** MariaDB shows the id 0 for all transactions that have only read, so it does not identify such a blocker. */
+    private static final String IN_MARIADB = " FROM information_schema.INNODB_LOCK_WAITS w"
+            + " JOIN information_schema.INNODB_TRX r ON r.trx_requested_lock_id = w.requested_lock_id"
+            + " JOIN information_schema.INNODB_TRX b ON b.trx_id = w.blocking_trx_id AND b.trx_id <> 0";
+
+    /** The thread ids of this table are those that created the locks, which may have been done for another session. */
+    private static final String IN_MYSQL = " FROM performance_schema.data_lock_waits w"
+            + " JOIN information_schema.INNODB_TRX r ON r.trx_id = w.requesting_engine_transaction_id"
+            + " JOIN information_schema.INNODB_TRX b ON b.trx_id = w.blocking_engine_transaction_id";
+
+    private final boolean mySql;
+    private final AtomicLong questions = new AtomicLong();
+
+    public InnoDbLockWaits(boolean mySql) {
+        this.mySql = mySql;
+    }
+
+    /** Asks the server how it identifies this connection. */
+    public static WaitingBranch.ServerConnection identify(Connection connection, LockWaitSource source)
+            throws SQLException {
+        return new ConnectionOwners().of(connection).seenBy(source);
+    }
+
+    @Override
+    public ServerWaits read(Connection connection, List<Long> connections) throws SQLException {
+        String mark = "'nemcon waits " + questions.incrementAndGet() + "'";
+        try (Statement statement = connection.createStatement()) {
+            ServerWaits empty = serverOf(statement);
+            statement.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT");
+            try {
+                for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+                    Map<Long, List<LockHolder>> blockers = currentBlockers(statement, mark, empty.server());
+                    if (blockers != null) {
+                        return new ServerWaits(empty.server(), empty.started(), blockers);
+                    }
+                    statement.execute("DO " + mark + ", SLEEP(0.105 + RAND() / 10)");
+                }
+                return empty; // the next report asks again
+            } finally {
+                statement.execute("ROLLBACK");
+            }
+        }
+    }
+
+    private static ServerWaits serverOf(Statement statement) throws SQLException {
+        String started = ConnectionOwners.serverStarted(statement.getConnection());
+        try (ResultSet row = statement.executeQuery("SELECT CONCAT(@@hostname, ':', @@port), " + started)) {
+            row.next();
+            return new ServerWaits(row.getString(1) + " " + row.getLong(2), row.getLong(2), Map.of());
+        }
+    }
+
+    /** Returns null if the server has answered from an earlier state. */
+    private @Nullable Map<Long, List<LockHolder>> currentBlockers(Statement statement, String mark, String server)
+            throws SQLException {
+        Map<Long, List<LockHolder>> blockers = new HashMap<>();
+        boolean current = false;
+        try (ResultSet rows = statement.executeQuery("SELECT 0, 0 FROM information_schema.INNODB_TRX"
+                + " WHERE trx_mysql_thread_id = CONNECTION_ID() AND LOCATE(QUOTE(" + mark + "), trx_query) > 0"
+                + " UNION ALL SELECT r.trx_mysql_thread_id, b.trx_mysql_thread_id" + (mySql ? IN_MYSQL : IN_MARIADB)
+                + " WHERE r.trx_mysql_thread_id <> 0 AND b.trx_mysql_thread_id <> 0 LIMIT " + ROWS_MAX)) {
+            while (rows.next()) {
+                if (rows.getLong(1) == 0) {
+                    current = true;
+                } else {
+                    blockers.computeIfAbsent(rows.getLong(1), first -> new ArrayList<>())
+                            .add(new LockHolder.Connection(server, rows.getLong(2)));
+                }
+            }
+        }
+        return current ? blockers : null;
+    }
+
+    @Override
+    public String grant(String user) {
+        return "GRANT PROCESS ON *.* TO " + user
+                + (mySql ? "; GRANT SELECT ON performance_schema.data_lock_waits TO " + user : "");
+    }
+}

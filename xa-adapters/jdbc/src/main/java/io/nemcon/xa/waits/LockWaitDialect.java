@@ -1,0 +1,16 @@
+package io.nemcon.xa.waits;
+
+import io.nemcon.core.deadlock.ServerWaits;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+
+/** The SQL by which one kind of server shows its lock waits. */
+public interface LockWaitDialect {
+
+    /** See {@link LockWaitSource#read}. The connection is in auto-commit mode, and is left so. */
+    ServerWaits read(Connection connection, List<Long> connections) throws SQLException;
+
+    /** Returns the statements that give this user the privileges for {@link #read}. */
+    String grant(String user);
+}
