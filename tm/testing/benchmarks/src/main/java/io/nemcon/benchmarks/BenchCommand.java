@@ -16,6 +16,7 @@ import picocli.CommandLine.HelpCommand;
             PgBenchmark.class,
             LocalBenchmark.class,
             GuardedBenchmark.class,
+            ContendedBenchmark.class,
             UndoBenchmark.class,
             CrashBenchmark.class,
             RecoveryBenchmark.class,

@@ -138,6 +138,7 @@ public record Row(
         return switch (workload) {
             case "tm" -> "Two resources that do nothing";
             case "guarded" -> "Two PostgreSQL databases, under a lock and without";
+            case "contended" -> "Two PostgreSQL databases, with transfers that deadlock";
             case "undo-postgresql" -> "Undo mode on two PostgreSQL databases";
             case "undo-postgresql-hot" -> "Undo mode on two PostgreSQL databases, ten rows in each";
             case "undo-mariadb" -> "Undo mode on two MariaDB databases";

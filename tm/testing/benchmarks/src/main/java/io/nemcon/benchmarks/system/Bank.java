@@ -13,6 +13,18 @@ import org.postgresql.xa.PGXADataSource;
 public record Bank(
         String firstUrl, String secondUrl, String user, String password, int accounts, boolean secondOnlyReads) {
 
+    /** Returns the same databases with PostgreSQL's default, by which a statement waits for a lock without a limit. */
+    public Bank withoutLockTimeout() {
+        String option = "&options=[^&]*lock_timeout[^&]*";
+        return new Bank(
+                firstUrl.replaceAll(option, ""),
+                secondUrl.replaceAll(option, ""),
+                user,
+                password,
+                accounts,
+                secondOnlyReads);
+    }
+
     /** The driver's own, for systems that enlist XA resources. */
     XADataSource firstXa() {
         return xa(firstUrl);

@@ -43,6 +43,26 @@ final class EnlistedTransfers implements TwoBranches {
         manager.commit();
     }
 
+    @Override
+    public void once(Transfer transfer) throws Exception {
+        manager.begin();
+        try {
+            Transaction transaction = manager.getTransaction();
+            add(transaction, transfer.fromFirst() ? first : second, transfer.from(), -transfer.amount());
+            add(transaction, transfer.fromFirst() ? second : first, transfer.to(), transfer.amount());
+        } catch (Exception failed) {
+            manager.rollback();
+            throw failed;
+        }
+        manager.commit();
+    }
+
+    private static void add(Transaction transaction, PinnedBranch branch, int account, int amount) throws Exception {
+        transaction.enlistResource(branch.resource());
+        branch.work(amount, account);
+        transaction.delistResource(branch.resource(), XAResource.TMSUCCESS);
+    }
+
     private static void work(Transaction transaction, PinnedBranch branch, int amount) throws Exception {
         transaction.enlistResource(branch.resource());
         branch.work(amount);

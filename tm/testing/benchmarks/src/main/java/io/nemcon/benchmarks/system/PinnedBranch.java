@@ -35,6 +35,10 @@ final class PinnedBranch implements AutoCloseable {
         work.run(amount);
     }
 
+    void work(int amount, int account) throws SQLException {
+        work.run(amount, account);
+    }
+
     @Override
     public void close() throws SQLException {
         physical.close();

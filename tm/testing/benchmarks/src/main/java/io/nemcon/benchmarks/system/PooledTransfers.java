@@ -2,6 +2,7 @@ package io.nemcon.benchmarks.system;
 
 import jakarta.transaction.UserTransaction;
 import java.sql.Connection;
+import java.sql.SQLException;
 import javax.sql.DataSource;
 
 /** A transfer as an application writes it: connections out of data sources that take part by themselves. */
@@ -50,6 +51,26 @@ final class PooledTransfers implements TransactionLoop {
             throw failed;
         }
         transaction.commit();
+    }
+
+    @Override
+    public void once(Transfer transfer) throws Exception {
+        transaction.begin();
+        try {
+            add(transfer.fromFirst() ? first : second, transfer.from(), -transfer.amount());
+            add(transfer.fromFirst() ? second : first, transfer.to(), transfer.amount());
+        } catch (Exception failed) {
+            transaction.rollback();
+            throw failed;
+        }
+        transaction.commit();
+    }
+
+    private void add(DataSource database, int account, int amount) throws SQLException {
+        try (Connection connection = database.getConnection();
+                AccountWork work = AccountWork.inFirst(connection, bank)) {
+            work.run(amount, account);
+        }
     }
 
     /** The data sources are the system's. */

@@ -10,6 +10,11 @@ public interface TransactionLoop extends AutoCloseable {
      */
     void once() throws Exception;
 
+    /** Like {@link #once()}, for a given transfer. */
+    default void once(Transfer transfer) throws Exception {
+        throw new UnsupportedOperationException(getClass().getSimpleName() + " chooses its own transfers");
+    }
+
     @Override
     default void close() throws Exception {}
 }
