@@ -74,10 +74,12 @@ groups:
   - name: nemcon-transactions
     rules:
       - alert: NemconDeadlocks
-        expr: sum by (group) (increase(nemcon_locks_deadlocks_total{group!=""}[10m])) > 10
+        expr: >
+          sum by (group) (increase(nemcon_locks_deadlocks_total{group!=""}[10m])) > 10
+          or sum by (group) (increase(nemcon_deadlocks_total[10m])) > 10
         labels: {severity: warning}
         annotations:
-          summary: Applications of group {{ $labels.group }} take locks in different orders
+          summary: Applications of group {{ $labels.group }} take locks or change rows in different orders
 
   - name: nemcon-databases
     rules:

@@ -4,6 +4,8 @@ import io.nemcon.client.group.RemoteGroup;
 import io.nemcon.client.group.RemoteGroupConfig;
 import io.nemcon.client.group.WireLines;
 import io.nemcon.core.codec.MalformedBytesException;
+import io.nemcon.core.deadlock.BlockedTransaction;
+import io.nemcon.core.deadlock.WaitCodec;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
@@ -223,6 +225,22 @@ public final class GroupClient implements AutoCloseable {
         } catch (AskFailedException failed) {
             if (failed.exitCode() == ExitCodes.FAILED) {
                 return null;
+            }
+            throw failed;
+        }
+    }
+
+    /** Returns the transactions that wait in databases; none if the leader's release does not know them. */
+    public List<BlockedTransaction> rowWaits() throws AskFailedException, InterruptedException {
+        try {
+            return ask(
+                    LedgerProtocol.ROW_WAITS,
+                    new byte[0],
+                    false,
+                    answered -> WaitCodec.decodeBlocked(answered.answer()));
+        } catch (AskFailedException failed) {
+            if (failed.exitCode() == ExitCodes.FAILED) {
+                return List.of();
             }
             throw failed;
         }

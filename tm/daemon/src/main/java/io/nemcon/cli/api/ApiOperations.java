@@ -15,6 +15,7 @@ import io.nemcon.cli.group.Page;
 import io.nemcon.cli.group.TransactionView;
 import io.nemcon.cli.group.TreeView;
 import io.nemcon.cli.group.TxId;
+import io.nemcon.cli.group.WaitJson;
 import io.nemcon.cli.http.HttpAnswer;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.ResourceName;
@@ -89,6 +90,7 @@ final class ApiOperations {
                         "prefix",
                         "after",
                         "limit"),
+                get("/row-waits", (ask, client) -> json(WaitJson.RowWaits.of(client.rowWaits()))),
                 get(
                         "/elections",
                         (ask, client) -> page(Listings.elections(client, ask.text("after"), ask.limit())),

@@ -16,6 +16,7 @@ import io.nemcon.cli.group.ServiceJson;
 import io.nemcon.cli.group.TransactionJson;
 import io.nemcon.cli.group.TreeJson;
 import io.nemcon.cli.group.TreeView;
+import io.nemcon.cli.group.WaitJson;
 import io.nemcon.cli.http.HttpAnswer;
 import io.nemcon.cli.http.HttpAsk;
 import io.nemcon.cli.http.HttpRoute;
@@ -69,6 +70,7 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
             TransactionJson.Incidents.class,
             LockJson.Locks.class,
             LockJson.Elections.class,
+            WaitJson.RowWaits.class,
             ServiceJson.Services.class,
             ServiceJson.Instances.class,
             ReportJson.Resources.class,

@@ -38,6 +38,8 @@ final class NodeGauges {
         addLog(meters);
         addLedger(meters);
         addMachine(meters);
+        meters.counted(
+                "deadlocks", "Deadlocks among transactions that this node has broken as the leader", node::deadlocks);
     }
 
     private void addLog(Meters meters) {

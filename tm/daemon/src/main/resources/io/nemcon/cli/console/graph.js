@@ -1,6 +1,6 @@
 /**
- * Draws who waits for whom, as trees: below each process are those that wait for its locks. Where processes wait for
- * each other, the tree ends with the one that it began with.
+ * Draws who waits for whom, as trees: below each process are those that wait for its locks or rows. Where processes
+ * wait for each other, the tree ends with the one that it began with.
  */
 import { h } from "./dom.js";
 import { sinceMs } from "./time.js";
@@ -13,9 +13,12 @@ const NODES_MAX = 80;
 /** Deeper levels are not indented any further, so that a long chain fits a phone. */
 const INDENT_MAX = 4;
 
-/** @param locks rows of the API, with holders and waiters */
-export function graph(locks) {
-    const { nodes, left } = connected(locks);
+/**
+ * @param locks rows of the API, with holders and waiters
+ * @param rowWaits rows of the API about transactions that wait in databases
+ */
+export function graph(locks, rowWaits) {
+    const { nodes, left } = connected(locks, rowWaits);
     const drawn = new Set();
     const trees = [];
     for (const node of nodes) {
@@ -32,7 +35,7 @@ export function graph(locks) {
 /** A process may hold and wait in several transactions, which go on independently. */
 const idOf = (claimant) => `${claimant.session} ${claimant.transaction}`;
 
-function connected(locks) {
+function connected(locks, rowWaits) {
     const nodes = new Map();
     let left = 0;
     const node = (claimant) => {
@@ -55,6 +58,17 @@ function connected(locks) {
                 waiter.waitsFor.push(holder);
                 holder.waiters.push({ waiter, lock: lock.lock, ageMs: claimant.ageMs });
             }
+        }
+    }
+    for (const { resource, ageMs, ...wait } of rowWaits) {
+        const name = `connection ${wait.connection} of ${resource}`;
+        const holder = node(wait.holder ?? { session: name, transaction: 0, name });
+        const waiter = holder && node(wait.waiter);
+        if (waiter) {
+            waiter.waitsFor.push(holder);
+            holder.waiters.push({ waiter, resource, ageMs });
+        } else {
+            left++;
         }
     }
     return { nodes: [...nodes.values()], left };
@@ -87,7 +101,7 @@ function tree(root, drawn) {
         }));
     };
     const branches = below([root]);
-    const locks = [...new Set(root.waiters.map(({ lock }) => lock))];
+    const locks = [...new Map(root.waiters.map((wait) => [`${wait.lock} ${wait.resource}`, wait])).values()];
     return h("div", { key: root.id, class: "tree" },
         cycles.length > 0 && h("p", { class: "cycle" }, icon("warn"), h("b", {},
             cycles[0].map((node, place, all) => [place > 0 && (place === all.length - 1 ? " and " : ", "), process(node)]),
@@ -98,9 +112,12 @@ function tree(root, drawn) {
 }
 
 const process = ({ name, transaction }) => [named(name), transaction > 0 && ` (transaction ${transaction})`];
-const lockLink = (lock) => link(to.one("locks", lock), named(lock));
+const lockLink = ({ lock, resource }) => (resource
+    ? ["a lock in ", link(to.one("databases", resource), named(resource))]
+    : link(to.one("locks", lock), named(lock)));
 
-function waiting({ waiter, lock, ageMs }, holder, closes) {
+function waiting(wait, holder, closes) {
+    const { waiter, ageMs } = wait;
     return h("div", { class: closes ? "box closes" : "box" }, h("b", {}, process(waiter)), " has waited ", sinceMs(ageMs),
-        " for ", lockLink(lock), h("small", {}, ", held by ", waiter === holder ? "the same process" : named(holder.name)));
+        " for ", lockLink(wait), h("small", {}, ", held by ", waiter === holder ? "the same process" : named(holder.name)));
 }

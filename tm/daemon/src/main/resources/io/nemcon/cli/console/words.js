@@ -22,6 +22,7 @@ const REASONS = {
     JOINED_UNANSWERED: "A service that took part did not answer in time.",
     JOINED_SESSION_ENDED: "A service that took part ended before the decision.",
     LOCK_LOST: "A lock that it relied on was lost.",
+    DEADLOCK: "It was the victim of a deadlock.",
 };
 
 /** Says why a transaction ended as it did, or why it has not ended. */

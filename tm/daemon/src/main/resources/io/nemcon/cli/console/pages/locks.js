@@ -9,6 +9,9 @@ import { graph } from "../graph.js";
 
 const WAITS_MAX = 100;
 
+/** Waits in databases are not in the group's log, so no event announces them. */
+const ROW_WAITS_EVERY_MS = 2000;
+
 export const locks = {
     title: "Locks",
     topics: ["locks"],
@@ -28,11 +31,15 @@ export const locks = {
         ],
         none: () => (route.query.prefix ? "No held lock has a name with this prefix." : "Nobody holds a lock."),
     }),
-    load: () => get("waits", { limit: WAITS_MAX }),
+    every: ROW_WAITS_EVERY_MS,
+    load: async () => {
+        const [{ locks: awaited }, { waits }] = await Promise.all([get("waits", { limit: WAITS_MAX }), get("row-waits")]);
+        return { awaited, waits, any: awaited.length + waits.length > 0 };
+    },
     view: ({ route, rows, data }) => [
         heading("Locks"),
-        data.locks.length > 0 && section("Who waits for whom", graph(data.locks)),
-        data.locks.length > 0 && h("h2", {}, "All locks"),
+        data.any && section("Who waits for whom", graph(data.awaited, data.waits)),
+        data.any && h("h2", {}, "All locks"),
         filters(route, [{ name: "prefix", label: "Name begins with" }]),
         rows.element,
     ],

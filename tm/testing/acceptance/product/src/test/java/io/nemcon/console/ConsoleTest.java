@@ -1,6 +1,7 @@
 package io.nemcon.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
@@ -24,12 +25,15 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -285,6 +289,36 @@ class ConsoleTest {
         } finally {
             browser.pretend("waits", "");
         }
+    }
+
+    @Test
+    void aTransactionThatWaitsForARowIsInTheGraph() throws Exception {
+        CompletableFuture<Void> waiting;
+        try (Connection foreign = postgres.bank().plain().getConnection();
+                Statement statement = foreign.createStatement()) {
+            foreign.setAutoCommit(false);
+            statement.execute("INSERT INTO booking VALUES (77)");
+            browser.size(320, 800, "light");
+            browser.open(console() + "#/locks");
+            waiting = CompletableFuture.runAsync(() -> assertThatCode(() -> {
+                        shop.userTransaction().begin();
+                        try {
+                            PlainSql.execute(orders, "SET LOCAL lock_timeout = 0", "INSERT INTO booking VALUES (77)");
+                        } finally {
+                            shop.userTransaction().rollback();
+                        }
+                    })
+                    .doesNotThrowAnyException());
+
+            browser.see(
+                    "of orders holds a lock in orders",
+                    "shop (transaction",
+                    "for a lock in orders, held by connection");
+            assertThat(browser.overflow()).isZero();
+            assertThat(browser.barriers()).isEmpty();
+            foreign.rollback();
+        }
+        waiting.join();
     }
 
     @Test
