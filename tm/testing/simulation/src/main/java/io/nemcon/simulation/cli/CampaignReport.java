@@ -42,8 +42,10 @@ final class CampaignReport {
         for (Fault fault : run.schedule().faults()) {
             out.println("  needs " + fault);
         }
-        String tree = run.scenario() == Scenario.TREE ? " --tree" : "";
-        out.println("  again: ./nemcon simulate" + tree + " --seed " + run.seed() + " --trace");
+        String option = run.scenario() == Scenario.TRANSACTIONS
+                ? ""
+                : " --" + run.scenario().name().toLowerCase(Locale.ROOT);
+        out.println("  again: ./nemcon simulate" + option + " --seed " + run.seed() + " --trace");
     }
 
     void summary(PrintWriter out) {

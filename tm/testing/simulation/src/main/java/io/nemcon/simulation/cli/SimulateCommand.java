@@ -62,6 +62,9 @@ public final class SimulateCommand implements Callable<Integer> {
             description = "Run worlds in which applications also use the tree of ZooKeeper's clients.")
     private boolean tree;
 
+    @Option(names = "--contended", description = "Run worlds whose transactions deadlock across databases.")
+    private boolean contended;
+
     @Option(
             names = "--planted",
             description = "Test the simulation: add known bugs one by one, and count the seeds that find each.")
@@ -119,7 +122,7 @@ public final class SimulateCommand implements Callable<Integer> {
     }
 
     private Scenario scenario() {
-        return tree ? Scenario.TREE : Scenario.TRANSACTIONS;
+        return tree ? Scenario.TREE : contended ? Scenario.CONTENDED : Scenario.TRANSACTIONS;
     }
 
     private int oneSeed(long number, PrintWriter out) {

@@ -1,6 +1,6 @@
 package io.nemcon.simulation.database;
 
-import io.nemcon.client.internal.WaitingBranch;
+import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.node.host.Host;
 import io.nemcon.simulation.machine.Machine;
@@ -9,13 +9,15 @@ import java.sql.SQLException;
 import java.util.function.IntConsumer;
 
 /** The product's branch state machine on a simulated database. */
-public final class SimBranch extends BranchStateMachine implements WorkingBranch, WaitingBranch {
+public final class SimBranch extends BranchStateMachine implements WorkingBranch {
 
     private final SimTransaction transaction;
+    private final BranchContext context;
 
-    private SimBranch(SimTransaction transaction) {
+    private SimBranch(SimTransaction transaction, BranchContext context) {
         super(transaction.id, transaction.host, SimDecisionStore.TIMEOUT, transaction, transaction);
         this.transaction = transaction;
+        this.context = context;
     }
 
     /**
@@ -25,9 +27,15 @@ public final class SimBranch extends BranchStateMachine implements WorkingBranch
      * @param standStill pauses the process around its decision, once in this many times
      */
     public static SimBranch bySql(
-            BranchId id, SimDatabase database, Machine machine, Host host, boolean preparable, IntConsumer standStill)
+            BranchId id,
+            BranchContext context,
+            SimDatabase database,
+            Machine machine,
+            Host host,
+            boolean preparable,
+            IntConsumer standStill)
             throws SQLException {
-        return new SimBranch(new SqlTransaction(id, database, machine, host, preparable, standStill));
+        return new SimBranch(new SqlTransaction(id, database, machine, host, preparable, standStill), context);
     }
 
     /**
@@ -36,12 +44,14 @@ public final class SimBranch extends BranchStateMachine implements WorkingBranch
      * @param beforeVote may pause the process when the branch is about to vote
      */
     public static SimBranch inUndoMode(
-            BranchId id, SimDatabase database, Machine machine, Host host, Runnable beforeVote) throws SQLException {
-        return new SimBranch(new UndoTransaction(id, database, machine, host, beforeVote));
+            BranchId id, BranchContext context, SimDatabase database, Machine machine, Host host, Runnable beforeVote)
+            throws SQLException {
+        return new SimBranch(new UndoTransaction(id, database, machine, host, beforeVote), context);
     }
 
     @Override
     public long add(int account, long delta) throws SQLException {
+        context.requireActive();
         return transaction.add(account, delta);
     }
 
@@ -57,6 +67,7 @@ public final class SimBranch extends BranchStateMachine implements WorkingBranch
 
     @Override
     public long read(int account) throws SQLException {
+        context.requireActive();
         return transaction.read(account);
     }
 }

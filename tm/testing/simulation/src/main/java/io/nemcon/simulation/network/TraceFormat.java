@@ -1,5 +1,6 @@
 package io.nemcon.simulation.network;
 
+import io.nemcon.core.deadlock.WaitCodec;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.AnswerCodec;
@@ -81,6 +82,7 @@ public final class TraceFormat {
             case LedgerProtocol.INQUIRE -> "INQUIRE";
             case LedgerProtocol.COMMIT_JOINED -> "COMMIT JOINED";
             case LedgerProtocol.VOTE -> "VOTE";
+            case LedgerProtocol.REPORT_WAITS -> "WAITS";
             case LedgerProtocol.WATCH -> "WATCH";
             case LedgerProtocol.UNWATCH -> "UNWATCH";
             default -> "method " + method;
@@ -96,6 +98,7 @@ public final class TraceFormat {
             case LedgerProtocol.COMMIT_JOINED ->
                 "COMMIT JOINED " + of(LedgerProtocol.decodeCommitJoined(payload).decide());
             case LedgerProtocol.VOTE -> of(JoinedVote.fromBytes(payload));
+            case LedgerProtocol.REPORT_WAITS -> WaitCodec.decodeReport(payload).toString();
             default -> ofMethod(method);
         };
     }
@@ -106,6 +109,7 @@ public final class TraceFormat {
                 ResultCodec.decode(reply).toString();
             case LedgerProtocol.QUERY -> of(AnswerCodec.decode(reply));
             case LedgerProtocol.HEARTBEAT -> LedgerProtocol.decodeAlive(reply) ? "HEARTBEAT alive" : "HEARTBEAT ended";
+            case LedgerProtocol.REPORT_WAITS -> WaitCodec.decodeNotice(reply).toString();
             default -> ofMethod(method) + " done";
         };
     }

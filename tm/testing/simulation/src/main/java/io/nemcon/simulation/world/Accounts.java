@@ -2,6 +2,7 @@ package io.nemcon.simulation.world;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.branch.Branch;
+import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.branch.NamedXa;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.node.host.Host;
@@ -98,7 +99,7 @@ final class Accounts {
 
     private Account openSql(Resource resource) throws SQLException {
         SimDatabase database = resource.database();
-        Branch enlisted = client.enlister().enlist(database.name(), (id, context) -> openBranch(id, resource));
+        Branch enlisted = client.enlister().enlist(database.name(), (id, context) -> openBranch(id, context, resource));
         WorkingBranch branch = (WorkingBranch) Objects.requireNonNull(enlisted);
         return new Account() {
             @Override
@@ -121,14 +122,14 @@ final class Accounts {
         };
     }
 
-    private Branch openBranch(BranchId id, Resource resource) throws SQLException {
+    private Branch openBranch(BranchId id, BranchContext context, Resource resource) throws SQLException {
         if (machine.failsAt("open a branch")) {
             throw new SQLException("failed before a connection was opened");
         }
         SimDatabase database = resource.database();
         WorkingBranch branch = resource.isUndo()
-                ? SimBranch.inUndoMode(id, database, machine, host, () -> standStill(60))
-                : SimBranch.bySql(id, database, machine, host, resource.prepares(), this::standStill);
+                ? SimBranch.inUndoMode(id, context, database, machine, host, () -> standStill(60))
+                : SimBranch.bySql(id, context, database, machine, host, resource.prepares(), this::standStill);
         return FailingPort.around(WorkingBranch.class, branch, machine, ENDS, IllegalStateException::new);
     }
 

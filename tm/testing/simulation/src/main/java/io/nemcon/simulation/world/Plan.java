@@ -109,6 +109,33 @@ public record Plan(
                 false);
     }
 
+    /** Returns the plan of a world with two accounts in each database, and threads that hardly pause. */
+    static Plan contended(SplittableRandom random) {
+        return new Plan(
+                3,
+                2 + random.nextInt(2),
+                2,
+                0,
+                2,
+                2,
+                20 * MILLI,
+                10_000 * MILLI,
+                1 + random.nextInt(4),
+                1_500 + random.nextInt(4_000),
+                1_000 + random.nextInt(6_000),
+                3_000,
+                false,
+                0,
+                random.nextInt(2) * 30,
+                random.nextInt(2) * 30,
+                false,
+                false,
+                false,
+                random.nextInt(3) == 0 ? 1 : 0,
+                random.nextBoolean(),
+                false);
+    }
+
     /** Returns how the database with this number, from 1, is used. */
     Resource.Access accessOf(int number) {
         if (number <= xaDatabases) {

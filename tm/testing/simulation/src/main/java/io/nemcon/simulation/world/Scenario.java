@@ -9,10 +9,16 @@ public enum Scenario {
     TRANSACTIONS,
 
     /** Nodes also run the tree of ZooKeeper's clients. Applications write to it, and its locks guard their commits. */
-    TREE;
+    TREE,
+    /** Applications contend for very few accounts, so that their transactions deadlock across databases. */
+    CONTENDED;
 
     Plan plan(SplittableRandom random) {
-        return this == TREE ? Plan.withTree(random) : Plan.of(random);
+        return switch (this) {
+            case TRANSACTIONS -> Plan.of(random);
+            case TREE -> Plan.withTree(random);
+            case CONTENDED -> Plan.contended(random);
+        };
     }
 
     FaultSchedule faults(SplittableRandom random, long untilNs) {

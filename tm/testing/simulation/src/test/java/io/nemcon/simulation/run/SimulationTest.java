@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.simulation.fault.FaultSchedule;
 import io.nemcon.simulation.machine.Crew;
+import io.nemcon.simulation.world.Scenario;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,20 @@ class SimulationTest {
             assertThat(run.violation()).as("seed %d", seed).isNull();
             assertThat(run.committed()).isPositive();
         }
+    }
+
+    @Test
+    void deadlocksAcrossDatabasesAreBrokenWithoutAViolation() {
+        int withVictims = 0;
+        for (long seed = 1; seed <= 8; seed++) {
+            SeedRun run = SeedRun.of(Scenario.CONTENDED, seed, null, crew, true);
+
+            assertThat(run.violation())
+                    .as("./nemcon simulate --contended --seed %d", seed)
+                    .isNull();
+            withVictims += run.trace().stream().anyMatch(line -> line.contains("victim of a deadlock")) ? 1 : 0;
+        }
+        assertThat(withVictims).isPositive();
     }
 
     /** Whichever kind of threads the JVM has to live it. */
