@@ -50,7 +50,7 @@ final class WaitReporter implements AutoCloseable {
         @Nullable
         ServerWaits answerOf(LockWaitSource source) {
             CompletableFuture<ServerWaits> answer = answers.get(source);
-            return answer != null && answer.isDone() && !answer.isCompletedExceptionally() ? answer.join() : null;
+            return answer == null ? null : answer.exceptionally(failed -> null).getNow(null);
         }
     }
 
