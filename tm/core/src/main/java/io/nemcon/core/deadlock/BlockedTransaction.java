@@ -18,6 +18,6 @@ public record BlockedTransaction(
         LockHolder holder,
         String holderApplication) {
 
-    /** Waits in one answer. */
+    /** Waits in databases that the console and the API list. */
     public static final int LISTED_MAX = 1_000;
 }

@@ -12,10 +12,10 @@ import java.util.List;
  */
 public record WaitReport(SessionId session, long round, List<Part> parts) {
 
-    /** Transactions in one report. */
+    /** Waiting transactions of one process that take part in the detection of deadlocks at a time. */
     public static final int PARTS_MAX = 1_000;
 
-    /** Waits of a transaction, blockers of a wait, and connections and locks of a transaction. */
+    /** Blockers of one wait, and connections and locks of one transaction, that the detection of deadlocks sees. */
     public static final int ITEMS_MAX = 64;
 
     public WaitReport {

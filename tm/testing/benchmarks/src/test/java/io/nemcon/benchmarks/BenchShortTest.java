@@ -51,6 +51,13 @@ class BenchShortTest extends ShortBench {
     }
 
     @Test
+    void transfersThatDeadlockAreCountedAlsoIfTheirThreadsNeverEnd() throws Exception {
+        BenchResult result = runShort("contended", "--systems", "nemcon-embedded,atomikos");
+
+        assertThat(result.rows()).extracting(Row::system).containsExactly("nemcon-embedded", "atomikos");
+    }
+
+    @Test
     void undoModeMovesMoneyBesideLocalCommitsAndLeavesNothingOfItself() throws Exception {
         BenchResult result = runShort("undo", "--db", "mariadb", "--rows", "hot");
 
