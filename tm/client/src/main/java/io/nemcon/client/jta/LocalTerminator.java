@@ -11,6 +11,7 @@ import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.SessionCommand;
 import jakarta.transaction.Status;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,6 +30,9 @@ final class LocalTerminator implements Terminator {
     private static final Logger LOG = LoggerFactory.getLogger(LocalTerminator.class);
 
     private static final String COMMIT_HAS_BEGUN = "its commit has begun";
+
+    /** Time in which the application can roll back the victim of a deadlock itself. */
+    private static final long OWN_ROLLBACK_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private final TransactionSlot slot;
     private final TransactionParts parts;
@@ -186,22 +190,37 @@ final class LocalTerminator implements Terminator {
         RollbackCause cause = spansServices
                 ? RollbackCause.timeoutAcrossServices(parts.deadline())
                 : new RollbackCause(Reason.TIMEOUT, parts.deadline().describe());
-        if (rollBackSoon(cause)) {
+        if (lifecycle.mark(cause)) {
             if (spansServices) { // a thread that waits for a service sees only that service's error
                 LOG.warn("{} is rolled back: {}", transaction, cause.why());
             }
+            stopAndRollBack();
         } else if (end != null) {
             parts.environment().workers().phases().tryRun(end::cancelVoting);
         }
     }
 
+    /**
+     * The application's thread gets the first turn to roll back, because Hibernate expects its synchronization to be
+     * called there.
+     */
     @Override
     public boolean rollBackSoon(RollbackCause why) {
-        boolean marked = lifecycle.mark(why);
-        if (marked) {
-            stopAndRollBack();
+        if (!lifecycle.mark(why)) {
+            return false;
         }
-        return marked;
+        Workers workers = parts.environment().workers();
+        if (!workers.phases().tryRun(this::cancelAll)) {
+            workers.resolve(this::cancelAll);
+        }
+        workers.later(
+                () -> {
+                    if (lifecycle.beforeEnd()) {
+                        stopAndRollBack();
+                    }
+                },
+                OWN_ROLLBACK_NANOS);
+        return true;
     }
 
     /** Cancels statements first, so that the rollback does not wait for them. Uses whichever pool has a thread free. */

@@ -138,12 +138,23 @@ public final class WorkGate {
     /** Asks the driver to cancel each running statement, also one that only computes its next row. */
     public void cancelRunning() throws SQLException {
         for (Statement statement : running.all()) {
-            statement.cancel();
+            cancel(statement);
         }
         ResultSet read = (inside.get() & ~SEALED) >= ROW ? rows : null;
         Statement reading = read == null ? null : read.getStatement();
         if (reading != null) {
             reading.cancel();
+        }
+    }
+
+    /** The statement may end and be closed meanwhile, for which drivers throw all kinds of exceptions. */
+    private void cancel(Statement statement) throws SQLException {
+        try {
+            statement.cancel();
+        } catch (SQLException | RuntimeException failed) {
+            if (running.all().contains(statement)) {
+                throw failed;
+            }
         }
     }
 

@@ -1,7 +1,9 @@
 package io.nemcon.xa.handle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
@@ -100,6 +102,28 @@ class RowsOfOtherThreadsTest {
                 told.add(error);
             }
         };
+    }
+
+    @Test
+    void aStatementThatEndsWhileItIsCancelledDoesNotFailTheRollback() throws Exception {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        Statement closedMeanwhile = stub(Statement.class, method -> {
+            computed.countDown();
+            ended.get();
+            throw new NullPointerException("as Connector/J throws for a closed statement");
+        });
+        new Thread(() -> ended.completeAsync(() -> execute(closedMeanwhile), Runnable::run)).start();
+        computing.await();
+
+        gate.cancelRunning();
+
+        assertThat(gate.isIdle()).isTrue();
+    }
+
+    private Void execute(Statement statement) {
+        assertThatCode(() -> gate.execute(statement, SqlText.NONE, () -> assertDoesNotThrow(() -> row("execute"))))
+                .doesNotThrowAnyException();
+        return null;
     }
 
     /** Reads a row in another thread; returns while that is computed. */
