@@ -25,9 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionWaits {
 
-    /** How long a statement or a request for locks waits before it is reported. */
-    static final long THRESHOLD_NANOS = TimeUnit.SECONDS.toNanos(1);
-
     private final TransactionParts parts;
 
     /** When its last statement or request for locks began. */
@@ -69,9 +66,9 @@ final class TransactionWaits {
         return !victim && !parts.transaction().isOver();
     }
 
-    /** Whether its last statement or request began so long ago that it has to be reported if it is still running. */
-    boolean isOverdue(long nowNanos) {
-        return nowNanos - startedNanos >= THRESHOLD_NANOS;
+    /** Whether its last statement or request began at this time or before. */
+    boolean isStartedBy(long nanos) {
+        return nanos - startedNanos >= 0;
     }
 
     /** Whether it waits for locks, or runs a statement of which its database can say whether it waits. */
@@ -93,14 +90,14 @@ final class TransactionWaits {
     /**
      * Returns its part of a report.
      *
-     * @param askedNanos when the databases were asked. A statement that began later is not the one that they saw
+     * @param limitNanos a time before the databases were asked. Waits that began later are left out
      * @param answers returns null for a database that did not answer
      */
     WaitReport.Part report(
-            SessionId session, long askedNanos, Function<LockWaitSource, @Nullable ServerWaits> answers) {
+            SessionId session, long limitNanos, Function<LockWaitSource, @Nullable ServerWaits> answers) {
         long nowNanos = parts.environment().host().nanoTime();
         long started = startedNanos;
-        boolean overdue = askedNanos - started >= THRESHOLD_NANOS;
+        boolean overdue = limitNanos - started >= 0;
         List<LockHolder> holds = new ArrayList<>();
         List<WaitReport.Wait> waits = new ArrayList<>();
         for (Enlistment branch : parts.branches().all()) {

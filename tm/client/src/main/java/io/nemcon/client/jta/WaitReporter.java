@@ -28,6 +28,17 @@ final class WaitReporter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WaitReporter.class);
 
+    /** How long a statement or a request for locks waits before it is reported. */
+    private static final long THRESHOLD_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /**
+     * Threshold and interval for some time after a deadlock. Under contention the next cycle forms as soon as one is
+     * broken, and the transactions that queue behind them would wait a second for each.
+     */
+    private static final long HURRIED_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final long HURRY_FOR_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     /** Interval of the reports, unless a wait is new or the leader asks. */
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -40,10 +51,15 @@ final class WaitReporter implements AutoCloseable {
     /** Pause after a group has refused a report, as one of an earlier release does. */
     private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** The questions to the databases for one report. */
+    /**
+     * The questions to the databases for one report.
+     *
+     * @param limitNanos waits that began after this time are too short to be reported
+     */
     private record Survey(
             long round,
             long askedNanos,
+            long limitNanos,
             List<TransactionWaits> transactions,
             Map<LockWaitSource, CompletableFuture<ServerWaits>> answers) {
 
@@ -65,6 +81,8 @@ final class WaitReporter implements AutoCloseable {
 
     private long round;
     private long surveyedNanos;
+    private long lastLimitNanos;
+    private long hurryUntilNanos;
     private long nextNanos;
     private boolean askedAtOnce;
     private boolean leaderHasReport;
@@ -80,6 +98,8 @@ final class WaitReporter implements AutoCloseable {
         this.queries = new LockWaitQueries(host, environment.config().name());
         this.nextNanos = host.nanoTime();
         this.surveyedNanos = nextNanos - INTERVAL_NANOS;
+        this.lastLimitNanos = nextNanos - THRESHOLD_NANOS;
+        this.hurryUntilNanos = nextNanos;
         sessions.onWaitsWanted(notice -> workers.later(() -> onNotice(notice, true), 0));
     }
 
@@ -105,20 +125,24 @@ final class WaitReporter implements AutoCloseable {
     }
 
     private void beginIfDue(long nowNanos) {
+        boolean hurried = nowNanos - hurryUntilNanos < 0;
+        long limitNanos = nowNanos - (hurried ? HURRIED_NANOS : THRESHOLD_NANOS);
         List<TransactionWaits> transactions = new ArrayList<>();
         forEachOpen.accept(one -> {
-            if (one.isOverdue(nowNanos) || (!wanted.isEmpty() && wanted.containsKey(one.gtrid()))) {
+            if (one.isStartedBy(limitNanos) || (!wanted.isEmpty() && wanted.containsKey(one.gtrid()))) {
                 transactions.add(one);
             }
         });
         transactions.removeIf(one -> !one.isOpen() || !(one.mayBeWaiting() || wanted.containsKey(one.gtrid())));
         boolean due = askedAtOnce
-                || nowNanos - surveyedNanos >= INTERVAL_NANOS
-                || transactions.stream().anyMatch(one -> one.isOverdue(nowNanos) && !one.isOverdue(surveyedNanos));
+                || nowNanos - surveyedNanos >= (hurried ? HURRIED_NANOS : INTERVAL_NANOS)
+                || transactions.stream()
+                        .anyMatch(one -> one.isStartedBy(limitNanos) && !one.isStartedBy(lastLimitNanos));
         askedAtOnce = false;
         if (due && (leaderHasReport || !transactions.isEmpty())) {
             surveyedNanos = nowNanos;
-            survey = new Survey(round, nowNanos, transactions, askDatabases(transactions));
+            lastLimitNanos = limitNanos;
+            survey = new Survey(round, nowNanos, limitNanos, transactions, askDatabases(transactions));
         }
     }
 
@@ -142,7 +166,7 @@ final class WaitReporter implements AutoCloseable {
         SessionId session = sessions.id();
         List<WaitReport.Part> parts = done.transactions.stream()
                 .filter(TransactionWaits::isOpen)
-                .map(one -> one.report(session, done.askedNanos, done::answerOf))
+                .map(one -> one.report(session, done.limitNanos, done::answerOf))
                 .filter(part -> !part.waits().isEmpty() || wanted.containsKey(part.gtrid()))
                 .limit(WaitReport.PARTS_MAX)
                 .toList();
@@ -167,9 +191,12 @@ final class WaitReporter implements AutoCloseable {
     }
 
     private void onNotice(WaitNotice notice, boolean unasked) {
+        long nowNanos = host.nanoTime();
+        if (notice.inCycle()) {
+            hurryUntilNanos = nowNanos + HURRY_FOR_NANOS;
+        }
         round = notice.round();
         askedAtOnce |= unasked;
-        long nowNanos = host.nanoTime();
         notice.wanted().forEach(gtrid -> wanted.put(gtrid, nowNanos));
         if (!notice.victims().isEmpty()) {
             Map<Gtrid, TransactionWaits> open = new HashMap<>();

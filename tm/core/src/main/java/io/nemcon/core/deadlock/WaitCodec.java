@@ -79,7 +79,7 @@ public final class WaitCodec {
             victim.gtrid().writeTo(out);
             out.writeString(victim.why());
         });
-        return out.toByteArray();
+        return out.writeBoolean(notice.inCycle()).toByteArray();
     }
 
     public static WaitNotice decodeNotice(byte[] bytes) {
@@ -87,7 +87,8 @@ public final class WaitCodec {
         WaitNotice notice = new WaitNotice(
                 in.readLong(),
                 readList(in, in.remaining(), Gtrid::readFrom),
-                readList(in, in.remaining(), from -> new WaitNotice.Victim(Gtrid.readFrom(from), from.readString())));
+                readList(in, in.remaining(), from -> new WaitNotice.Victim(Gtrid.readFrom(from), from.readString())),
+                in.readBoolean());
         in.requireEnd("a notice about waits");
         return notice;
     }

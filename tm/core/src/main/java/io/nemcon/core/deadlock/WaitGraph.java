@@ -8,6 +8,7 @@ import io.nemcon.core.id.SessionId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -64,13 +65,18 @@ public final class WaitGraph {
         expire(nowMs);
         List<Entry> entries = reported.put(report, part -> mayReport(report.session(), part), nowMs);
         Map<SessionId, Set<Gtrid>> asked = new LinkedHashMap<>();
+        Set<SessionId> inCycle = new HashSet<>();
         List<Victim> victims = new ArrayList<>();
         CycleSearch search = new CycleSearch(reported, facts, chosen.keySet());
         for (Entry entry : entries) {
             askOtherProcesses(entry, asked);
             Cycle cycle = search.from(entry.gtrid());
             Edge loser = cycle == null ? null : loserOf(cycle);
-            if (cycle != null && loser != null && isConfirmed(cycle, asked, nowMs)) {
+            if (cycle == null || loser == null) {
+                continue;
+            }
+            cycle.entries().forEach(member -> inCycle.add(member.session()));
+            if (isConfirmed(cycle, asked, nowMs)) {
                 Victim victim = new Victim(loser.waiter().gtrid(), cycle.describe(loser, facts));
                 chosen.put(victim.gtrid(), new Chosen(victim, nowMs));
                 victims.add(victim);
@@ -78,7 +84,7 @@ public final class WaitGraph {
             }
         }
         Map<SessionId, WaitNotice> notices = new LinkedHashMap<>();
-        asked.forEach((session, gtrids) -> notices.put(session, noticeOf(gtrids)));
+        asked.forEach((session, gtrids) -> notices.put(session, noticeOf(gtrids, inCycle.contains(session))));
         return new Effects(answerTo(entries), notices, victims);
     }
 
@@ -152,15 +158,17 @@ public final class WaitGraph {
     }
 
     private WaitNotice answerTo(List<Entry> entries) {
-        return noticeOf(entries.stream()
-                .map(Entry::gtrid)
-                .filter(gtrid -> chosen.containsKey(gtrid)
-                        || reported.of(gtrid).stream()
-                                .anyMatch(entry -> !entry.part().waits().isEmpty()))
-                .toList());
+        return noticeOf(
+                entries.stream()
+                        .map(Entry::gtrid)
+                        .filter(gtrid -> chosen.containsKey(gtrid)
+                                || reported.of(gtrid).stream()
+                                        .anyMatch(entry -> !entry.part().waits().isEmpty()))
+                        .toList(),
+                false);
     }
 
-    private WaitNotice noticeOf(Collection<Gtrid> gtrids) {
+    private WaitNotice noticeOf(Collection<Gtrid> gtrids, boolean inCycle) {
         List<Victim> victims = new ArrayList<>();
         List<Gtrid> wanted = new ArrayList<>();
         for (Gtrid gtrid : gtrids) {
@@ -171,7 +179,7 @@ public final class WaitGraph {
                 victims.add(one.victim);
             }
         }
-        return new WaitNotice(round, wanted, victims);
+        return new WaitNotice(round, wanted, victims, inCycle);
     }
 
     /** Returns the transactions that wait in databases, once for each blocker. */

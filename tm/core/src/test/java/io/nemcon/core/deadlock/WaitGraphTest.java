@@ -78,7 +78,9 @@ class WaitGraphTest {
     void aReportFromBeforeTheSuspicionConfirmsNothing() {
         report(SHOP, waiting(OLD, 1, "stock", 2, 1));
         long before = round;
-        assertThat(report(BILLING, waiting(YOUNG, 2, "orders", 1, 1)).notices()).containsOnlyKeys(SHOP, BILLING);
+        assertThat(report(BILLING, waiting(YOUNG, 2, "orders", 1, 1)).notices())
+                .containsOnlyKeys(SHOP, BILLING)
+                .allSatisfy((session, notice) -> assertThat(notice.inCycle()).isTrue());
         report(BILLING, waiting(YOUNG, 2, "orders", 1, 1));
 
         WaitReport late = new WaitReport(SHOP, before, List.of(waiting(OLD, 1, "stock", 2, 1)));

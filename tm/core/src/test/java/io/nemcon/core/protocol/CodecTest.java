@@ -233,6 +233,14 @@ class CodecTest {
 
     /** Tags and ordinals are in logs and snapshots on disks: they stay what they are. */
     @Test
+    void aReasonThatEarlierReleasesCannotReadIsNeverLogged() {
+        Gtrid gtrid = new Gtrid(new GroupId(1), 1, new SessionId(2), 3);
+
+        assertThat(new SessionCommand.Decide(gtrid, Decision.ABORT, Reason.DEADLOCK, List.of()).reason())
+                .isEqualTo(Reason.APPLICATION);
+    }
+
+    @Test
     void tagsAndOrdinalsStayWhatTheyAre() {
         RandomMessages words = new RandomMessages(1);
         TreeSet<Integer> tags = new TreeSet<>();
@@ -263,7 +271,8 @@ class CodecTest {
                         Reason.JOINED_VOTED_NO,
                         Reason.JOINED_UNANSWERED,
                         Reason.JOINED_SESSION_ENDED,
-                        Reason.LOCK_LOST);
+                        Reason.LOCK_LOST,
+                        Reason.DEADLOCK);
         assertThat(EndReason.values())
                 .containsExactly(
                         EndReason.CLOSED,

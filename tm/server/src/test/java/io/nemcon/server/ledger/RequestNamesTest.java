@@ -25,7 +25,8 @@ class RequestNamesTest {
             "SESSION_ENDED",
             "VOTES_WANTED",
             "JOINED_DECIDED",
-            "LOCK_NEWS");
+            "LOCK_NEWS",
+            "WAITS_WANTED");
 
     @Test
     void eachRequestToTheLedgerHasItsName() throws Exception {

@@ -26,8 +26,11 @@ import io.nemcon.harness.process.FreePorts;
 import io.nemcon.node.host.Host;
 import io.nemcon.server.TmServer;
 import io.nemcon.xa.doctor.Doctor;
+import io.nemcon.xa.mariadb.InnoDbLockWaits;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.time.Duration;
@@ -36,10 +39,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -64,6 +69,7 @@ class DeadlocksTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int ACCOUNTS = 100;
+    private static final int READERS = 16;
     private static final AtomicInteger UNUSED_ACCOUNTS = new AtomicInteger();
 
     @AutoClose
@@ -213,9 +219,9 @@ class DeadlocksTest {
     /** The older transaction closes the cycle, so the victim is not simply the one that came last. */
     private void transferInOppositeDirections(BankLogin first, BankLogin second) throws Exception {
         shop.open(first, second);
-        billing.open(first, second);
         long deadlocks = node.ledgerNode().deadlocks();
         String older = shop.begin(shop.update(first));
+        billing.open(first, second); // in between, so that the ages differ by more than a report takes
         billing.begin(billing.update(second));
 
         Future<?> younger = billing.start(billing.update(first));
@@ -308,8 +314,8 @@ class DeadlocksTest {
     void aVictimThatWaitsForALockOfTheGroupGetsALockException() throws Exception {
         BankLogin database = login("postgresql");
         shop.open(database);
-        billing.open(database);
         shop.begin(() -> shop.nemcon.userTransaction().lock("order"));
+        billing.open(database);
         billing.begin(billing.update(database));
 
         Future<?> forLock = billing.start(() -> billing.nemcon.userTransaction().lock("order"));
@@ -327,9 +333,9 @@ class DeadlocksTest {
     void theLocksOfThreadsArePartOfTheGraph() throws Exception {
         BankLogin database = login("postgresql");
         shop.open(database);
-        billing.open(database);
         DistributedLock ofBilling = billing.nemcon.locks().lock("report");
         shop.begin(shop.update(database));
+        billing.open(database);
         billing.run(ofBilling::lock);
         billing.begin(() -> {});
 
@@ -341,6 +347,42 @@ class DeadlocksTest {
         forLock.get();
         shop.commit().get();
         assertThat(balanceIn("postgresql")).isOne();
+    }
+
+    /** InnoDB shows its waits from a cache, which it fills only if nobody has read it for a moment. */
+    @ParameterizedTest
+    @ValueSource(strings = {"mariadb", "mysql"})
+    void manyProcessesThatAskAllTheTimeEachSeeANewWait(String name) throws Exception {
+        BankLogin database = login(name);
+        shop.open(database);
+        billing.open(database);
+        ExecutorService readers = Executors.newCachedThreadPool();
+        ofTest.add(readers::shutdownNow);
+        CountDownLatch asking = new CountDownLatch(READERS);
+        Callable<Boolean> reader = () -> {
+            try (Connection connection =
+                    DriverManager.getConnection(database.url(), database.user(), database.password())) {
+                InnoDbLockWaits waits = new InnoDbLockWaits(name.equals("mysql"));
+                waits.read(connection, List.of());
+                asking.countDown();
+                while (waits.read(connection, List.of()).blockers().isEmpty()) {
+                    assertThat(Thread.interrupted()).isFalse();
+                }
+                return true;
+            }
+        };
+        List<Future<Boolean>> seen =
+                Stream.generate(() -> readers.submit(reader)).limit(READERS).toList();
+        assertThat(asking.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+
+        shop.begin(shop.update(database));
+        billing.begin(() -> {});
+        Future<?> waiting = billing.start(billing.update(database));
+
+        assertThat(seen).allSatisfy(one -> assertThat(one).succeedsWithin(TIMEOUT));
+        shop.commit().get();
+        waiting.get();
+        billing.commit().get();
     }
 
     @ParameterizedTest

@@ -21,12 +21,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The table {@code INNODB_TRX} is a cache that is filled again only if nobody has read it for 100 ms, so while
  * several processes ask, it can show waits that are long over. Each question therefore runs in a transaction and has a
- * unique mark in its text, and an answer counts only if the table shows that mark.
+ * unique mark in its text, and an answer counts only if the table shows that mark. All processes read the table at the
+ * same moments by the server's clock, which leaves the gaps that it needs.
  */
 public final class InnoDbLockWaits implements LockWaitDialect {
 
     private static final int ATTEMPTS = 4;
     private static final int ROWS_MAX = 100_000;
+
+    /** Sleeps until the server's clock is at the next multiple of 150 ms. */
+    private static final String AWAIT_TURN = "SLEEP(0.15 - MOD(UNIX_TIMESTAMP(NOW(6)), 0.15))";
 
     /** MariaDB shows the id 0 for all transactions that have only read, so it does not identify such a blocker. */
     private static final String IN_MARIADB = " FROM information_schema.INNODB_LOCK_WAITS w"
@@ -63,7 +67,6 @@ public final class InnoDbLockWaits implements LockWaitDialect {
                     if (blockers != null) {
                         return new ServerWaits(empty.server(), empty.started(), blockers);
                     }
-                    statement.execute("DO " + mark + ", SLEEP(0.105 + RAND() / 10)");
                 }
                 return empty; // the next report asks again
             } finally {
@@ -85,14 +88,15 @@ public final class InnoDbLockWaits implements LockWaitDialect {
             throws SQLException {
         Map<Long, List<LockHolder>> blockers = new HashMap<>();
         boolean current = false;
-        try (ResultSet rows = statement.executeQuery("SELECT 0, 0 FROM information_schema.INNODB_TRX"
+        try (ResultSet rows = statement.executeQuery("SELECT -1, " + AWAIT_TURN
+                + " UNION ALL SELECT 0, 0 FROM information_schema.INNODB_TRX"
                 + " WHERE trx_mysql_thread_id = CONNECTION_ID() AND LOCATE(QUOTE(" + mark + "), trx_query) > 0"
                 + " UNION ALL SELECT r.trx_mysql_thread_id, b.trx_mysql_thread_id" + (mySql ? IN_MYSQL : IN_MARIADB)
                 + " WHERE r.trx_mysql_thread_id <> 0 AND b.trx_mysql_thread_id <> 0 LIMIT " + ROWS_MAX)) {
             while (rows.next()) {
                 if (rows.getLong(1) == 0) {
                     current = true;
-                } else {
+                } else if (rows.getLong(1) > 0) {
                     blockers.computeIfAbsent(rows.getLong(1), first -> new ArrayList<>())
                             .add(new LockHolder.Connection(server, rows.getLong(2)));
                 }
