@@ -43,7 +43,7 @@ public final class LedgerBugs {
                 new Planting(PACKAGE + "Ledger", "newId", 0, OnNewId.class),
                 new Planting(PACKAGE + "Ledger", "group", 0, OnGroup.class),
                 new Planting(PACKAGE + "CommandRunner", "formGroup", 1, OnFormGroup.class),
-                new Planting(PACKAGE + "Transactions", "finished", 1, OnFinished.class),
+                new Planting(PACKAGE + "Transactions", "finished", 2, OnFinished.class),
                 new Planting(PACKAGE + "OperatorRules", "resolve", 1, OnResolve.class),
                 new Planting("io.nemcon.node.LeaderDuties", "lead", 1, OnLead.class));
     }

@@ -28,7 +28,7 @@ public enum WovenBug {
             new Place("io.nemcon.core.ledger.Session", "end", 3, NodePlants.OnEnd.class)),
     FORGETS_BEFORE_ALL_BRANCHES(
             "the first report of a finished branch retires the whole transaction",
-            new Place("io.nemcon.core.ledger.Transactions", "finished", 1, NodePlants.OnFinished.class)),
+            new Place("io.nemcon.core.ledger.Transactions", "finished", 2, NodePlants.OnFinished.class)),
     EXPIRY_COUNTS_IN_ANY_TERM(
             "the expiry that a deposed leader proposed counts under the new one",
             new Place("io.nemcon.core.ledger.CommandRunner", "endSession", 1, NodePlants.OnEndSession.class)),
