@@ -64,7 +64,9 @@ class PlantedBugsTest {
             case VISIBLE_DECISION_IS_BELIEVED -> 5_620;
             case MISSING_ROW_PROVES_A_ROLLBACK, NEW_TIMELINE_IS_TRUSTED -> 1_210;
             case NUMBER_OF_A_FORMER_LIFE_IS_BELIEVED -> 960;
-            case UNDO_IS_REPORTED_UNSEEN -> 985;
+            case UNDO_IS_REPORTED_UNSEEN -> 1_315;
+            case JOINED_LOCK_PASSES_BEFORE_THE_UNDO -> 465;
+            case LATE_WORD_COUNTS -> 100;
             case ABORTED_ROW_GOES_EARLY -> 760;
             case LOCK_GOES_UNSEARCHED -> 338_580;
             case GUARD_GOES_BEFORE_THE_UNDO -> 160;
