@@ -29,6 +29,9 @@ final class PgBenchmark extends TransactionBenchmark {
     @Option(names = "--read-only-second", description = "Only read from the second database.")
     private boolean secondOnlyReads;
 
+    @Option(names = "--standbys", description = "Give each server a synchronous standby. No database decides then.")
+    private boolean standbys;
+
     @Option(
             names = "--delay",
             paramLabel = "TIME",
@@ -67,8 +70,11 @@ final class PgBenchmark extends TransactionBenchmark {
                 Long.parseLong(delay.substring(0, delay.length() - 2)),
                 delay.endsWith("ms") ? ChronoUnit.MILLIS : ChronoUnit.MICROS);
         BankServers servers = startServers(DatabaseKind.POSTGRESQL, scratch, added, secondOnlyReads, teardown);
-        String workload =
-                "pg" + (secondOnlyReads ? "-read-only-second" : "") + (added.isZero() ? "" : "-delay-" + delay);
+        if (standbys) {
+            servers.addSynchronousStandbys(teardown);
+        }
+        String workload = "pg" + (standbys ? "-standbys" : "") + (secondOnlyReads ? "-read-only-second" : "")
+                + (added.isZero() ? "" : "-delay-" + delay);
         return result(measure(workload, servers, scratch), scratch);
     }
 }

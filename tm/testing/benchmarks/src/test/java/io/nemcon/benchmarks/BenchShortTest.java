@@ -43,6 +43,13 @@ class BenchShortTest extends ShortBench {
     }
 
     @Test
+    void transfersAreMeasuredWithSynchronousStandbys() throws Exception {
+        BenchResult result = runShort("pg", "--standbys", "--systems", "nemcon-embedded,narayana-artemis");
+
+        assertThat(result.rows()).extracting(Row::workload).containsExactly("pg-standbys", "pg-standbys");
+    }
+
+    @Test
     void theyDoSoUnderLocksOfEitherKind() throws Exception {
         BenchResult result = runShort("guarded");
 

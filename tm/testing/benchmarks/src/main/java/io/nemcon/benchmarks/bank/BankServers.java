@@ -5,9 +5,11 @@ import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankDatabase;
 import io.nemcon.harness.database.BankDatabases;
 import io.nemcon.harness.database.BankLogin;
+import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.database.PlainSql;
 import io.nemcon.harness.database.ServerDatabases;
+import io.nemcon.harness.database.Standby;
 import io.nemcon.torture.proxy.FaultProxy;
 import io.nemcon.xa.undo.Undo;
 import java.io.IOException;
@@ -25,11 +27,11 @@ public final class BankServers {
     private static final Duration QUIET_TIMEOUT = Duration.ofSeconds(20);
     private static final String APP = "bench";
 
-    private final BankDatabases databases;
+    private final ServerDatabases databases;
     private final Bank bank;
     private final DatabaseKind kind;
 
-    private BankServers(BankDatabases databases, Bank bank, DatabaseKind kind) {
+    private BankServers(ServerDatabases databases, Bank bank, DatabaseKind kind) {
         this.databases = databases;
         this.bank = bank;
         this.kind = kind;
@@ -44,7 +46,7 @@ public final class BankServers {
     public static BankServers start(
             DatabaseKind kind, Path folder, int clients, Duration delay, boolean secondOnlyReads, Teardown teardown)
             throws IOException, SQLException {
-        BankDatabases databases = teardown.add(ServerDatabases.start(folder, clients, kind, kind));
+        ServerDatabases databases = teardown.add(ServerDatabases.start(folder, clients, kind, kind));
         databases.create(ACCOUNTS, BALANCE_EACH);
         Bank bank = new Bank(
                 url(databases, 0, delay, teardown),
@@ -61,6 +63,13 @@ public final class BankServers {
         Bank few = new Bank(
                 bank.firstUrl(), bank.secondUrl(), bank.user(), bank.password(), accounts, bank.secondOnlyReads());
         return new BankServers(databases, few, kind);
+    }
+
+    /** Gives each PostgreSQL server a standby that every commit waits for. The standbys end with the teardown. */
+    public void addSynchronousStandbys(Teardown teardown) throws IOException, SQLException {
+        for (BankServer server : databases.servers()) {
+            teardown.add(Standby.synchronous(server));
+        }
     }
 
     /** Accounts are captured and guarded from now on. */

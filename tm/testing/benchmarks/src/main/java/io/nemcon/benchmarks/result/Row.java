@@ -138,6 +138,7 @@ public record Row(
         return switch (workload) {
             case "tm" -> "Two resources that do nothing";
             case "guarded" -> "Two PostgreSQL databases, under a lock and without";
+            case "mysql" -> "Two MySQL databases";
             case "contended" -> "Two PostgreSQL databases, with transfers that deadlock";
             case "undo-postgresql" -> "Undo mode on two PostgreSQL databases";
             case "undo-postgresql-hot" -> "Undo mode on two PostgreSQL databases, ten rows in each";
@@ -164,6 +165,7 @@ public record Row(
     private String describeTransfers() {
         int delay = workload.indexOf("-delay-");
         return "Two PostgreSQL databases"
+                + (workload.contains("-standbys") ? " with synchronous standbys" : "")
                 + (workload.contains("-read-only-second") ? ", one only read" : "")
                 + (delay < 0 ? "" : ", " + workload.substring(delay + "-delay-".length()) + " farther away");
     }

@@ -35,6 +35,25 @@ public record Bank(
     }
 
     private XADataSource xa(String url) {
+        return url.startsWith("jdbc:mysql:") ? mySqlXa(url) : postgresXa(url);
+    }
+
+    /** Connector/J does not come with Nemcon, so it is found by its name. */
+    private XADataSource mySqlXa(String url) {
+        try {
+            Object source = Class.forName("com.mysql.cj.jdbc.MysqlXADataSource")
+                    .getConstructor()
+                    .newInstance();
+            source.getClass().getMethod("setUrl", String.class).invoke(source, url);
+            source.getClass().getMethod("setUser", String.class).invoke(source, user);
+            source.getClass().getMethod("setPassword", String.class).invoke(source, password);
+            return (XADataSource) source;
+        } catch (ReflectiveOperationException missing) {
+            throw new IllegalStateException("MySQL needs Connector/J on NEMCON_CLASSPATH", missing);
+        }
+    }
+
+    private XADataSource postgresXa(String url) {
         PGXADataSource source = new PGXADataSource();
         source.setUrl(url);
         source.setUser(user);
