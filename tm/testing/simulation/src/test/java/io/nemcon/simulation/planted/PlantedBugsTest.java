@@ -67,6 +67,8 @@ class PlantedBugsTest {
             case UNDO_IS_REPORTED_UNSEEN -> 1_315;
             case JOINED_LOCK_PASSES_BEFORE_THE_UNDO -> 465;
             case LATE_WORD_COUNTS -> 100;
+            case LOST_DECISION_IS_ROLLED_BACK -> 535;
+            case SILENCE_AFTER_YES_IS_AN_ABORT, LOST_ONE_PHASE_IS_ROLLED_BACK -> 185;
             case ABORTED_ROW_GOES_EARLY -> 760;
             case LOCK_GOES_UNSEARCHED -> 338_580;
             case GUARD_GOES_BEFORE_THE_UNDO -> 160;
