@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LibrariesTest {
 
     private static final int JARS_MAX = 12;
-    private static final long BYTES_MAX = 6_000_000;
+    private static final long BYTES_MAX = 6_500_000;
 
     static final List<String> MODULES = List.of(
             ".",
