@@ -30,8 +30,9 @@ public record Bank(
         return xa(firstUrl);
     }
 
+    /** Connector/J takes two servers with the same host name for one, and managers would then try to join the branches. */
     XADataSource secondXa() {
-        return xa(secondUrl);
+        return xa(secondUrl.replace("jdbc:mysql://127.0.0.1", "jdbc:mysql://localhost"));
     }
 
     private XADataSource xa(String url) {
