@@ -43,12 +43,6 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The disk of {{ $labels.instance }} will be full within four hours
-      - alert: NemconManyInstancesSilent
-        expr: nemcon_discovery_silent_instances > 0
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: The leader {{ $labels.instance }} hears nothing of {{ $value }} instances of Eureka or Consul clients
       - alert: NemconHeapFull
         expr: jvm_memory_used_bytes{group!="",id=~".*(Old|Tenured) Gen"} / (jvm_memory_max_bytes > 0) > 0.9
         for: 10m
@@ -81,51 +75,41 @@ groups:
         annotations:
           summary: Applications of group {{ $labels.group }} take locks or change rows in different orders
 
-  - name: nemcon-databases
-    rules:
-      - alert: NemconAgentUnwell
-        expr: nemcon_recovery_healthy == 0
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: The agent {{ $labels.instance }} has a problem with database {{ $labels.resource }}
-
-  - name: nemcon-outboxes
+  # The same rules, applied to the metrics of single processes. They also work for a process that has an embedded
+  # ledger, or that does not reach its group.
+  - name: nemcon-processes
     rules:
       - alert: NemconOutboxUnwell
         expr: nemcon_outbox_healthy == 0
         for: 2m
-        labels: {severity: warning}
+        labels: {severity: warning, rule: outbox_failing}
         annotations:
           summary: "{{ $labels.instance }} can't deliver some messages of outbox {{ $labels.resource }}"
       - alert: NemconOutboxBehind
         expr: max by (resource) (nemcon_outbox_lag_seconds) > 600
-        labels: {severity: critical}
+        labels: {severity: critical, rule: outbox_behind}
         annotations:
           summary: A message of outbox {{ $labels.resource }} has waited for {{ $value | humanizeDuration }}
       - alert: NemconOutboxNotDelivered
         expr: max by (resource) (nemcon_outbox_active) == 0
         for: 2m
-        labels: {severity: critical}
+        labels: {severity: critical, rule: outbox_not_delivered}
         annotations:
           summary: No process delivers the messages of outbox {{ $labels.resource }}
-
-  - name: nemcon-applications
-    rules:
       - alert: NemconNoSession
         expr: nemcon_session == 0
         for: 30s
-        labels: {severity: critical}
+        labels: {severity: critical, rule: group_unreachable}
         annotations:
           summary: Application {{ $labels.instance }} does not reach its group
       - alert: NemconOutcomeUnknown
         expr: nemcon_transactions_in_doubt{group=""} > 0
-        for: 2m
-        labels: {severity: warning}
+        for: 1m
+        labels: {severity: critical, rule: transactions_stuck}
         annotations:
           summary: Application {{ $labels.instance }} does not know how {{ $value }} of its transactions ended
       - alert: NemconHeuristic
         expr: increase(nemcon_transactions_heuristic_total[10m]) > 0
-        labels: {severity: critical}
+        labels: {severity: critical, rule: incident}
         annotations:
           summary: A database ended a transaction of {{ $labels.instance }} against the decision

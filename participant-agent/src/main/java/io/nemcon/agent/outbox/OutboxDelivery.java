@@ -5,6 +5,8 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.outbox.internal.OutboxTable;
 import io.nemcon.core.id.ForeignText;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.text.Durations;
+import io.nemcon.node.health.OutboxRules;
 import io.nemcon.node.host.Host;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -67,6 +69,7 @@ public final class OutboxDelivery implements AutoCloseable {
     private final TargetCalls calls;
     private final Host.Workforce threads;
     private final DeliveryTurn turn;
+    private final OutboxReporter reporter;
     private volatile boolean closed;
     private volatile OutboxHealth health;
 
@@ -96,6 +99,7 @@ public final class OutboxDelivery implements AutoCloseable {
         this.calls = new TargetCalls(host, target);
         this.threads = host.workforce("nemcon-outbox-" + resource + "-target", THREADS_MAX, 0);
         this.turn = new DeliveryTurn(host, nemcon.locks().election("outbox/" + resource), "");
+        this.reporter = new OutboxReporter(nemcon.agentPort(), resource);
         this.health = new OutboxHealth(this.resource, false, 0, 0, 0, 0, "");
         this.toldNanos = host.nanoTime() - TOLD_NANOS;
         this.worker = host.start("nemcon-outbox-" + resource, this::run);
@@ -122,7 +126,9 @@ public final class OutboxDelivery implements AutoCloseable {
     private void run() {
         try {
             while (!closed) {
-                host.sleep(step());
+                long pauseNanos = step();
+                reporter.report(health);
+                host.sleep(pauseNanos);
             }
             finish();
         } catch (InterruptedException closing) {
@@ -272,13 +278,13 @@ public final class OutboxDelivery implements AutoCloseable {
         WaitingMessages.Count count = messages.count(in);
         long oldestMs = count.waiting() == 0 ? 0 : Math.max(0, host.currentTimeMillis() - count.oldestMs());
         health = new OutboxHealth(
-                resource, true, count.waiting(), oldestMs, count.failing(), deliveredCount, fault(in, count));
+                resource, true, count.waiting(), oldestMs, count.failing(), deliveredCount, fault(in, count, oldestMs));
         if (!health.isHealthy()) {
             tellNowAndThen(health.fault());
         }
     }
 
-    private String fault(OutboxTable in, WaitingMessages.Count count) {
+    private String fault(OutboxTable in, WaitingMessages.Count count, long oldestMs) {
         String stuck = calls.fault();
         if (!stuck.isEmpty()) {
             return stuck;
@@ -286,6 +292,10 @@ public final class OutboxDelivery implements AutoCloseable {
         if (count.failing() > 0) {
             return count.failing() + " messages in " + in.table() + " could not be delivered, and block later messages"
                     + " with the same keys: nemcon outbox list shows why";
+        }
+        if (oldestMs > OutboxRules.MESSAGE_AGE_MAX_MS) {
+            return "a message in " + in.table() + " has waited for " + Durations.rounded(oldestMs)
+                    + ": nemcon outbox list shows it";
         }
         return count.waiting() < WAITING_WARNING
                 ? ""

@@ -10,6 +10,7 @@ import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.recent.AgentReport;
+import io.nemcon.node.recent.OutboxProblem;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -64,6 +65,11 @@ public interface AgentPort {
      * if the leader runs the first release.
      */
     default CompletableFuture<Void> report(AgentReport report) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Reports a problem of an outbox to the group's leader, or its end. Fails like {@link #report}. */
+    default CompletableFuture<Void> reportOutbox(OutboxProblem problem) {
         return CompletableFuture.completedFuture(null);
     }
 

@@ -12,6 +12,7 @@ import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.recent.AgentReport;
+import io.nemcon.node.recent.OutboxProblem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -96,6 +97,11 @@ final class ClientAgentPort implements AgentPort {
     @Override
     public CompletableFuture<Void> report(AgentReport report) {
         return channel.report(report);
+    }
+
+    @Override
+    public CompletableFuture<Void> reportOutbox(OutboxProblem problem) {
+        return channel.reportOutbox(problem);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.Topics;
 import io.nemcon.node.recent.AgentReport;
+import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.node.watch.Watch;
 import io.nemcon.node.watch.WatchListener;
 import io.nemcon.node.watch.WatchPoint;
@@ -70,6 +71,11 @@ public abstract class ForwardingGroupChannel implements GroupChannel {
     @Override
     public CompletableFuture<Void> report(AgentReport report) {
         return channel.report(report);
+    }
+
+    @Override
+    public CompletableFuture<Void> reportOutbox(OutboxProblem problem) {
+        return channel.reportOutbox(problem);
     }
 
     @Override

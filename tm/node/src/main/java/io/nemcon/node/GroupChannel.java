@@ -12,6 +12,7 @@ import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.Topics;
 import io.nemcon.node.recent.AgentReport;
+import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.node.watch.Watch;
 import io.nemcon.node.watch.WatchListener;
 import io.nemcon.node.watch.WatchPoint;
@@ -85,6 +86,11 @@ public interface GroupChannel extends AutoCloseable {
      * ledger that nobody can ask takes no notice.
      */
     default CompletableFuture<Void> report(AgentReport report) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Reports a problem of an outbox to the leader, or its end. An older node refuses. */
+    default CompletableFuture<Void> reportOutbox(OutboxProblem problem) {
         return CompletableFuture.completedFuture(null);
     }
 

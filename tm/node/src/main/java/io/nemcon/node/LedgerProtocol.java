@@ -93,6 +93,12 @@ public final class LedgerProtocol {
     /** An empty request; answered by the leader with the transactions that wait in databases, by {@code WaitCodec}. */
     public static final int ROW_WAITS = 27;
 
+    /** An {@code OutboxProblem}; answered by the leader with nothing. Known from ledger version 11 on. */
+    public static final int REPORT_OUTBOX = 28;
+
+    /** An empty request; answered by the leader with the current problems, as {@code OutboxProblem} encodes them. */
+    public static final int OUTBOX_PROBLEMS = 29;
+
     /** Notification: a {@link WatchCodec.Told}. */
     public static final int WATCH_TOLD = 20;
 

@@ -69,7 +69,8 @@ public record NodeStatus(
     public enum Fault {
         CREDENTIALS_REJECTED,
         TREE_FAILED,
-        TREE_NEARLY_FULL
+        TREE_NEARLY_FULL,
+        INSTANCES_SILENT
     }
 
     public NodeStatus {

@@ -41,6 +41,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,6 +80,7 @@ public final class TmServer implements AutoCloseable {
     private final GroupChannel own;
     private final String version;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private volatile BooleanSupplier instancesSilent = () -> false;
     private volatile boolean started;
     private volatile boolean closed;
 
@@ -177,7 +179,15 @@ public final class TmServer implements AutoCloseable {
         if (tree.figures().bytes() > TREE_SHARE_MAX * TreeLimits.TREE_BYTES_MAX) {
             faults.add(NodeStatus.Fault.TREE_NEARLY_FULL);
         }
+        if (instancesSilent.getAsBoolean()) {
+            faults.add(NodeStatus.Fault.INSTANCES_SILENT);
+        }
         return faults;
+    }
+
+    /** Sets what tells whether this node keeps silent instances of other protocols' clients. Not part of the API. */
+    public void watchSilentInstances(BooleanSupplier anySilent) {
+        instancesSilent = anySilent;
     }
 
     /** Returns the credentials that this node accepts, for its HTTP port. Not part of the API. */

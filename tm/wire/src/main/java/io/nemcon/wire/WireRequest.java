@@ -23,6 +23,8 @@ public final class WireRequest {
             Map.entry(25, "REPORT_HISTORY"),
             Map.entry(26, "REPORT_WAITS"),
             Map.entry(27, "ROW_WAITS"),
+            Map.entry(28, "REPORT_OUTBOX"),
+            Map.entry(29, "OUTBOX_PROBLEMS"),
             Map.entry(20, "WATCH"),
             Map.entry(21, "UNWATCH"));
 

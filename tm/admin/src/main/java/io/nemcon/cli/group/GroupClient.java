@@ -21,6 +21,7 @@ import io.nemcon.node.GroupException;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.recent.AgentReport;
+import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.node.recent.ReportHistory;
 import io.nemcon.node.recent.TransactionEvent;
 import io.nemcon.server.members.MemberList;
@@ -33,6 +34,7 @@ import io.nemcon.wire.WireStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -185,62 +187,49 @@ public final class GroupClient implements AutoCloseable {
 
     /** Returns what the leader remembers of a transaction; nothing if it runs an older release. */
     List<TransactionEvent> events(Gtrid gtrid) throws AskFailedException, InterruptedException {
-        try {
-            byte[] request = LedgerProtocol.encodeGtrid(gtrid);
-            return ask(LedgerProtocol.EVENTS, request, false, answered -> TransactionEvent.decode(answered.answer()));
-        } catch (AskFailedException failed) {
-            if (failed.exitCode() == ExitCodes.FAILED) {
-                return List.of();
-            }
-            throw failed;
-        }
+        return askIfKnown(LedgerProtocol.EVENTS, LedgerProtocol.encodeGtrid(gtrid), TransactionEvent::decode)
+                .orElse(List.of());
     }
 
     /** Returns what agents have told the leader about these resources lately; nothing if it can't say. */
     Map<ResourceName, AgentReport> reports(List<ResourceName> resources)
             throws AskFailedException, InterruptedException {
-        try {
-            byte[] request = LedgerProtocol.encodeResources(resources);
-            return ask(LedgerProtocol.REPORTS, request, false, answered -> AgentReport.decode(answered.answer()))
-                    .stream()
-                    .collect(Collectors.toMap(AgentReport::resource, report -> report));
-        } catch (AskFailedException failed) {
-            if (failed.exitCode() == ExitCodes.FAILED) {
-                return Map.of();
-            }
-            throw failed;
-        }
+        return askIfKnown(LedgerProtocol.REPORTS, LedgerProtocol.encodeResources(resources), AgentReport::decode)
+                .orElse(List.of())
+                .stream()
+                .collect(Collectors.toMap(AgentReport::resource, report -> report));
     }
 
     /** Returns what agents have told the leader about a resource in the last hour; null if it can't say. */
     @Nullable
     ReportHistory history(ResourceName resource) throws AskFailedException, InterruptedException {
-        try {
-            byte[] request = LedgerProtocol.encodeResource(resource);
-            return ask(
-                    LedgerProtocol.REPORT_HISTORY,
-                    request,
-                    false,
-                    answered -> ReportHistory.fromBytes(answered.answer()));
-        } catch (AskFailedException failed) {
-            if (failed.exitCode() == ExitCodes.FAILED) {
-                return null;
-            }
-            throw failed;
-        }
+        return askIfKnown(
+                        LedgerProtocol.REPORT_HISTORY,
+                        LedgerProtocol.encodeResource(resource),
+                        ReportHistory::fromBytes)
+                .orElse(null);
     }
 
     /** Returns the transactions that wait in databases; none if the leader's release does not know them. */
     public List<BlockedTransaction> rowWaits() throws AskFailedException, InterruptedException {
+        return askIfKnown(LedgerProtocol.ROW_WAITS, new byte[0], WaitCodec::decodeBlocked)
+                .orElse(List.of());
+    }
+
+    /** Returns the current problems of outboxes; none if the leader's release does not know them. */
+    List<OutboxProblem> outboxProblems() throws AskFailedException, InterruptedException {
+        return askIfKnown(LedgerProtocol.OUTBOX_PROBLEMS, new byte[0], OutboxProblem::decode)
+                .orElse(List.of());
+    }
+
+    /** Sends a request that changes nothing, and that the leader refuses if it runs an older release. */
+    private <T> Optional<T> askIfKnown(int method, byte[] request, Function<byte[], T> decode)
+            throws AskFailedException, InterruptedException {
         try {
-            return ask(
-                    LedgerProtocol.ROW_WAITS,
-                    new byte[0],
-                    false,
-                    answered -> WaitCodec.decodeBlocked(answered.answer()));
+            return Optional.of(ask(method, request, false, answered -> decode.apply(answered.answer())));
         } catch (AskFailedException failed) {
             if (failed.exitCode() == ExitCodes.FAILED) {
-                return List.of();
+                return Optional.empty();
             }
             throw failed;
         }

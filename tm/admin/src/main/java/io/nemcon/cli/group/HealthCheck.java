@@ -9,8 +9,10 @@ import io.nemcon.node.health.Area;
 import io.nemcon.node.health.DatabaseRules;
 import io.nemcon.node.health.IncidentRules;
 import io.nemcon.node.health.NodeRules;
+import io.nemcon.node.health.OutboxRules;
 import io.nemcon.node.health.Problem;
 import io.nemcon.node.health.WorkRules;
+import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.node.recent.ReportHistory;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -62,6 +64,7 @@ public final class HealthCheck {
                 checkTransactions();
                 checkIncidents(incident -> true);
                 checkDatabases(allDatabases());
+                checkOutboxes(outbox -> true);
                 checkServices("");
                 checkLocks();
             } catch (AskFailedException failed) {
@@ -80,12 +83,14 @@ public final class HealthCheck {
     /** Checks all databases, with their incidents. */
     public HealthReport ofDatabases() throws AskFailedException, InterruptedException {
         checkDatabases(allDatabases());
+        checkOutboxes(outbox -> true);
         return ofIncidents();
     }
 
     /** Checks one database, with its incidents. */
     public HealthReport ofDatabase(ResourceView database) throws AskFailedException, InterruptedException {
         checkDatabases(List.of(database));
+        checkOutboxes(outbox -> outbox.resource().equals(database.row().resource()));
         checkIncidents(incident -> incident.resource().equals(database.row().resource()));
         return report();
     }
@@ -128,6 +133,11 @@ public final class HealthCheck {
         long listeningMs = listeningMs(databases);
         databases.forEach(one -> found.addAll(DatabaseRules.of(one.row(), one.report(), listeningMs, nowMs)));
         areas.put(Area.DATABASES, databases.size() + " known");
+    }
+
+    private void checkOutboxes(Predicate<OutboxProblem> wanted) throws AskFailedException, InterruptedException {
+        found.addAll(
+                OutboxRules.of(client.outboxProblems().stream().filter(wanted).toList(), nowMs));
     }
 
     /** Returns for how long the leader has been taking reports. It is asked only if a report is missing. */

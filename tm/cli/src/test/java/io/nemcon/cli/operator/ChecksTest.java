@@ -1,13 +1,17 @@
 package io.nemcon.cli.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.nemcon.agent.outbox.OutboxDelivery;
 import io.nemcon.cli.MainCommand;
 import io.nemcon.cli.group.Advice;
 import io.nemcon.cli.group.GroupClient;
 import io.nemcon.cli.group.GroupNodes;
 import io.nemcon.cli.group.HealthCheck;
 import io.nemcon.cli.group.Lookups;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
@@ -31,12 +35,17 @@ import io.nemcon.node.recent.ReportHistory;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.WireStatus;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -133,6 +142,36 @@ class ChecksTest {
                         "CRITICAL Database orders is unreachable",
                         "CRITICAL 9 transactions are stuck",
                         "WARNING Prepared by another transaction manager");
+    }
+
+    @Test
+    void anOutboxIsAProblemOfItsDatabaseUntilItsMessagesAreDelivered() throws Exception {
+        agentReports();
+        JdbcConnectionPool orders = JdbcConnectionPool.create("jdbc:h2:mem:checked_outbox", "sa", "");
+        AtomicBoolean receiverUp = new AtomicBoolean();
+        try (Nemcon nemcon = Nemcon.open(NemconConfig.group(node.endpoint()).name("mailer"));
+                Connection open = orders.getConnection()) {
+            nemcon.outbox(orders).alsoWithoutTransaction().send("mails", "anna", "hello");
+            try (Statement statement = open.createStatement()) {
+                statement.execute("UPDATE PUBLIC.NEMCON_OUTBOX SET written_at = written_at - 3600000");
+            }
+            try (OutboxDelivery delivery = OutboxDelivery.start(nemcon, "orders", orders, message -> {
+                if (!receiverUp.get()) {
+                    throw new IOException("no room");
+                }
+            })) {
+                await().atMost(Duration.ofSeconds(30)).until(() -> run("status", "--check") == 5);
+                assertThat(said).contains("CRITICAL    The outbox of orders is behind", "mailer");
+                assertThat(run("resource", "show", "orders", "--check")).isEqualTo(5);
+                assertThat(delivery.health().isHealthy()).isFalse();
+
+                receiverUp.set(true);
+
+                await().atMost(Duration.ofSeconds(20)).until(() -> run("resource", "list", "--check") == 0);
+            }
+        } finally {
+            orders.dispose();
+        }
     }
 
     /** Agents of the first release register like others, and never report. */

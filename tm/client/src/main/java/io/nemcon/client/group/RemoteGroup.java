@@ -25,6 +25,7 @@ import io.nemcon.node.ReadCodec;
 import io.nemcon.node.ReadLevel;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.recent.AgentReport;
+import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.node.watch.Watch;
 import io.nemcon.node.watch.WatchCodec;
 import io.nemcon.node.watch.WatchListener;
@@ -145,6 +146,11 @@ public final class RemoteGroup implements GroupChannel {
     void saw(long index) {
         answered = true;
         sawIndex.accumulateAndGet(index, Math::max);
+    }
+
+    @Override
+    public CompletableFuture<Void> reportOutbox(OutboxProblem problem) {
+        return ask(LedgerProtocol.REPORT_OUTBOX, problem.toBytes(), config.requestTimeout(), RemoteGroup::nothing);
     }
 
     @Override

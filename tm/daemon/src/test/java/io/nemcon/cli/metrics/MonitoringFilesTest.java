@@ -13,6 +13,7 @@ import io.nemcon.agent.outbox.OutboxHealth;
 import io.nemcon.cli.group.HealthReport;
 import io.nemcon.cli.http.HttpRoute;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.node.health.OutboxRules;
 import io.nemcon.node.health.Rule;
 import io.nemcon.node.health.Severity;
 import io.nemcon.protocols.discovery.DiscoveryPorts;
@@ -210,6 +211,27 @@ class MonitoringFilesTest {
                 .hasSameSizeAs(Severity.values())
                 .allSatisfy(alert -> assertThat(String.valueOf(alert.get("expr")))
                         .contains("severity=\"" + asMap(alert.get("labels")).get("severity") + "\""));
+    }
+
+    @Test
+    void anAlertOnTheMetricsOfOneProcessHasTheSeverityAndThresholdOfARule() throws Exception {
+        Map<String, String> expressions = new HashMap<>();
+        for (Map<String, Object> alert : alerts()) {
+            String expression = String.valueOf(alert.get("expr"));
+            Map<String, Object> labels = asMap(alert.get("labels"));
+            if (!labels.containsKey("rule")) {
+                assertThat(expression)
+                        .as("an alert without a rule watches a trend, or Prometheus itself")
+                        .containsPattern("nemcon_problems|\\[\\d+[mh]]|^up\\{|jvm_");
+                continue;
+            }
+            Rule rule = Rule.valueOf(String.valueOf(labels.get("rule")).toUpperCase(Locale.ROOT));
+            assertThat(labels.get("severity"))
+                    .as(expression)
+                    .isEqualTo(rule.severity().name().toLowerCase(Locale.ROOT));
+            expressions.put(rule.name(), expression);
+        }
+        assertThat(expressions.get(Rule.OUTBOX_BEHIND.name())).endsWith("> " + OutboxRules.MESSAGE_AGE_MAX_MS / 1_000);
     }
 
     @Test

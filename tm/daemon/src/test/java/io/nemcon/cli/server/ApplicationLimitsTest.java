@@ -39,6 +39,7 @@ import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.recent.AgentReport;
+import io.nemcon.node.recent.OutboxProblem;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -358,6 +359,11 @@ class ApplicationLimitsTest {
                 .contains(DENIED);
         assertThat(node.failureOf("billing", LedgerProtocol.SERVICE, LedgerProtocol.QUERY, admission))
                 .contains(DENIED);
+        byte[] outbox = new OutboxProblem(ORDERS, "", true, 0, "refused").toBytes();
+        assertThat(node.failureOf("billing", LedgerProtocol.SERVICE, LedgerProtocol.REPORT_OUTBOX, outbox))
+                .contains(DENIED);
+        assertThat(node.failureOf("shop", LedgerProtocol.SERVICE, LedgerProtocol.REPORT_OUTBOX, outbox))
+                .isEmpty();
         assertThat(node.failureOf("shop", LedgerProtocol.SERVICE, LedgerProtocol.REPORT, report))
                 .isEmpty();
     }

@@ -60,6 +60,8 @@ class WireRolesTest {
             ledger(LedgerProtocol.REPORT, "operator application"),
             ledger(LedgerProtocol.REPORT_WAITS, "operator application"),
             ledger(LedgerProtocol.ROW_WAITS, "operator reader"),
+            ledger(LedgerProtocol.REPORT_OUTBOX, "operator application"),
+            ledger(LedgerProtocol.OUTBOX_PROBLEMS, "operator reader"),
             ledger(LedgerProtocol.QUERY, "operator application reader"),
             ledger(LedgerProtocol.READ, "operator application reader"),
             ledger(LedgerProtocol.WATCH, "operator application reader"),

@@ -148,6 +148,16 @@ public final class NodeRules {
                         "The ZooKeeper tree of " + address + " is nearly full",
                         "At the limit, writes that add to it fail.",
                         "Delete the nodes of the tree that are not needed");
+            case INSTANCES_SILENT ->
+                new Problem(
+                        Rule.SERVICE_SUSPECT,
+                        "",
+                        "",
+                        "Many instances of Eureka's or Consul's clients stopped sending heartbeats",
+                        "The leader " + address + " gives them up only gradually, because the network may be to blame.",
+                        0,
+                        "their services",
+                        "Check the network between the nodes and the applications");
         };
     }
 

@@ -14,6 +14,7 @@ import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.node.log.Role;
 import io.nemcon.node.recent.AgentReport;
+import io.nemcon.node.recent.OutboxProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -159,6 +160,25 @@ class RulesTest {
                         Rule.CREDENTIALS_REJECTED,
                         Rule.TREE_FAILED,
                         Rule.TREE_NEARLY_FULL,
+                        Rule.SERVICE_SUSPECT,
                         Rule.NODE_BEHIND);
+    }
+
+    @Test
+    void anOutboxHasOnlyTheWorstOfTheProblemsThatItsProcessesReport() {
+        ResourceName orders = new ResourceName("orders");
+        ResourceName stock = new ResourceName("stock");
+        long limit = OutboxRules.MESSAGE_AGE_MAX_MS;
+
+        assertThat(OutboxRules.of(
+                        List.of(
+                                new OutboxProblem(orders, "shop-1", false, 0, "permission denied"),
+                                new OutboxProblem(orders, "shop-2", true, limit + 1, "refused"),
+                                new OutboxProblem(stock, "shop-2", true, limit, "refused")),
+                        2 * limit))
+                .extracting(problem -> problem.rule() + " " + problem.affects())
+                .containsExactly(
+                        "OUTBOX_BEHIND database orders, process shop-2",
+                        "OUTBOX_FAILING database stock, process shop-2");
     }
 }

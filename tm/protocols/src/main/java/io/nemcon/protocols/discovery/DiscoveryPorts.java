@@ -91,6 +91,7 @@ public final class DiscoveryPorts implements AutoCloseable {
      */
     public synchronized void start(TmServer node) {
         registrars.start(node.ledgerNode());
+        node.watchSilentInstances(() -> silentInstances() > 0);
         if (closed || ports().isEmpty()) {
             return;
         }

@@ -9,6 +9,7 @@ import io.nemcon.core.protocol.QueryCodec;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.ReadCodec;
 import io.nemcon.node.recent.AgentReport;
+import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.server.members.MemberRequest;
 import io.nemcon.wire.WireCall;
 import io.nemcon.wire.access.AccessRole;
@@ -53,6 +54,8 @@ record LedgerRequests(Credential credential, Permissions may, LedgerFacts facts)
             }
             case LedgerProtocol.REPORT ->
                 may.requireResource(AgentReport.fromBytes(payload).resource());
+            case LedgerProtocol.REPORT_OUTBOX ->
+                may.requireResource(OutboxProblem.fromBytes(payload).resource());
             case LedgerProtocol.REPORT_WAITS -> {
                 if (isApplication()) {
                     may.requireSession(WaitCodec.decodeReport(payload).session());

@@ -36,6 +36,8 @@ public final class RequestRules {
             Map.entry(LedgerProtocol.REPORT, APPLICATIONS),
             Map.entry(LedgerProtocol.REPORT_WAITS, APPLICATIONS),
             Map.entry(LedgerProtocol.ROW_WAITS, READERS),
+            Map.entry(LedgerProtocol.REPORT_OUTBOX, APPLICATIONS),
+            Map.entry(LedgerProtocol.OUTBOX_PROBLEMS, READERS),
             Map.entry(LedgerProtocol.QUERY, EVERYBODY),
             Map.entry(LedgerProtocol.READ, EVERYBODY),
             Map.entry(LedgerProtocol.WATCH, EVERYBODY),

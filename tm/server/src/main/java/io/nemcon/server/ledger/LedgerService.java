@@ -19,6 +19,7 @@ import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.Role;
 import io.nemcon.node.recent.AgentReport;
+import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.node.recent.ReportHistory;
 import io.nemcon.node.recent.TransactionEvent;
 import io.nemcon.node.watch.WatchCodec;
@@ -48,6 +49,7 @@ public final class LedgerService implements WireService {
     private final Members members;
     private final StateCopies copies;
     private final AgentReports reports;
+    private final OutboxProblems outboxes;
     private final Function<NodeStatus, CompletableFuture<NodeStatus>> machine;
     private volatile boolean open;
 
@@ -88,6 +90,7 @@ public final class LedgerService implements WireService {
         this.members = members;
         this.copies = new StateCopies(host, state);
         this.reports = new AgentReports(host);
+        this.outboxes = new OutboxProblems(host);
         this.machine = machine;
     }
 
@@ -196,6 +199,17 @@ public final class LedgerService implements WireService {
                 ReportHistory known = reports().historyOf(LedgerProtocol.decodeResource(call.payload()));
                 reply(call, CompletableFuture.completedFuture(known), ReportHistory::toBytes);
             }
+            case LedgerProtocol.REPORT_OUTBOX -> {
+                requireLeader();
+                WirePeer peer = call.peer();
+                outboxes.add(
+                        OutboxProblem.fromBytes(call.payload()).reportedBy(peer.name()), String.valueOf(peer.remote()));
+                reply(call, CompletableFuture.completedFuture(new byte[0]), done -> done);
+            }
+            case LedgerProtocol.OUTBOX_PROBLEMS -> {
+                requireLeader();
+                reply(call, CompletableFuture.completedFuture(outboxes.current()), OutboxProblem::encode);
+            }
             case LedgerProtocol.REPORT_WAITS ->
                 reply(call, channel.reportWaits(WaitCodec.decodeReport(call.payload())), WaitCodec::encode);
             case LedgerProtocol.ROW_WAITS -> reply(call, node.rowWaits(), WaitCodec::encode);
@@ -221,11 +235,15 @@ public final class LedgerService implements WireService {
 
     /** Returns what agents have told; only the leader knows it. */
     private AgentReports reports() {
+        return reports.inTerm(requireLeader().term());
+    }
+
+    private LogState requireLeader() {
         LogState state = node.state();
         if (state.role() != Role.LEADER) {
             throw new NotLeaderException(state.leader());
         }
-        return reports.inTerm(state.term());
+        return state;
     }
 
     private static PeerWatches watches(WirePeer peer) {

@@ -27,7 +27,11 @@ final class RequestKinds {
             case LedgerProtocol.MEMBERS, LedgerProtocol.MEMBERS_BY -> "members";
             case LedgerProtocol.EVENTS -> "events";
             case LedgerProtocol.BACKUP -> "backup";
-            case LedgerProtocol.REPORT, LedgerProtocol.REPORTS, LedgerProtocol.REPORT_HISTORY -> "report";
+            case LedgerProtocol.REPORT,
+                    LedgerProtocol.REPORTS,
+                    LedgerProtocol.REPORT_HISTORY,
+                    LedgerProtocol.REPORT_OUTBOX,
+                    LedgerProtocol.OUTBOX_PROBLEMS -> "report";
             case LedgerProtocol.REPORT_WAITS, LedgerProtocol.ROW_WAITS -> "waits";
             case LedgerProtocol.WATCH, LedgerProtocol.UNWATCH -> "watch";
             default -> UNKNOWN;

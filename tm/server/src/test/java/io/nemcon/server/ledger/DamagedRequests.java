@@ -44,6 +44,7 @@ import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.ReadCodec;
 import io.nemcon.node.ReadLevel;
 import io.nemcon.node.recent.AgentReport;
+import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.node.watch.WatchCodec;
 import io.nemcon.node.watch.WatchPoint;
 import io.nemcon.server.backup.BackupPiece;
@@ -142,6 +143,8 @@ final class DamagedRequests {
                 LedgerProtocol.REPORT_HISTORY,
                 LedgerProtocol.REPORT_WAITS,
                 LedgerProtocol.ROW_WAITS,
+                LedgerProtocol.REPORT_OUTBOX,
+                LedgerProtocol.OUTBOX_PROBLEMS,
                 LedgerProtocol.WATCH,
                 LedgerProtocol.UNWATCH));
         return new Request(LedgerProtocol.SERVICE, method, payload(method));
@@ -165,6 +168,8 @@ final class DamagedRequests {
             case LedgerProtocol.REPORT -> report().toBytes();
             case LedgerProtocol.REPORTS -> LedgerProtocol.encodeResources(List.of(report().resource()));
             case LedgerProtocol.REPORT_HISTORY -> LedgerProtocol.encodeResource(report().resource());
+            case LedgerProtocol.REPORT_OUTBOX ->
+                new OutboxProblem(report().resource(), "", true, random.nextInt(9), any(TEXTS)).toBytes();
             case LedgerProtocol.REPORT_WAITS -> WaitCodec.encode(waits());
             case LedgerProtocol.BACKUP -> BackupPiece.request(random.nextInt(3) * 5L);
             default -> new byte[0];
