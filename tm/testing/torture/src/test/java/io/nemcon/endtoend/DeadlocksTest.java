@@ -22,12 +22,15 @@ import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.database.PgBouncer;
 import io.nemcon.harness.database.PlainSql;
+import io.nemcon.harness.process.ChildProcess;
 import io.nemcon.harness.process.FreePorts;
+import io.nemcon.harness.process.JvmLaunch;
 import io.nemcon.node.host.Host;
 import io.nemcon.server.TmServer;
 import io.nemcon.xa.doctor.Doctor;
 import io.nemcon.xa.mariadb.InnoDbLockWaits;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.undo.Undo;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -61,7 +64,7 @@ import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 
 /**
- * Transactions of two clients wait for each other in real databases. The servers' own lock timeouts are longer than a
+ * Transactions of several clients wait for each other in real databases. The servers' own lock timeouts are longer than a
  * detection takes, and end a wait with another SQLSTATE.
  */
 @Tag("long")
@@ -240,8 +243,27 @@ class DeadlocksTest {
 
     @ParameterizedTest
     @CsvSource({"postgresql, mariadb", "mysql, postgresql", "mariadb, mysql"})
-    void theYoungerOfTwoOppositeTransfersIsRolledBack(String first, String second) throws Exception {
-        transferInOppositeDirections(login(first), login(second));
+    void theYoungerOfTwoOppositeTransfersIsRolledBackInAnotherProcess(String first, String second) throws Exception {
+        shop.open(login(first), login(second));
+        String older = shop.begin(shop.update(login(first)));
+        ChildProcess younger = ofTest.add(ChildProcess.start(
+                "billing-" + first,
+                folder,
+                JvmLaunch.SMALL,
+                DeadlockedProcess.class,
+                new DeadlockedProcess.Config(address, login(second), login(first), account)));
+        younger.awaitLine(DeadlockedProcess.HOLDS_FIRST).expectEnd();
+
+        shop.run(shop.update(login(second)));
+        shop.commit().get();
+
+        assertThat(younger.awaitRestOfLine(DeadlockedProcess.FAILED))
+                .startsWith("40001")
+                .contains(
+                        "it waits in database " + first + " for tx " + older + " of 'shop'",
+                        "which waits in database " + second + " for it");
+        assertThat(younger.awaitRestOfLine(DeadlockedProcess.ROLLED_BACK)).isEqualTo(Reason.DEADLOCK.toString());
+        assertThat(List.of(balanceIn(first), balanceIn(second))).containsOnly(1);
     }
 
     @Test
@@ -288,8 +310,23 @@ class DeadlocksTest {
     /** The caller's branch is prepared while the service still works, so that no session of the server holds its row. */
     @Test
     void aCycleThroughAPreparedBranchCostsTheOtherTransaction() throws Exception {
-        BankLogin first = login("postgresql");
-        BankLogin second = login("mariadb");
+        closeACycleAfterAVote(login("postgresql"), login("mariadb"), () -> !server("postgresql")
+                .prepared()
+                .isEmpty());
+    }
+
+    /** In undo mode the vote is a local commit, so the row is not locked at all, and its writer waits in a trigger. */
+    @ParameterizedTest
+    @CsvSource({"postgresql, mariadb", "mariadb, postgresql", "mysql, postgresql"})
+    void aCycleThroughAGuardedRowCostsTheOtherTransaction(String guarded, String other) throws Exception {
+        Undo undo = Undo.in(server(guarded).bank().plain());
+        undo.install("account");
+        ofTest.add(() -> await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(undo::uninstall));
+
+        closeACycleAfterAVote(login(guarded).inUndoMode(), login(other), () -> balanceIn(guarded) == 1);
+    }
+
+    private void closeACycleAfterAVote(BankLogin first, BankLogin second, Callable<Boolean> hasVoted) throws Exception {
         Application service = new Application("service");
         shop.open(first);
         service.open(second);
@@ -299,7 +336,7 @@ class DeadlocksTest {
         service.join(shop);
         Future<?> inService = service.start(service.update(second));
         Future<?> commit = shop.commit();
-        await().atMost(TIMEOUT).until(() -> !server("postgresql").prepared().isEmpty());
+        await().atMost(TIMEOUT).until(hasVoted);
 
         assertVictim(billing.start(billing.update(first)), "for tx " + prepared);
 
@@ -307,7 +344,8 @@ class DeadlocksTest {
         service.leave();
         commit.get();
         assertRolledBackAsVictim(billing);
-        assertThat(List.of(balanceIn("postgresql"), balanceIn("mariadb"))).containsOnly(1);
+        assertThat(List.of(balanceIn(first.database()), balanceIn(second.database())))
+                .containsOnly(1);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.nemcon.client.internal.LockWaitSource;
 import io.nemcon.client.internal.WaitingBranch;
 import io.nemcon.core.deadlock.LockHolder;
 import io.nemcon.core.deadlock.ServerWaits;
+import io.nemcon.xa.mariadb.undo.GuardWaits;
 import io.nemcon.xa.waits.LockWaitDialect;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -11,8 +12,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -57,21 +60,33 @@ public final class InnoDbLockWaits implements LockWaitDialect {
 
     @Override
     public ServerWaits read(Connection connection, List<Long> connections) throws SQLException {
-        String mark = "'nemcon waits " + questions.incrementAndGet() + "'";
         try (Statement statement = connection.createStatement()) {
             ServerWaits empty = serverOf(statement);
-            statement.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT");
-            try {
-                for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
-                    Map<Long, List<LockHolder>> blockers = currentBlockers(statement, mark, empty.server());
-                    if (blockers != null) {
-                        return new ServerWaits(empty.server(), empty.started(), blockers);
-                    }
+            Map<Long, List<LockHolder>> blockers = rowLockBlockers(statement, empty.server());
+            Set<Long> involved = new LinkedHashSet<>(connections);
+            blockers.values().stream()
+                    .flatMap(List::stream)
+                    .forEach(holder -> involved.add(((LockHolder.Connection) holder).id()));
+            GuardWaits.of(statement, involved)
+                    .forEach((waiter, holder) -> blockers.computeIfAbsent(waiter, first -> new ArrayList<>())
+                            .add(new LockHolder.Transaction(holder)));
+            return new ServerWaits(empty.server(), empty.started(), blockers);
+        }
+    }
+
+    private Map<Long, List<LockHolder>> rowLockBlockers(Statement statement, String server) throws SQLException {
+        String mark = "'nemcon waits " + questions.incrementAndGet() + "'";
+        statement.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT");
+        try {
+            for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+                Map<Long, List<LockHolder>> blockers = currentBlockers(statement, mark, server);
+                if (blockers != null) {
+                    return blockers;
                 }
-                return empty; // the next report asks again
-            } finally {
-                statement.execute("ROLLBACK");
             }
+            return new HashMap<>(); // the next report asks again
+        } finally {
+            statement.execute("ROLLBACK");
         }
     }
 

@@ -3,6 +3,7 @@ package io.nemcon.xa.postgresql;
 import io.nemcon.core.deadlock.LockHolder;
 import io.nemcon.core.deadlock.ServerWaits;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.Gtrid;
 import io.nemcon.xa.waits.LockWaitDialect;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -35,6 +36,9 @@ final class PostgresLockWaits implements LockWaitDialect {
                     .forEach(pid -> add(blockers, waiter, new LockHolder.Connection(server, pid))));
             if (pids.values().stream().anyMatch(all -> all.contains(PREPARED))) {
                 addPreparedBlockers(statement, blockers);
+            }
+            if (showsGuardWaits(statement)) {
+                addGuardWaits(statement, blockers);
             }
             return new ServerWaits(server, 0, blockers);
         }
@@ -80,6 +84,27 @@ final class PostgresLockWaits implements LockWaitDialect {
                 BranchId branch = PostgresGid.parse(rows.getString(2));
                 if (branch != null) {
                     add(blockers, rows.getLong(1), new LockHolder.Transaction(branch.gtrid()));
+                }
+            }
+        }
+    }
+
+    /** Whether the database has an undo log that this role may use, and that is not of an earlier release. */
+    private static boolean showsGuardWaits(Statement statement) throws SQLException {
+        try (ResultSet row = statement.executeQuery("select from pg_catalog.pg_proc p"
+                + " join pg_catalog.pg_namespace n on n.oid = p.pronamespace where p.proname = 'guard_waits'"
+                + " and n.nspname = 'nemcon' and pg_catalog.has_schema_privilege(n.oid, 'usage')")) {
+            return row.next();
+        }
+    }
+
+    /** A writer that waits for an undecided branch in undo mode sleeps in a trigger, so the server sees no lock wait. */
+    private static void addGuardWaits(Statement statement, Map<Long, List<LockHolder>> blockers) throws SQLException {
+        try (ResultSet rows = statement.executeQuery("select pid, gtrid from nemcon.guard_waits()")) {
+            while (rows.next()) {
+                Gtrid holder = Gtrid.fromBytes(rows.getBytes(2));
+                if (holder != null) {
+                    add(blockers, rows.getLong(1), new LockHolder.Transaction(holder));
                 }
             }
         }

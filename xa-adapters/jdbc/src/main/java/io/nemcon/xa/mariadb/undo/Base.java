@@ -50,5 +50,5 @@ final class Base {
 
     static final Step VIEW = new Step("the columns of nemcon_branch that applications may read", """
             CREATE OR REPLACE SQL SECURITY DEFINER VIEW nemcon_branches AS
-              SELECT gtrid, bqual, state, place, application, since, shipped FROM nemcon_branch""");
+              SELECT gtrid, bqual, state, place, application, since, shipped, tx FROM nemcon_branch""");
 }

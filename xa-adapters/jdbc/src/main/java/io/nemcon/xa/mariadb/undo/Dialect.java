@@ -48,8 +48,8 @@ interface Dialect {
     /** Expression for the number plus one. */
     String nextTold();
 
-    /** Pause of a waiting writer before it reads the number again. */
-    String pause();
+    /** Returns an expression for the time that a waiting writer sleeps before it reads the number again. */
+    String pauseSeconds();
 
     /**
      * Expression for the error message of a refused write. The transaction in its way is in {@code @nemcon_whose}, or

@@ -22,6 +22,9 @@ final class GuardCheck {
 
     static final String STATE = "40001";
 
+    /** The error of GET_LOCK in those versions of Galera that do not have it. */
+    private static final int NOT_SUPPORTED = 1235;
+
     private GuardCheck() {}
 
     /**
@@ -60,7 +63,9 @@ final class GuardCheck {
                 .with("errorCode", ERROR)
                 .with("lookUpState", SqlPieces.indented(4, EndNotifications.look(dialect)))
                 .with("findVote", EndNotifications.begin())
-                .with("pause", dialect.pause())
+                .with("pause", dialect.pauseSeconds())
+                .with("marker", GuardWaits.marker("CONNECTION_ID()", "@nemcon_guard"))
+                .with("notSupported", NOT_SUPPORTED)
                 .lines();
     }
 }

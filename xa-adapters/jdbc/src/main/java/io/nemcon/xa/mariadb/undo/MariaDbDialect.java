@@ -69,8 +69,8 @@ final class MariaDbDialect implements Dialect {
     }
 
     @Override
-    public String pause() {
-        return "DO SLEEP(0.002);";
+    public String pauseSeconds() {
+        return "0.002";
     }
 
     @Override

@@ -106,8 +106,8 @@ final class MySqlDialect implements Dialect {
 
     /** Grows with the time waited, because each look leaves a row. */
     @Override
-    public String pause() {
-        return "DO SLEEP(LEAST(0.05, 0.002 + (UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits) / 20));";
+    public String pauseSeconds() {
+        return "LEAST(0.05, 0.002 + (UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits) / 20)";
     }
 
     /** Names the row last, where a long message is cut. */

@@ -46,7 +46,12 @@ ${lookUpState}
       SIGNAL SQLSTATE '${sqlState}' SET MYSQL_ERRNO = ${errorCode}, MESSAGE_TEXT = @nemcon_whose;
     END IF;
     SET @nemcon_waited = 1;
-    ${pause}
+    IF UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits < 0.1 THEN
+      DO SLEEP(${pause});
+    ELSE BEGIN
+      DECLARE CONTINUE HANDLER FOR ${notSupported} DO SLEEP(0.02);
+      DO GET_LOCK(${marker}, 0), SLEEP(GREATEST(0.02, ${pause})), RELEASE_LOCK(${marker});
+    END; END IF;
   END WHILE;
 END IF;
 

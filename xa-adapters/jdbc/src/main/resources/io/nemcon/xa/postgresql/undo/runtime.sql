@@ -241,6 +241,9 @@ begin
       exit;
     end if;
     exit when clock_timestamp() - started >= patience or current_setting('transaction_isolation') <> 'read committed';
+    if pause > 0.01 and has_function_privilege('pg_try_advisory_xact_lock_shared(int, int)', 'execute') then
+      perform pg_try_advisory_xact_lock_shared(1313164611, (p_tx::text::bigint & 2147483647)::int); -- for guard_waits
+    end if;
     perform set_config('nemcon.waited', 'on', true), pg_sleep(pause); -- the vote tells it
     pause := least(pause * 1.5, 0.02);
   end loop;
@@ -249,6 +252,15 @@ begin
     round(extract(epoch from clock_timestamp() - holder.since)), reason
     using errcode = '40001', table = p_table;
 end $$;
+
+--- The sessions that wait for an undecided branch, for the detection of deadlocks. A session marks a long wait with an advisory lock, whose first key is the text NEMC as a number.
+--- That lock can outlast the wait only if the branch has been decided, because an error releases it.
+create or replace function nemcon.guard_waits() returns table (pid int, gtrid bytea)
+language sql security definer set search_path = pg_catalog, pg_temp as $$
+  select l.pid, b.gtrid from pg_locks l join nemcon.undecided b on b.tx::text::bigint & 2147483647 = l.objid::bigint
+  where l.locktype = 'advisory' and l.classid = 1313164611 and l.objsubid = 2 and l.pid is not null
+    and l.database = (select d.oid from pg_database d where d.datname = current_database())
+$$;
 
 --- Whether undecided work is in the images of a table. Looks again for a moment: a commit may return just before its branch is marked.
 create or replace function nemcon.has_undecided(p_image text) returns boolean

@@ -125,7 +125,12 @@ BEGIN
         SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
       END IF;
       SET @nemcon_waited = 1;
-      DO SLEEP(0.002);
+      IF UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits < 0.1 THEN
+        DO SLEEP(0.002);
+      ELSE BEGIN
+        DECLARE CONTINUE HANDLER FOR 1235 DO SLEEP(0.02);
+        DO GET_LOCK(CONCAT('nemcon wait ', CRC32(DATABASE()), ' ', CONNECTION_ID(), ' ', @nemcon_guard), 0), SLEEP(GREATEST(0.02, 0.002)), RELEASE_LOCK(CONCAT('nemcon wait ', CRC32(DATABASE()), ' ', CONNECTION_ID(), ' ', @nemcon_guard));
+      END; END IF;
     END WHILE;
   END IF;
 END
@@ -607,7 +612,7 @@ CREATE OR REPLACE SQL SECURITY DEFINER VIEW `nemcon_settled_pet` AS
       AND NOT EXISTS (SELECT 1 FROM `nemcon_image_pet` earlier WHERE earlier.tx = i.tx AND earlier.seq < i.seq AND earlier.`new_id` = i.`old_id`)
 ;;
 CREATE OR REPLACE SQL SECURITY DEFINER VIEW nemcon_branches AS
-  SELECT gtrid, bqual, state, place, application, since, shipped FROM nemcon_branch
+  SELECT gtrid, bqual, state, place, application, since, shipped, tx FROM nemcon_branch
 ;;
 CREATE OR REPLACE SQL SECURITY DEFINER VIEW nemcon_images AS
   SELECT 1 AS number, tx, seq, op FROM `nemcon_image_person`
@@ -1034,7 +1039,7 @@ BEGIN
   RETURN MD5(CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now));
 END
 ;;
-CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '6ff10cfc' MODIFIES SQL DATA SQL SECURITY DEFINER
+CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT 'f4d2447a' MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
   DECLARE new_tables, written, called MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
   SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR ', ') INTO new_tables FROM (SELECT t.TABLE_NAME FROM information_schema.TABLES t WHERE t.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')
