@@ -110,6 +110,11 @@ final class MySqlChecks implements VendorDialect {
     }
 
     @Override
+    public boolean keepsIsolation() {
+        return true;
+    }
+
+    @Override
     public boolean isReadOnly(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SELECT @@transaction_read_only")) {
