@@ -80,7 +80,8 @@ final class NemconClient implements Nemcon {
                         config.branchesMax(),
                         config.threadsMax(),
                         config.transactionsMax(),
-                        config.decidedBy() == DecidedBy.AUTO),
+                        config.decidedBy() == DecidedBy.AUTO,
+                        config.folder() != null),
                 metrics);
         this.userTransaction = manager.userTransaction();
         userTransaction.keepLocksOf(holds);

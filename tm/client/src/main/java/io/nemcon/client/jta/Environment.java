@@ -14,7 +14,8 @@ record Environment(
         ThreadHolds holds,
         RecoveryNotice recovery,
         JtaConfig config,
-        MetricSink metrics) {
+        MetricSink metrics,
+        CommitLatencies latencies) {
 
     /** Whether databases may decide transactions, by the configuration and by what the group's ledger knows. */
     boolean databasesDecide() {

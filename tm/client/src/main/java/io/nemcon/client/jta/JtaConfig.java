@@ -11,9 +11,22 @@ import java.time.Duration;
  * @param threadsMax limit of threads that end branches in parallel
  * @param resolvingMax limit of transactions that wait to be resolved in the background
  * @param databasesDecide whether one of a transaction's databases may decide it, where that is possible
+ * @param embeddedLedger whether the ledger is on this process's own disk, so that it decides without a round trip
  */
 public record JtaConfig(
-        String name, Duration timeout, int branchesMax, int threadsMax, int resolvingMax, boolean databasesDecide) {
+        String name,
+        Duration timeout,
+        int branchesMax,
+        int threadsMax,
+        int resolvingMax,
+        boolean databasesDecide,
+        boolean embeddedLedger) {
+
+    /** Configuration for a ledger that is not on this process's own disk. */
+    public JtaConfig(
+            String name, Duration timeout, int branchesMax, int threadsMax, int resolvingMax, boolean databasesDecide) {
+        this(name, timeout, branchesMax, threadsMax, resolvingMax, databasesDecide, false);
+    }
 
     /** Configuration in which the group decides each transaction. */
     public JtaConfig(String name, Duration timeout, int branchesMax, int threadsMax, int resolvingMax) {

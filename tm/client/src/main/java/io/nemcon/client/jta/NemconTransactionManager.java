@@ -47,7 +47,15 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
         this.config = config;
         this.workers = new Workers(host, config, this::hasOpen, this::tick);
         this.environment = new Environment(
-                host, sessions, workers, threads, holds, new RecoveryNotice(sessions, workers), config, metrics);
+                host,
+                sessions,
+                workers,
+                threads,
+                holds,
+                new RecoveryNotice(sessions, workers),
+                config,
+                metrics,
+                new CommitLatencies());
         this.joined = new JoinedTransactions(environment);
         this.propagation = new ThreadPropagation(threads, joined, new CallClaims(environment));
         this.waits = new WaitReporter(environment, this::forEachOpen);

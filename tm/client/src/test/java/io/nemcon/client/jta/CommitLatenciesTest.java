@@ -1,0 +1,67 @@
+package io.nemcon.client.jta;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nemcon.core.id.ResourceName;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CommitLatenciesTest {
+
+    private static final ResourceName ORDERS = new ResourceName("orders");
+    private static final ResourceName STOCK = new ResourceName("stock");
+    private static final long NEAR = 300_000;
+    private static final long FAR = 1_300_000;
+
+    private final CommitLatencies latencies = new CommitLatencies();
+
+    private void measure(long ordersNanos, long stockNanos, int commits) {
+        for (int i = 0; i < commits; i++) {
+            latencies.addDatabaseStep(ORDERS, ordersNanos);
+            latencies.addDatabaseStep(STOCK, stockNanos);
+        }
+    }
+
+    private boolean ledgerDecides() {
+        return latencies.isLedgerFasterThan(ORDERS, List.of(STOCK));
+    }
+
+    @Test
+    void theLedgerDecidesOnceDatabasesHaveProvedToBeFarAway() {
+        measure(FAR, FAR, CommitLatencies.DATABASE_SAMPLES_MIN - 1);
+        assertThat(ledgerDecides()).isFalse();
+
+        measure(FAR, FAR, 1);
+
+        assertThat(ledgerDecides()).isTrue();
+        assertThat(latencies.isLedgerFasterThan(ORDERS, List.of()))
+                .as("a single database")
+                .isFalse();
+    }
+
+    @Test
+    void databasesThatAreSlowUnderLoadDoNotCountAsFarAway() {
+        measure(NEAR, NEAR, 1);
+        measure(10 * FAR, 10 * FAR, CommitLatencies.DATABASE_SAMPLES_MIN);
+
+        assertThat(ledgerDecides()).isFalse();
+    }
+
+    @Test
+    void aLastResourceThatAloneIsFarAwayKeepsDecidingBecauseItIsAskedOnlyOnce() {
+        measure(FAR, NEAR, CommitLatencies.DATABASE_SAMPLES_MIN);
+
+        assertThat(ledgerDecides()).isFalse();
+    }
+
+    @Test
+    void aLedgerOnASlowDiskIsGivenUp() {
+        measure(FAR, FAR, CommitLatencies.DATABASE_SAMPLES_MIN);
+        for (int i = 0; i < CommitLatencies.LEDGER_SAMPLES_MIN; i++) {
+            assertThat(ledgerDecides()).isTrue();
+            latencies.addLedgerStep(FAR);
+        }
+
+        assertThat(ledgerDecides()).isFalse();
+    }
+}
