@@ -449,5 +449,13 @@
         <excludedGroups>none</excludedGroups>
       </properties>
     </profile>
+    <profile>
+      <!-- The comparison with Apache Seata. No other build downloads Seata. -->
+      <id>seata</id>
+      <modules>
+        <module>tm/testing/acceptance/seata-server</module>
+        <module>tm/testing/acceptance/seata</module>
+      </modules>
+    </profile>
   </profiles>
 </project>
