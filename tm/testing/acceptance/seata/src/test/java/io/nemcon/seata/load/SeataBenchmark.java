@@ -1,0 +1,127 @@
+package io.nemcon.seata.load;
+
+import io.nemcon.harness.QuietLogs;
+import io.nemcon.harness.RunFolder;
+import io.nemcon.harness.Teardown;
+import io.nemcon.seata.systems.Deployment;
+import io.nemcon.seata.systems.SystemName;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Measures the throughput of a transaction over three Spring Boot services, with Nemcon and with Apache Seata. All
+ * systems are started and warmed up once. Then they take turns, while the others are idle. Surefire runs it only if it
+ * is named:
+ *
+ * <pre>
+ * mvn -Pseata -pl tm/testing/acceptance/seata -am package -Dtest=SeataBenchmark -Dsurefire.failIfNoSpecifiedTests=false
+ * </pre>
+ *
+ * These options are shown with their defaults:
+ *
+ * <pre>
+ * -Dsystems=nemcon-3nodes,seata-at,seata-xa,local
+ * -Dthreads=1,8,32    numbers of client threads
+ * -Dwarmup=300        seconds of load on each system before the first round
+ * -Dseconds=15        measured seconds of a turn
+ * -Drounds=3
+ * -DjvmOptions="-Xms512m -Xmx512m -XX:+UseSerialGC"    for the services and Seata's server
+ * </pre>
+ *
+ * Each option that begins with {@code -Dseata.} is passed to Seata's server and clients.
+ */
+class SeataBenchmark {
+
+    private static final long WARM_UP_STEP_SECONDS = 30;
+
+    private final Options options = Options.fromSystemProperties();
+
+    @Test
+    void transactionOverThreeServices() throws Exception {
+        QuietLogs.ofLostConnections();
+        // The folder is not among the temporary files, which some systems keep in memory.
+        try (RunFolder folder = RunFolder.createIn(Path.of("target").toAbsolutePath(), "run-");
+                Teardown teardown = new Teardown()) {
+            try {
+                compare(folder.path(), teardown);
+            } catch (Exception | AssertionError failure) {
+                folder.keepIf(true);
+                System.out.println("The logs are kept in " + folder.path());
+                throw failure;
+            }
+        }
+    }
+
+    private void compare(Path folder, Teardown teardown) throws Exception {
+        List<Deployment> deployments = new ArrayList<>();
+        for (SystemName system : options.systems()) {
+            deployments.add(start(system, folder, teardown));
+        }
+        for (Deployment deployment : deployments) {
+            warmUp(deployment);
+        }
+        Results results = measure(deployments);
+        System.out.printf("%n%s%n", results.table());
+        System.out.println(Conditions.describe(options, deployments.get(0).databases()));
+    }
+
+    private Deployment start(SystemName system, Path folder, Teardown teardown) throws Exception {
+        System.out.println("starting " + system);
+        Deployment deployment = Deployment.start(system, options.setup(), folder, teardown);
+        Audit.checkAtomicity(deployment);
+        System.out.println(system + ": a failure in the third service rolled back "
+                + (system.isAtomic() ? "all three databases" : "nothing, as expected without a coordinator"));
+        return deployment;
+    }
+
+    /** Runs in steps, whose figures show whether the throughput has stopped rising. */
+    private void warmUp(Deployment deployment) throws Exception {
+        for (long left = options.warmUp().toSeconds(); left > 0; left -= WARM_UP_STEP_SECONDS) {
+            Duration step = Duration.ofSeconds(Math.min(left, WARM_UP_STEP_SECONDS));
+            runTurn("warm-up", deployment, options.threadsMax(), step);
+        }
+    }
+
+    /** Each round begins with another system, so that none is always the first or the last. */
+    private Results measure(List<Deployment> deployments) throws Exception {
+        Results results = new Results(options);
+        List<Deployment> order = new ArrayList<>(deployments);
+        for (int round = 1; round <= options.rounds(); round++) {
+            for (int threads : options.threads()) {
+                for (Deployment deployment : order) {
+                    Turn turn = runTurn("round " + round, deployment, threads, options.measured());
+                    results.add(deployment.system(), threads, turn);
+                }
+            }
+            Collections.rotate(order, -1);
+        }
+        return results;
+    }
+
+    private static Turn runTurn(String label, Deployment deployment, int threads, Duration measured) throws Exception {
+        Audit audit = new Audit(deployment);
+        Turn turn = Turn.run(deployment.url(), threads, measured);
+        long endNs = System.nanoTime();
+        System.out.printf(
+                Locale.ROOT,
+                "%s, %s, threads=%d: %.0f transactions a second, %d failed%n",
+                label,
+                deployment.system(),
+                threads,
+                turn.commitsPerSecond(),
+                turn.failed());
+        turn.firstFailure().ifPresent(failure -> System.out.println("    first failure: " + failure));
+        // A request that failed may have been committed all the same.
+        audit.requireWholeTransfers(turn.committed(), turn.committed() + turn.failed());
+        System.out.printf(
+                "    the money is unchanged; the second phase and the count took %d ms%n",
+                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - endNs));
+        return turn;
+    }
+}
