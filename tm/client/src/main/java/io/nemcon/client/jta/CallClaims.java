@@ -75,7 +75,7 @@ final class CallClaims {
         if (!claim.isHeld()) {
             throw new JoinRefusedException(Kind.UNREACHABLE, unchecked(target) + "the session has ended");
         }
-        transaction.whenOver(claim::release);
+        transaction.whenOver(claim::releaseLater);
     }
 
     private Result await(LockClaim claim, NumberedCall call, String target) {

@@ -14,8 +14,11 @@ import io.nemcon.node.LockNews;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * This process's claims on locks. A claim is sent until it is answered, which its number makes safe. The group tells of
@@ -30,7 +33,12 @@ public final class LockClaims {
     /** Interval at which a claim without a session looks for a new one. */
     private static final long SESSION_AWAITED_MS = 50;
 
+    /** Time for which releases that nobody waits for are gathered, to write them to the log as one entry. */
+    private static final long RELEASES_GATHERED_MS = 100;
+
     private final Sessions sessions;
+    private final Queue<LockClaim> unreleased = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean releaseScheduled = new AtomicBoolean();
 
     private volatile MetricSink metrics = MetricSink.NONE;
 
@@ -129,7 +137,31 @@ public final class LockClaims {
     }
 
     void release(LockClaim claim) {
-        new Releasing(claim).send();
+        new Releasing(List.of(claim)).send();
+    }
+
+    /** Releases the claim together with the others that are given up within a short time. */
+    void releaseLater(LockClaim claim) {
+        unreleased.add(claim);
+        if (releaseScheduled.compareAndSet(false, true)) {
+            sessions.later(this::releaseTogether, RELEASES_GATHERED_MS);
+        }
+    }
+
+    private void releaseTogether() {
+        releaseScheduled.set(false);
+        List<LockClaim> batch = new ArrayList<>();
+        for (LockClaim next = unreleased.poll(); next != null; next = unreleased.poll()) {
+            if (batch.size() == LockCommand.Release.CLAIMS_MAX
+                    || !batch.isEmpty() && batch.get(0).session() != next.session()) {
+                new Releasing(batch).send();
+                batch.clear();
+            }
+            batch.add(next);
+        }
+        if (!batch.isEmpty()) {
+            new Releasing(batch).send();
+        }
     }
 
     private CompletableFuture<Result> send(Command release) {
@@ -282,21 +314,29 @@ public final class LockClaims {
 
     private final class Releasing extends Repeated {
 
-        Releasing(LockClaim claim) {
-            super(claim);
+        private final List<LockClaim> released;
+
+        /** @param released claims of one session */
+        Releasing(List<LockClaim> released) {
+            super(released.get(0));
+            this.released = List.copyOf(released);
         }
 
         @Override
         CompletableFuture<Result> request() {
             return LockClaims.this.send(new Command.FromSession(
-                    claim.session().header(), new LockCommand.Release(List.of(claim.number()))));
+                    claim.session().header(),
+                    new LockCommand.Release(
+                            released.stream().map(LockClaim::requestNumber).toList())));
         }
 
         @Override
         void onResult(Result result) {
-            claim.session().claims().remove(claim.number());
-            claim.session().requests().close(claim);
-            claim.refused(new Result.NotApplicable());
+            for (LockClaim one : released) {
+                one.session().claims().remove(one.number());
+                one.session().requests().close(one);
+                one.refused(new Result.NotApplicable());
+            }
         }
     }
 }
