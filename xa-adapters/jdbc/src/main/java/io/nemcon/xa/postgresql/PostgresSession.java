@@ -123,6 +123,7 @@ final class PostgresSession implements Decisions.Work {
         limitAnswers();
         String end = "PREPARE TRANSACTION " + PostgresGid.quoted(gid);
         try (Statement statement = connection.createStatement()) {
+            statement.setEscapeProcessing(false);
             statement.execute("select " + SynchronousCommit.WAITS + ", " + number + ";"
                     + (pooled == null ? "" : PostgresOwner.BACK_TO_DEFAULT) + end);
             ResultSet row = statement.getResultSet();
@@ -439,6 +440,7 @@ final class PostgresSession implements Decisions.Work {
 
     private void execute(String command) throws SQLException {
         try (Statement statement = connection.createStatement()) {
+            statement.setEscapeProcessing(false);
             statement.execute(command);
             SynchronousCommit.requireAcknowledged(statement.getWarnings());
         }
