@@ -10,10 +10,12 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>A last resource commit has three steps one after the other: the others prepare, the last resource commits, and the
  * others commit. With the ledger, all databases prepare side by side and then commit side by side, and a local write
- * lies in between. That saves a round trip but sends one more statement, so it pays only if databases are far away.
+ * lies in between. That saves a round trip but sends one more statement, so it pays only if databases are far away
+ * and have capacity to spare.
  *
- * <p>The comparison uses the shortest time that a step has ever taken, which load and pauses do not inflate. Both ways
- * are equally safe, so a wrong answer costs only time. It reads no clock, and is thread-safe.
+ * <p>The distance is the shortest time that a step has ever taken, which load and pauses do not inflate. A database
+ * whose recent steps took much longer than that is busy. Both ways are equally safe, so a wrong answer costs only time.
+ * It reads no clock, and is thread-safe.
  */
 final class CommitLatencies {
 
@@ -26,18 +28,27 @@ final class CommitLatencies {
     /** Time that the ledger has to save, to be worth the additional statement. */
     static final long SAVING_MIN_NANOS = 500_000;
 
+    /** How many times longer than its shortest step the recent steps of a database take when it counts as busy. */
+    private static final int BUSY_FACTOR = 3;
+
+    /** Weight of the earlier steps against a new one, in the duration of recent steps. */
+    private static final int SMOOTHING = 16;
+
     /** Databases that are measured. Further ones count as near. */
     private static final int DATABASES_MAX = 10_000;
 
-    private static final class Shortest {
+    private static final class StepTimes {
         private final int samplesMin;
         private int samples;
         private long shortestNanos = Long.MAX_VALUE;
 
-        /** 0 until there are enough samples. */
+        private long recentNanos;
+        private volatile boolean busy;
+
+        /** The shortest duration; 0 until there are enough samples. */
         private volatile long nanos;
 
-        Shortest(int samplesMin) {
+        StepTimes(int samplesMin) {
             this.samplesMin = samplesMin;
         }
 
@@ -45,17 +56,19 @@ final class CommitLatencies {
             shortestNanos = Math.min(shortestNanos, tookNanos);
             samples = Math.min(samples + 1, samplesMin);
             nanos = samples == samplesMin ? shortestNanos : 0;
+            recentNanos += (tookNanos - recentNanos) / SMOOTHING;
+            busy = recentNanos > BUSY_FACTOR * shortestNanos;
         }
     }
 
-    private final Map<ResourceName, Shortest> databases = new ConcurrentHashMap<>();
-    private final Shortest ledger = new Shortest(LEDGER_SAMPLES_MIN);
+    private final Map<ResourceName, StepTimes> databases = new ConcurrentHashMap<>();
+    private final StepTimes ledger = new StepTimes(LEDGER_SAMPLES_MIN);
 
     /** Notes the duration of a step that waited for a forced write of this database, and perhaps of others. */
     void addDatabaseStep(ResourceName database, long nanos) {
         if (databases.size() < DATABASES_MAX || databases.containsKey(database)) {
             databases
-                    .computeIfAbsent(database, first -> new Shortest(DATABASE_SAMPLES_MIN))
+                    .computeIfAbsent(database, first -> new StepTimes(DATABASE_SAMPLES_MIN))
                     .add(nanos);
         }
     }
@@ -67,7 +80,11 @@ final class CommitLatencies {
 
     /** @param others the other databases that the transaction has written to */
     boolean isLedgerFasterThan(ResourceName lastResource, List<ResourceName> others) {
-        long last = nanosOf(lastResource);
+        StepTimes ofLast = databases.get(lastResource);
+        if (ofLast == null || ofLast.busy) {
+            return false;
+        }
+        long last = ofLast.nanos;
         long slowestOther = 0;
         for (ResourceName other : others) {
             slowestOther = Math.max(slowestOther, nanosOf(other));
@@ -78,7 +95,7 @@ final class CommitLatencies {
     }
 
     private long nanosOf(ResourceName database) {
-        Shortest known = databases.get(database);
+        StepTimes known = databases.get(database);
         return known == null ? 0 : known.nanos;
     }
 }

@@ -42,9 +42,20 @@ class CommitLatenciesTest {
     @Test
     void databasesThatAreSlowUnderLoadDoNotCountAsFarAway() {
         measure(NEAR, NEAR, 1);
-        measure(10 * FAR, 10 * FAR, CommitLatencies.DATABASE_SAMPLES_MIN);
+        measure(3 * NEAR, 3 * NEAR, CommitLatencies.DATABASE_SAMPLES_MIN);
 
         assertThat(ledgerDecides()).isFalse();
+    }
+
+    @Test
+    void whileFarDatabasesAreBusyTheWayWithFewerStatementsIsTaken() {
+        measure(FAR, FAR, CommitLatencies.DATABASE_SAMPLES_MIN);
+
+        measure(5 * FAR, 5 * FAR, 50);
+        assertThat(ledgerDecides()).isFalse();
+
+        measure(FAR, FAR, 50);
+        assertThat(ledgerDecides()).isTrue();
     }
 
     @Test

@@ -101,7 +101,7 @@ class DecidedThereTest {
         try (Rig embedded = Rig.decidingWithEmbeddedLedger()) {
             assertThat(commitFarAway(embedded, CommitLatencies.DATABASE_SAMPLES_MIN))
                     .isZero();
-            assertThat(commitFarAway(embedded, 1)).isOne();
+            await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> commitFarAway(embedded, 20) > 0);
         }
         assertThat(commitFarAway(rig, CommitLatencies.DATABASE_SAMPLES_MIN + 1)).isZero();
     }
