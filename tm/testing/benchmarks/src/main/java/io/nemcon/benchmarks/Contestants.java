@@ -36,7 +36,7 @@ final class Contestants implements AutoCloseable {
 
     private final String workload;
     private final @Nullable BankServers servers;
-    private final LoadOptions options;
+
     private final Path folder;
     private final JvmLaunch launch;
     private final Teardown teardown = new Teardown();
@@ -46,16 +46,16 @@ final class Contestants implements AutoCloseable {
      * @param workload its name in the result
      * @param servers null for transactions without databases
      */
-    Contestants(String workload, @Nullable BankServers servers, LoadOptions options, Path folder, JvmLaunch launch) {
+    Contestants(String workload, @Nullable BankServers servers, Path folder, JvmLaunch launch) {
         this.workload = workload;
         this.servers = servers;
-        this.options = options;
+
         this.folder = folder;
         this.launch = launch;
     }
 
     /** Starts a system, and returns when it has warmed up. */
-    void add(SystemName system) throws IOException, InterruptedException {
+    void add(SystemName system, LoadOptions options) throws IOException, InterruptedException {
         Path own = Files.createDirectory(folder.resolve(workload + "-" + system));
         ServerGroup group = group(system, own);
         LoadConfig config = new LoadConfig(

@@ -17,15 +17,17 @@ import picocli.CommandLine.Command;
         description = {
             "Measures transactions over two PostgreSQL servers that depend on a lock, beside some that do not.",
             "",
-            "Takes about 12 minutes with the defaults. Run nothing else meanwhile."
+            "Takes about 15 minutes with the defaults. Run nothing else meanwhile."
         })
 final class GuardedBenchmark extends TransactionBenchmark {
 
-    /** A group's JVMs get little to do each, so that it takes them longer to compile what they do. */
-    private static final int WARMUP = 90;
-
     GuardedBenchmark() {
-        super(SystemName.guardedAndNot(), WARMUP);
+        super(SystemName.guardedAndNot());
+    }
+
+    @Override
+    boolean databasesCanDecide() {
+        return true;
     }
 
     @Override

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         description = {
             "Measures transactions over two PostgreSQL servers: one UPDATE in each, fsync on.",
             "",
-            "Takes about 20 minutes with the defaults. Run nothing else meanwhile."
+            "Takes about 25 minutes with the defaults. Run nothing else meanwhile."
         })
 final class PgBenchmark extends TransactionBenchmark {
 
@@ -57,6 +57,11 @@ final class PgBenchmark extends TransactionBenchmark {
         require(
                 DELAY.matcher(delay).matches(),
                 "--delay takes a number of us or ms, such as 500us or 1ms, not " + delay);
+    }
+
+    @Override
+    boolean databasesCanDecide() {
+        return !standbys;
     }
 
     @Override

@@ -43,8 +43,9 @@ abstract class SpeedBenchmark extends Benchmark {
     @Option(
             names = "--warmup",
             paramLabel = "N",
-            description = "Seconds of the same work after each start of a system (default: 60; 30 for undo mode, 45 for"
-                    + " locks and the registry, 90 for transactions under locks, where four JVMs have to compile).")
+            description =
+                    "Seconds of the same work after each start of a system (default: 45; 30 for undo mode)."
+                            + " Transactions that keep three servers busy get four times as long, because four JVMs have to compile.")
     private @Nullable Integer warmup;
 
     private final int usualWarmup;

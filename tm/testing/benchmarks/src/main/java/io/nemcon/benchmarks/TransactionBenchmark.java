@@ -23,7 +23,11 @@ import picocli.CommandLine.Option;
 /** Base class of the benchmarks of transactions. */
 abstract class TransactionBenchmark extends SpeedBenchmark {
 
-    private static final int USUAL_WARMUP = 60;
+    private static final int USUAL_WARMUP = 45;
+
+    /** The application and three servers share the cores while they compile, so they warm up that many times as long. */
+    private static final int JVMS_WITH_SERVERS = 4;
+
     private static final int COUNTING_SECONDS = 2;
     private static final int COUNTING_WARMUP_MAX = 5;
 
@@ -68,6 +72,17 @@ abstract class TransactionBenchmark extends SpeedBenchmark {
     /** The system that is measured in place of one that was chosen. */
     SystemName variant(SystemName chosen) {
         return chosen;
+    }
+
+    /** Whether this workload's databases can be a last resource, so that the nodes of a group have next to no work. */
+    boolean databasesCanDecide() {
+        return false;
+    }
+
+    private boolean usesServers(SystemName system) {
+        return system == SystemName.NEMCON_3NODES
+                ? !databasesCanDecide()
+                : system.needsGroup() || system.needsZooKeeper();
     }
 
     /** The releases that its result names, see {@link MachineFacts}. */
@@ -132,10 +147,12 @@ abstract class TransactionBenchmark extends SpeedBenchmark {
             String workload, List<SystemName> measured, @Nullable BankServers servers, Path scratch) throws Exception {
         LoadOptions options = options();
         List<Row> rows = new ArrayList<>();
-        try (Contestants running = new Contestants(workload, servers, options, scratch, jvm())) {
+        try (Contestants running = new Contestants(workload, servers, scratch, jvm())) {
             for (SystemName system : measured) {
-                say("Warming up " + system + " for " + options.warmupSeconds() + " s ...");
-                running.add(system);
+                LoadOptions own =
+                        usesServers(system) && !isShort() ? options.withWarmupTimes(JVMS_WITH_SERVERS) : options;
+                say("Warming up " + system + " for " + own.warmupSeconds() + " s ...");
+                running.add(system, own);
             }
             for (int round = 1; round <= options.rounds(); round++) {
                 for (int threads : options.threads()) {
@@ -183,8 +200,8 @@ abstract class TransactionBenchmark extends SpeedBenchmark {
             servers.installUndoLog();
         }
         List<LoadFigures> measures = new ArrayList<>();
-        try (Contestants running = new Contestants(workload, servers, options, own, launch)) {
-            running.add(system);
+        try (Contestants running = new Contestants(workload, servers, own, launch)) {
+            running.add(system, options);
             for (int threads : options.threads()) {
                 measures.add(running.measure(system, threads));
             }

@@ -23,6 +23,10 @@ public record LoadOptions(List<Integer> threads, int rounds, int warmupSeconds, 
         return Collections.max(threads);
     }
 
+    public LoadOptions withWarmupTimes(int factor) {
+        return new LoadOptions(threads, rounds, factor * warmupSeconds, seconds);
+    }
+
     /** For the result: how its figures came about. */
     public Map<String, String> inWords() {
         Map<String, String> words = new LinkedHashMap<>();
