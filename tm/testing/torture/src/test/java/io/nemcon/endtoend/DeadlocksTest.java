@@ -320,10 +320,25 @@ class DeadlocksTest {
     @CsvSource({"postgresql, mariadb", "mariadb, postgresql", "mysql, postgresql"})
     void aCycleThroughAGuardedRowCostsTheOtherTransaction(String guarded, String other) throws Exception {
         Undo undo = Undo.in(server(guarded).bank().plain());
-        undo.install("account");
+        BankLogin login = guarded.equals("postgresql") ? login(guarded) : loginThatOwnsNoTriggers(guarded);
+        (guarded.equals("postgresql") ? undo : undo.grantTo(login.user())).install("account");
         ofTest.add(() -> await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(undo::uninstall));
 
-        closeACycleAfterAVote(login(guarded).inUndoMode(), login(other), () -> balanceIn(guarded) == 1);
+        closeACycleAfterAVote(login.inUndoMode(), login(other), () -> balanceIn(guarded) == 1);
+    }
+
+    /** While such a user's statement is in a trigger, the server does not let the user kill it. */
+    private static BankLogin loginThatOwnsNoTriggers(String name) throws Exception {
+        DataSource admin = server(name).admin();
+        PlainSql.execute(
+                admin,
+                "CREATE USER writer",
+                "GRANT SELECT, UPDATE ON account TO writer",
+                "GRANT PROCESS ON *.* TO writer");
+        if (name.equals("mysql")) {
+            PlainSql.execute(admin, "GRANT SELECT ON performance_schema.data_lock_waits TO writer");
+        }
+        return new BankLogin(name, login(name).url(), "writer", "");
     }
 
     private void closeACycleAfterAVote(BankLogin first, BankLogin second, Callable<Boolean> hasVoted) throws Exception {

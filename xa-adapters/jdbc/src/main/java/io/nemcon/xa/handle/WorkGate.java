@@ -322,12 +322,13 @@ public final class WorkGate {
     /** Adds the transaction's reason to the error of a cancelled statement, which does not know it. */
     private SQLException explained(SQLException error) {
         String state = error.getSQLState();
-        SQLException why = state == null || CANCELLED.contains(state) ? refusal() : null;
+        boolean cancelled = state == null || CANCELLED.contains(state);
+        SQLException why = cancelled || isDeadlock(error) ? refusal() : null; // a guard that is cancelled raises 40001
         if (why != null && isDeadlock(why)) {
             why.addSuppressed(error); // as a cause it would mislead frameworks that go by the innermost SQLSTATE
             return why;
         }
-        return why == null
+        return why == null || !cancelled
                 ? error
                 : new SQLException(
                         why.getMessage() + "; the statement was cancelled: " + error.getMessage(),

@@ -6,6 +6,7 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.Door;
+import io.nemcon.xa.mariadb.undo.GuardWaits;
 import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Connecting;
@@ -186,8 +187,21 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
 
     /** Cancels the statement that a connection runs; does nothing if there is none. */
     void cancel(Owner owner) throws SQLException {
-        if (owner.serverStarted() == serverStarted) {
+        if (owner.serverStarted() != serverStarted) {
+            return;
+        }
+        try {
             execute((isMySql() ? "KILL QUERY " : "KILL HARD QUERY ") + owner.connectionId());
+        } catch (SQLException e) {
+            if (!MariaDbErrors.is(e, MariaDbErrors.KILL_DENIED) || !cancelGuardWait(owner)) {
+                throw e;
+            }
+        }
+    }
+
+    private boolean cancelGuardWait(Owner owner) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            return GuardWaits.cancel(statement, owner.connectionId());
         }
     }
 

@@ -65,6 +65,7 @@ final class GuardCheck {
                 .with("findVote", EndNotifications.begin())
                 .with("pause", dialect.pauseSeconds())
                 .with("marker", GuardWaits.marker("CONNECTION_ID()", "@nemcon_guard"))
+                .with("cancelRequest", GuardWaits.cancelRequest("CONNECTION_ID()"))
                 .with("notSupported", NOT_SUPPORTED)
                 .lines();
     }

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -19,11 +20,31 @@ public final class GuardWaits {
     /** The number of undecided branches that are looked at, the newest first. */
     private static final int BRANCHES_MAX = 1_000;
 
+    /** For how long a request to cancel stands: longer than a writer takes to look for it. */
+    private static final double CANCEL_SECONDS = 0.2;
+
     private GuardWaits() {}
 
     /** Returns the lock's name, from SQL expressions for the id of the connection and the number of the branch. */
     static String marker(String connection, String branch) {
         return "CONCAT('nemcon wait ', CRC32(DATABASE()), ' ', " + connection + ", ' ', " + branch + ")";
+    }
+
+    /** Returns the name of the lock that ends a connection's wait as its timeout would. */
+    static String cancelRequest(String connection) {
+        return "CONCAT('nemcon cancel ', " + connection + ")";
+    }
+
+    /**
+     * Ends the wait of a connection without KILL. The server refuses that to a user without special privileges while
+     * the connection runs a trigger that another user has defined. Returns whether it was seen to wait for a branch.
+     */
+    public static boolean cancel(Statement statement, long connection) throws SQLException {
+        boolean waiting = !of(statement, List.of(connection)).isEmpty();
+        String request = cancelRequest(Long.toString(connection));
+        statement.execute(
+                "DO GET_LOCK(" + request + ", 0), SLEEP(" + CANCEL_SECONDS + "), RELEASE_LOCK(" + request + ")");
+        return waiting;
     }
 
     /** Returns the transactions that some of these connections wait for. Without an undo log there are none. */

@@ -51,6 +51,7 @@ ${lookUpState}
     ELSE BEGIN
       DECLARE CONTINUE HANDLER FOR ${notSupported} DO SLEEP(0.02);
       DO GET_LOCK(${marker}, 0), SLEEP(GREATEST(0.02, ${pause})), RELEASE_LOCK(${marker});
+      SET @nemcon_waits = IF(IS_USED_LOCK(${cancelRequest}) IS NULL, @nemcon_waits, 0);
     END; END IF;
   END WHILE;
 END IF;
