@@ -11,6 +11,7 @@ import io.nemcon.wire.WireStatus;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,12 @@ final class RemoteRequest<T> {
 
     private static final long BACKOFF_FIRST_MS = 4;
     private static final long BACKOFF_LONGEST_MS = 100;
+
+    /**
+     * A request is not repeated with less time left than this, or than a tenth of a short timeout. Such an attempt
+     * could time out on a healthy node, which would make the outcome unknown and hide why the earlier attempts failed.
+     */
+    private static final long REPEAT_NEEDS_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final RemoteGroup group;
     private final Route<T> route;
@@ -68,6 +75,10 @@ final class RemoteRequest<T> {
         long leftNanos = deadlineNanos - group.host().nanoTime();
         if (leftNanos <= 0 || group.isClosed()) {
             giveUp();
+            return;
+        }
+        if (attempts > 0 && leftNanos < Math.min(REPEAT_NEEDS_NANOS, timeoutNanos / 10)) {
+            group.later(this::giveUp, TimeUnit.NANOSECONDS.toMillis(leftNanos) + 1);
             return;
         }
         NodeConnection line = route.choose(avoid);

@@ -22,11 +22,16 @@ import io.nemcon.node.GroupNews;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.Reply;
 import io.nemcon.node.host.Host;
+import io.nemcon.wire.PushListener;
+import io.nemcon.wire.StateListener;
+import io.nemcon.wire.WireConnection;
 import io.nemcon.wire.WireEndpoint;
+import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.WireStatus;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -35,6 +40,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -69,11 +75,15 @@ class RemoteGroupTest {
     }
 
     private RemoteGroup group(Duration timeout, WireSecurity security, WireEndpoint... endpoints) {
+        return group(timeout, new WireLines("test", security, WireLimits.defaults()), endpoints);
+    }
+
+    private RemoteGroup group(Duration timeout, Lines lines, WireEndpoint... endpoints) {
         RemoteGroup group = new RemoteGroup(
                 Host.real(),
                 new RemoteGroupConfig(
                         "test", List.of(endpoints), timeout, Duration.ofSeconds(5), Duration.ofSeconds(5), List.of()),
-                new WireLines("test", security, WireLimits.defaults()));
+                lines);
         open.add(group);
         return group;
     }
@@ -224,6 +234,43 @@ class RemoteGroupTest {
         follower.follows("");
 
         assertFails(group.propose(OPEN), Knowledge.NOT_DONE, follower.endpoint() + ": ", "does not lead");
+    }
+
+    @Test
+    void aRequestIsNotRepeatedWithTooLittleTimeForAnAnswer() throws Exception {
+        List<Duration> deadlines = new CopyOnWriteArrayList<>();
+        WireEndpoint endpoint = nobody();
+        WireConnection follower = (WireConnection) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {WireConnection.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "call" -> {
+                        deadlines.add((Duration) arguments[3]);
+                        yield CompletableFuture.failedFuture(
+                                new WireException(WireStatus.NOT_LEADER, "this node does not lead"));
+                    }
+                    case "endpoint" -> endpoint;
+                    case "isUp" -> true;
+                    case "isRefused" -> false;
+                    case "close" -> null;
+                    default -> "";
+                });
+        RemoteGroup group = group(
+                Duration.ofSeconds(2),
+                new Lines() {
+                    @Override
+                    public WireConnection connect(WireEndpoint to, PushListener pushes, StateListener states) {
+                        return follower;
+                    }
+
+                    @Override
+                    public void close() {}
+                },
+                endpoint);
+
+        assertFails(group.propose(OPEN), Knowledge.NOT_DONE, "no answer within 2 s", "does not lead");
+        assertThat(deadlines).hasSizeGreaterThan(1).allSatisfy(deadline -> assertThat(deadline)
+                .isGreaterThanOrEqualTo(Duration.ofMillis(200)));
     }
 
     @Test
