@@ -10,12 +10,10 @@ import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;
 import io.nemcon.harness.process.JvmLaunch;
-import io.nemcon.server.raft.RaftTimings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -56,7 +54,7 @@ final class FailoverBenchmark extends Benchmark {
                 BankServers.start(DatabaseKind.POSTGRESQL, scratch, CONNECTIONS, Duration.ZERO, false, teardown);
         GroupLaunch launch = GroupLaunch.of(NODES)
                 .with(isShort() ? JvmLaunch.SMALL : JvmLaunch.NODE)
-                .withSettings(node -> defaultTimeouts());
+                .withDefaultTimeouts();
         TmGroup group = teardown.add(TmGroup.start(scratch, launch));
         FailoverRun run = new FailoverRun(servers, group, THREADS, CALM, scratch, this::say);
         List<FailoverRow> rows = new ArrayList<>();
@@ -64,13 +62,5 @@ final class FailoverBenchmark extends Benchmark {
             rows.add(run.run(system, isShort() ? 1 : kills));
         }
         return BenchResult.ofFailovers(rows, MachineFacts.of(scratch, MachineFacts.TRANSACTIONS));
-    }
-
-    /** Other runs on one machine have shorter ones. */
-    private static Map<String, String> defaultTimeouts() {
-        RaftTimings usual = RaftTimings.standard();
-        return Map.of(
-                "raft.electionTimeout", usual.electionTimeout().toMillis() + "ms",
-                "raft.maxElectionDelay", usual.maxElectionDelay().toMillis() + "ms");
     }
 }

@@ -6,8 +6,11 @@ import io.nemcon.benchmarks.load.MeasuringProcess;
 import io.nemcon.benchmarks.result.CrashRow;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.DatabaseKind;
+import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;
+import io.nemcon.harness.group.TmNodeProcess;
 import io.nemcon.harness.process.ChildProcess;
+import io.nemcon.harness.process.JvmLaunch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -43,9 +46,13 @@ public record CrashRun(
     public CrashRow run() throws IOException, SQLException, InterruptedException {
         BankServers servers = BankServers.start(
                 DatabaseKind.POSTGRESQL, folder, threads + SPARE_CONNECTIONS, Duration.ZERO, false, teardown);
+        TmGroup group = null;
+        TmNodeProcess leader = null;
         String endpoints = null;
         if (crash.system().needsGroup()) {
-            TmGroup group = teardown.add(TmGroup.start(folder, NODES, MeasuringProcess.JVM));
+            group = teardown.add(TmGroup.start(
+                    folder, GroupLaunch.of(NODES).with(JvmLaunch.NODE).withDefaultTimeouts()));
+            leader = group.awaitLeader();
             endpoints = group.endpoints();
             // Before the kill: somebody else is there already.
             start(RECOVERING, 0, servers, endpoints, folder.resolve("other"));
@@ -62,6 +69,10 @@ public record CrashRun(
             start(RECOVERING, 0, servers, null, disk);
         }
         Long emptyMs = LeftBranches.awaitNone(servers.databases(), killedNs, maxWait, talk);
+        if (group != null && !group.awaitLeader().equals(leader)) {
+            talk.accept("The group has elected a new leader during this run. If that happened at about the time of the"
+                    + " kill, recovery had to wait until the session of the killed application timed out.");
+        }
         return new CrashRow(
                 crash.system().toString(),
                 crash.disk().toString(),
