@@ -4,6 +4,9 @@ import io.nemcon.core.id.ResourceName;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tells whether an embedded ledger commits a transaction sooner than a last resource does.
@@ -18,6 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * It reads no clock, and is thread-safe.
  */
 final class CommitLatencies {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CommitLatencies.class);
 
     /** Commits of a database that are measured before it can count as far away. */
     static final int DATABASE_SAMPLES_MIN = 1_000;
@@ -44,6 +49,9 @@ final class CommitLatencies {
 
         private long recentNanos;
         private volatile boolean busy;
+
+        /** Whether it was logged that the ledger decides instead. That may change with each commit, so it is logged once. */
+        private final AtomicBoolean logged = new AtomicBoolean();
 
         /** The shortest duration; 0 until there are enough samples. */
         private volatile long nanos;
@@ -91,7 +99,16 @@ final class CommitLatencies {
         }
         long byLastResource = 2 * slowestOther + last;
         long byLedger = 2 * Math.max(slowestOther, last) + ledger.nanos;
-        return byLastResource - byLedger > SAVING_MIN_NANOS;
+        boolean faster = byLastResource - byLedger > SAVING_MIN_NANOS;
+        if (faster && !ofLast.logged.getAndSet(true)) {
+            LOG.info(
+                    "resource {}: the embedded ledger now decides transactions instead of this database where that is"
+                            + " faster, because a step of a commit takes at least {} microseconds there. The database"
+                            + " decides again while it is busy",
+                    lastResource,
+                    last / 1_000);
+        }
+        return faster;
     }
 
     private long nanosOf(ResourceName database) {

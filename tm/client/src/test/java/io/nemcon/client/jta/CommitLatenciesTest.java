@@ -2,9 +2,14 @@ package io.nemcon.client.jta;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.nemcon.core.id.ResourceName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class CommitLatenciesTest {
 
@@ -37,6 +42,31 @@ class CommitLatenciesTest {
         assertThat(latencies.isLedgerFasterThan(ORDERS, List.of()))
                 .as("a single database")
                 .isFalse();
+    }
+
+    @Test
+    void theFirstDecisionOfTheLedgerIsLogged() {
+        Logger logger = (Logger) LoggerFactory.getLogger(CommitLatencies.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        Level before = logger.getLevel();
+        logger.setLevel(Level.INFO);
+        logger.addAppender(log);
+        try {
+            ledgerDecides();
+            measure(FAR, FAR, CommitLatencies.DATABASE_SAMPLES_MIN);
+            ledgerDecides();
+            ledgerDecides();
+        } finally {
+            logger.detachAppender(log);
+            logger.setLevel(before);
+        }
+
+        assertThat(log.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .singleElement()
+                .asString()
+                .contains("resource orders: the embedded ledger now decides", "1300 microseconds");
     }
 
     @Test
