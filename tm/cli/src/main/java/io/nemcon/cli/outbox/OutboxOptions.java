@@ -1,11 +1,11 @@
 package io.nemcon.cli.outbox;
 
-import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.cli.context.UserSettings;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.login.DatabaseLogin;
 import io.nemcon.client.outbox.internal.OutboxTable;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -59,7 +59,7 @@ final class OutboxOptions {
                 return CommandAnswer.DONE;
             }
         } catch (SQLException e) {
-            say(JdbcPasswords.masked(String.valueOf(e.getMessage())));
+            say(Connecting.describe(e));
             return CommandAnswer.isSilent(e) ? CommandAnswer.NO_ANSWER : CommandAnswer.FAILED;
         } catch (IllegalArgumentException bad) {
             throw new ParameterException(spec.commandLine(), String.valueOf(bad.getMessage()));

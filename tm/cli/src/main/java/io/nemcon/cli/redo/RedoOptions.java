@@ -72,7 +72,7 @@ final class RedoOptions {
             inJson = UserSettings.isJson(output, spec);
             return work.run(out);
         } catch (SQLException e) {
-            say(JdbcPasswords.masked(String.valueOf(e.getMessage())));
+            say(Connecting.describe(e));
             return CommandAnswer.FAILED;
         } catch (IOException e) {
             say(String.valueOf(e.getMessage()));

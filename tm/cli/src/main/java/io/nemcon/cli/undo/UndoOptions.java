@@ -8,6 +8,7 @@ import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.login.DatabaseLogin;
 import io.nemcon.core.text.Durations;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.Undo;
 import io.nemcon.xa.undo.install.UndoCommandLine;
@@ -69,7 +70,7 @@ final class UndoOptions {
             inJson = UserSettings.isJson(output, spec);
             return work.with(login.settings(Mode.UNDO, TIMEOUT), out);
         } catch (SQLException e) {
-            say(JdbcPasswords.masked(String.valueOf(e.getMessage())));
+            say(Connecting.describe(e));
             return CommandAnswer.isSilent(e)
                     ? (statements.get() > 0 ? CommandAnswer.UNKNOWN : CommandAnswer.NO_ANSWER)
                     : CommandAnswer.FAILED;

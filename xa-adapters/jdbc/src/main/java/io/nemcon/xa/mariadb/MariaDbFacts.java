@@ -4,6 +4,7 @@ import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -20,10 +21,6 @@ import org.slf4j.LoggerFactory;
 final class MariaDbFacts {
 
     private static final Logger LOG = LoggerFactory.getLogger(MariaDbDatabase.class);
-
-    private static final String ENCRYPTED =
-            "append sslMode=trust to the URL, or preferably sslMode=verify-full with serverSslCert set to the server's"
-                    + " certificate file";
 
     private final AdapterSettings settings;
     private final List<Finding> findings = new ArrayList<>();
@@ -118,7 +115,7 @@ final class MariaDbFacts {
             case MariaDbErrors.DATABASE_REFUSED ->
                 "GRANT the user privileges on the database, or correct the name in the URL";
             case MariaDbErrors.NO_SUCH_DATABASE -> "create the database, or correct the name in the URL";
-            default -> String.valueOf(e.getMessage()).contains("RSA public key") ? ENCRYPTED : "";
+            default -> Connecting.remedyFor(e);
         };
     }
 
@@ -139,7 +136,7 @@ final class MariaDbFacts {
                     "login",
                     "this user authenticates with caching_sha2_password over an unencrypted connection, which"
                             + " works only until the server restarts or clears its authentication cache",
-                    ENCRYPTED));
+                    Connecting.USE_TLS));
         }
     }
 

@@ -20,7 +20,23 @@ public final class Connecting {
 
     private static final Logger LOG = LoggerFactory.getLogger(Connecting.class);
 
+    /** The remedy for a login that MySQL accepts only over an encrypted connection. */
+    public static final String USE_TLS =
+            "append sslMode=trust to the URL, or preferably sslMode=verify-full with serverSslCert set to the server's"
+                    + " certificate file";
+
     private Connecting() {}
+
+    /** Returns the remedy for a failure to connect whose message does not suggest one; empty if none is known. */
+    public static String remedyFor(SQLException error) {
+        return String.valueOf(error.getMessage()).contains("RSA public key") ? USE_TLS : "";
+    }
+
+    /** Returns the error's message for a person: without passwords, and with the remedy if one is known. */
+    public static String describe(SQLException error) {
+        String remedy = remedyFor(error);
+        return JdbcPasswords.masked(String.valueOf(error.getMessage())) + (remedy.isEmpty() ? "" : "; " + remedy);
+    }
 
     /**
      * Connects.

@@ -1,6 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,12 +11,14 @@ import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.MySqlLike;
 import io.nemcon.xa.undo.Undo;
 import io.nemcon.xa.undo.UndoLog.State;
 import io.nemcon.xa.undo.install.UndoSchema.Step;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -121,6 +124,11 @@ class MySqlUndoTest extends MariaDbUndoTest {
         String login = "user=shop&password=secret";
 
         assertThat(findings(login)).singleElement().asString().contains("RSA public key", "append sslMode=trust");
+        assertThatExceptionOfType(SQLException.class)
+                .isThrownBy(Undo.in(url.replace("user=root", login), null, null)::verify)
+                .extracting(Connecting::describe)
+                .asString()
+                .contains("RSA public key", "append sslMode=trust");
         assertThat(findings(login + "&sslMode=trust")).isEmpty();
         assertThat(findings(login))
                 .singleElement()
