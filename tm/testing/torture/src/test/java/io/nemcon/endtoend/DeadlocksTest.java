@@ -27,9 +27,11 @@ import io.nemcon.harness.process.FreePorts;
 import io.nemcon.harness.process.JvmLaunch;
 import io.nemcon.node.host.Host;
 import io.nemcon.server.TmServer;
+import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.doctor.Doctor;
 import io.nemcon.xa.mariadb.InnoDbLockWaits;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.Undo;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -325,6 +327,45 @@ class DeadlocksTest {
         ofTest.add(() -> await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(undo::uninstall));
 
         closeACycleAfterAVote(login.inUndoMode(), login(other), () -> balanceIn(guarded) == 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"postgresql", "mariadb"})
+    void theDoctorSaysIfAnUndoLogDoesNotShowWaitsForGuardedRows(String name) throws Exception {
+        DataSource owner = server(name).bank().plain();
+        Undo undo = Undo.in(owner);
+        undo.install("account");
+        ofTest.add(() -> await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(undo::uninstall));
+        BankLogin login = login(name);
+        AdapterSettings settings = new AdapterSettings(
+                new ResourceName(name),
+                login.url(),
+                login.user(),
+                login.password(),
+                Map.of(Mode.PROPERTY, Mode.UNDO.label()),
+                AdapterSettings.VERIFY_TIMEOUT,
+                AdapterSettings.ANSWER_TIMEOUT,
+                false);
+        Callable<List<String>> remedies = () -> Doctor.examine(settings).findings().stream()
+                .filter(finding -> finding.check().equals("lock waits"))
+                .map(Finding::mend)
+                .toList();
+        if (name.equals("postgresql")) {
+            PlainSql.execute(
+                    owner, "DROP FUNCTION nemcon.guard_waits", "COMMENT ON SCHEMA nemcon IS 'earlier release'");
+        } else {
+            PlainSql.execute(
+                    owner,
+                    "CREATE OR REPLACE VIEW nemcon_branches AS"
+                            + " SELECT gtrid, bqual, state, place, application, since, shipped FROM nemcon_branch",
+                    "ALTER PROCEDURE nemcon_damage COMMENT 'earlier release'");
+        }
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(remedies.call()).singleElement().asString().contains("nemcon undo install"));
+        undo.install("account");
+        assertThat(remedies.call()).isEmpty();
     }
 
     /** While such a user's statement is in a trigger, the server does not let the user kill it. */

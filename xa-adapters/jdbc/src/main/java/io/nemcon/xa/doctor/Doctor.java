@@ -129,7 +129,7 @@ public final class Doctor {
                 List<Finding> found = new ArrayList<>(new Trial(settings, probe, database, pool, timeLeft).run());
                 DatabaseLockWaits waits = database instanceof DatabaseLockWaits.Owner owner ? owner.lockWaits() : null;
                 if (waits != null && timeLeft.millis() > 0) {
-                    waits.check().ifPresent(found::add);
+                    waits.check(settings.mode()).ifPresent(found::add);
                 }
                 return found;
             }

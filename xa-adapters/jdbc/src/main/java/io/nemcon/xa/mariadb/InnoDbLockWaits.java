@@ -121,6 +121,13 @@ public final class InnoDbLockWaits implements LockWaitDialect {
     }
 
     @Override
+    public boolean showsGuardWaits(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            return GuardWaits.areShown(statement);
+        }
+    }
+
+    @Override
     public String grant(String user) {
         return "GRANT PROCESS ON *.* TO " + user
                 + (mySql ? "; GRANT SELECT ON performance_schema.data_lock_waits TO " + user : "");

@@ -37,7 +37,7 @@ final class PostgresLockWaits implements LockWaitDialect {
             if (pids.values().stream().anyMatch(all -> all.contains(PREPARED))) {
                 addPreparedBlockers(statement, blockers);
             }
-            if (showsGuardWaits(statement)) {
+            if (showsGuardWaits(connection)) {
                 addGuardWaits(statement, blockers);
             }
             return new ServerWaits(server, 0, blockers);
@@ -90,10 +90,12 @@ final class PostgresLockWaits implements LockWaitDialect {
     }
 
     /** Whether the database has an undo log that this role may use, and that is not of an earlier release. */
-    private static boolean showsGuardWaits(Statement statement) throws SQLException {
-        try (ResultSet row = statement.executeQuery("select from pg_catalog.pg_proc p"
-                + " join pg_catalog.pg_namespace n on n.oid = p.pronamespace where p.proname = 'guard_waits'"
-                + " and n.nspname = 'nemcon' and pg_catalog.has_schema_privilege(n.oid, 'usage')")) {
+    @Override
+    public boolean showsGuardWaits(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("select from pg_catalog.pg_proc p"
+                        + " join pg_catalog.pg_namespace n on n.oid = p.pronamespace where p.proname = 'guard_waits'"
+                        + " and n.nspname = 'nemcon' and pg_catalog.has_schema_privilege(n.oid, 'usage')")) {
             return row.next();
         }
     }

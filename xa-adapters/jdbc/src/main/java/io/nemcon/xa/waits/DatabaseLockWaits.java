@@ -7,6 +7,7 @@ import io.nemcon.xa.decision.Door;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -45,10 +46,17 @@ public final class DatabaseLockWaits implements LockWaitSource, AutoCloseable {
         }
     }
 
-    /** Returns a note for the doctor if the lock waits can't be read. */
-    public Optional<Finding> check() {
+    /** Returns a note for the doctor if the lock waits can't be read, or not all that occur in this mode. */
+    public Optional<Finding> check(Mode mode) {
         try {
             connection.run(open -> dialect.read(open, List.of(0L)));
+            if (mode == Mode.UNDO && !connection.run(dialect::showsGuardWaits)) {
+                return Optional.of(Finding.note(
+                        "lock waits",
+                        "the undo log was installed by an earlier release, so a deadlock that includes a wait for a"
+                                + " guarded row ends only by a timeout",
+                        "run nemcon undo install again, as the owner of the tables"));
+            }
             return Optional.empty();
         } catch (SQLException e) {
             return Optional.of(Finding.note(

@@ -11,6 +11,9 @@ public interface LockWaitDialect {
     /** See {@link LockWaitSource#read}. The connection is in auto-commit mode, and is left so. */
     ServerWaits read(Connection connection, List<Long> connections) throws SQLException;
 
+    /** Whether {@link #read} also returns waits for guarded rows. An undo log of an earlier release does not show them. */
+    boolean showsGuardWaits(Connection connection) throws SQLException;
+
     /** Returns the statements that give this user the privileges for {@link #read}. */
     String grant(String user);
 }

@@ -70,7 +70,7 @@ public final class GuardWaits {
     }
 
     /** Whether the database has an undo log that this user may read, and that is not of an earlier release. */
-    private static boolean areShown(Statement statement) throws SQLException {
+    public static boolean areShown(Statement statement) throws SQLException {
         try (ResultSet row = statement.executeQuery("SELECT 1 FROM information_schema.COLUMNS"
                 + " WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = 'nemcon_branches' AND COLUMN_NAME = 'tx'")) {
             return row.next();
