@@ -65,6 +65,8 @@ public final class ChildProcess implements AutoCloseable {
             throws IOException {
         List<String> command = new ArrayList<>(launch.wrapper());
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        // By default the JVM writes its warnings to standard output, where the parent would take them for answers.
+        command.addAll(List.of("-Xlog:disable", "-Xlog:all=warning:stderr"));
         command.addAll(launch.options());
         command.addAll(ClassPathOptions.ofThisProcess());
         command.add(main);
