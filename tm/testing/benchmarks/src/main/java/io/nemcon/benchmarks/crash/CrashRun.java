@@ -8,7 +8,6 @@ import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.group.TmNodeProcess;
 import io.nemcon.harness.process.ChildProcess;
 import io.nemcon.harness.process.JvmLaunch;
 import java.io.IOException;
@@ -47,12 +46,12 @@ public record CrashRun(
         BankServers servers = BankServers.start(
                 DatabaseKind.POSTGRESQL, folder, threads + SPARE_CONNECTIONS, Duration.ZERO, false, teardown);
         TmGroup group = null;
-        TmNodeProcess leader = null;
+        long term = 0;
         String endpoints = null;
         if (crash.system().needsGroup()) {
             group = teardown.add(TmGroup.start(
                     folder, GroupLaunch.of(NODES).with(JvmLaunch.NODE).withDefaultTimeouts()));
-            leader = group.awaitLeader();
+            term = group.term();
             endpoints = group.endpoints();
             // Before the kill: somebody else is there already.
             start(RECOVERING, 0, servers, endpoints, folder.resolve("other"));
@@ -69,8 +68,8 @@ public record CrashRun(
             start(RECOVERING, 0, servers, null, disk);
         }
         Long emptyMs = LeftBranches.awaitNone(servers.databases(), killedNs, maxWait, talk);
-        if (group != null && !group.awaitLeader().equals(leader)) {
-            talk.accept("The group has elected a new leader during this run. If that happened at about the time of the"
+        if (group != null && group.term() > term) {
+            talk.accept("The group has held an election during this run. If that happened at about the time of the"
                     + " kill, recovery had to wait until the session of the killed application timed out.");
         }
         return new CrashRow(

@@ -2,6 +2,7 @@ package io.nemcon.harness.group;
 
 import io.nemcon.harness.process.ChildProcess;
 import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.node.NodeStatus;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireSecurity;
 import java.io.IOException;
@@ -155,6 +156,14 @@ public final class TmGroup implements AutoCloseable {
                 .flatMap(leader -> nodes.stream()
                         .filter(node -> node.endpoint().equals(leader))
                         .findFirst());
+    }
+
+    /** Returns the highest term that a node knows. Each election raises it, even if the same node wins. */
+    public long term() {
+        return leaders.statuses(nodes.stream().map(TmNodeProcess::endpoint).toList()).values().stream()
+                .mapToLong(NodeStatus::term)
+                .max()
+                .orElse(0);
     }
 
     @Override
