@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
             "Measures how long commits wait when the leader is killed with SIGKILL.",
             "",
             "An application moves money between two PostgreSQL servers: first the group decides its transactions, then"
-                    + " one of the databases. The group has three nodes with the default timeouts. Takes about five"
+                    + " one of the databases. The group has three nodes with the default timeouts. Takes five to ten"
                     + " minutes with the defaults."
         })
 final class FailoverBenchmark extends Benchmark {

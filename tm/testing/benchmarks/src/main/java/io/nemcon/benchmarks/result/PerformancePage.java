@@ -149,14 +149,18 @@ public record PerformancePage(Path docs) {
                         .toList());
     }
 
-    /** Settings and machine. What several results share is described once, below the last of their tables. */
+    /** Settings and machine. What consecutive results share is described once, below the last of their tables. */
     private static void addOrigin(BenchResult result, List<String> lines) {
         lines.add("");
         for (Map<String, String> facts : List.of(result.settings(), result.machine())) {
             if (!facts.isEmpty()) {
                 String message = describe(facts);
-                int before = lines.indexOf(message);
-                if (before >= 0) {
+                String start = facts.keySet().iterator().next() + " ";
+                int before = lines.size() - 1;
+                while (before >= 0 && !lines.get(before).startsWith(start)) {
+                    before--;
+                }
+                if (before >= 0 && lines.get(before).equals(message)) {
                     lines.subList(before, before + 2).clear();
                 }
                 lines.addAll(List.of(message, ""));

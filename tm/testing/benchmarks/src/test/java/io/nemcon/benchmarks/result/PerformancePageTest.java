@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,21 @@ class PerformancePageTest {
                 .containsPattern(
                         "\\| narayana \\| log's disk lost +\\| +36 \\| +not while watched \\| +36 \\| undecided \\|");
         assertThat(docs.resolve("img/bench-tm.svg")).content().contains("nemcon-embedded: 1,200");
+    }
+
+    @Test
+    void settingsAreRepeatedIfATableWithOtherSettingsLiesBetween() throws IOException {
+        Path page = Files.writeString(docs.resolve("performance.md"), PerformancePage.BEGIN + PerformancePage.END);
+        List<Row> rows = List.of(row("narayana", 1_000, 0.25, 0));
+
+        new PerformancePage(docs)
+                .write(Stream.of("3", "5", "3", "3")
+                        .map(rounds -> BenchResult.ofRounds(rows, null, MACHINE, Map.of("rounds", rounds)))
+                        .toList());
+
+        assertThat(Files.readAllLines(page))
+                .filteredOn(line -> line.startsWith("rounds "))
+                .containsExactly("rounds 3.", "rounds 5.", "rounds 3.");
     }
 
     @Test
