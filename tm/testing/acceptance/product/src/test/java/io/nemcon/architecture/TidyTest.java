@@ -22,25 +22,20 @@ class TidyTest {
 
     @Test
     void noFileNamesAPathOfSomebodysMachine() {
-        assertThat(linesWith(files, Pattern.compile("(?<![\\w.-])/(work|root|home|Users)/")))
+        assertThat(linesWith(Pattern.compile("(?<![\\w.-])/(work|root|home|Users)/")))
                 .isEmpty();
     }
 
-    /** Screenshots are left out, because their compressed bytes can spell a short word by chance. */
     @Test
     void nothingIsLeftToBeDone() {
-        List<Content> texts = files.stream()
-                .filter(file -> !file.path().toString().endsWith(".png"))
-                .toList();
-
-        assertThat(linesWith(texts, Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b")))
+        assertThat(linesWith(Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b")))
                 .as("what is open belongs in an issue")
                 .isEmpty();
     }
 
-    private static List<String> linesWith(List<Content> searched, Pattern unwanted) {
+    private static List<String> linesWith(Pattern unwanted) {
         List<String> found = new ArrayList<>();
-        for (Content file : searched) {
+        for (Content file : files) {
             for (int i = 0; i < file.lines().size(); i++) {
                 if (unwanted.matcher(file.lines().get(i)).find()) {
                     found.add(file.path() + ":" + (i + 1) + ": "
