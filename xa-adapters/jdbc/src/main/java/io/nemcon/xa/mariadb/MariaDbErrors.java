@@ -19,10 +19,6 @@ final class MariaDbErrors {
     static final int TABLE_EXISTS = 1050;
     static final int DUPLICATE_COLUMN = 1060;
     static final int NO_SUCH_THREAD = 1094;
-
-    /** The user may not end the statement of that connection. */
-    static final int KILL_DENIED = 1095;
-
     static final int NOT_OWNER_OF_THREAD = 1095;
     static final int TABLE_REFUSED = 1142;
     static final int NO_SUCH_TABLE = 1146;

@@ -193,7 +193,7 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
         try {
             execute((isMySql() ? "KILL QUERY " : "KILL HARD QUERY ") + owner.connectionId());
         } catch (SQLException e) {
-            if (!MariaDbErrors.is(e, MariaDbErrors.KILL_DENIED) || !cancelGuardWait(owner)) {
+            if (!MariaDbErrors.is(e, MariaDbErrors.NOT_OWNER_OF_THREAD) || !cancelGuardWait(owner)) {
                 throw e;
             }
         }
