@@ -55,7 +55,8 @@ public final class DatabaseLockWaits implements LockWaitSource, AutoCloseable {
                         "lock waits",
                         "the undo log was installed by an earlier release, so a deadlock that includes a wait for a"
                                 + " guarded row ends only by a timeout",
-                        "run nemcon undo install again, as the owner of the tables"));
+                        "run nemcon undo install again, as the owner of the tables, and with --grant-to if the"
+                                + " application has another user"));
             }
             return Optional.empty();
         } catch (SQLException e) {
