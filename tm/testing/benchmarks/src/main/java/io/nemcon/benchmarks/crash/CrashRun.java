@@ -70,7 +70,7 @@ public record CrashRun(
         Long emptyMs = LeftBranches.awaitNone(servers.databases(), killedNs, maxWait, talk);
         if (group != null && group.term() > term) {
             talk.accept("The group has held an election during this run. If that happened at about the time of the"
-                    + " kill, recovery had to wait until the session of the killed application timed out.");
+                    + " kill, recovery may have waited until the session of the killed application timed out.");
         }
         return new CrashRow(
                 crash.system().toString(),
