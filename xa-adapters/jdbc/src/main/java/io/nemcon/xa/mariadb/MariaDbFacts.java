@@ -200,9 +200,13 @@ final class MariaDbFacts {
         return false;
     }
 
-    /** Whether a view calls a stored function. The worst is assumed of a view that this user may not see into. */
+    /**
+     * Whether a view calls a stored function. The worst is assumed of a view that this user may not see into, except for
+     * the views of the undo log, which call none.
+     */
     private static boolean viewsCallFunctions(MariaDbInspection server) throws SQLException {
         return server.text("SELECT 1 FROM information_schema.VIEWS v WHERE TABLE_SCHEMA NOT IN ('sys', 'mysql') AND"
+                        + " TABLE_NAME NOT REGEXP '^nemcon_(branches|images|settled_.+)$' AND"
                         + " (VIEW_DEFINITION IS NULL OR VIEW_DEFINITION = '' OR EXISTS (SELECT 1 FROM"
                         + " information_schema.ROUTINES r WHERE r.ROUTINE_TYPE = 'FUNCTION' AND"
                         + " LOCATE(LOWER(r.ROUTINE_NAME), LOWER(v.VIEW_DEFINITION)) > 0)) LIMIT 1")

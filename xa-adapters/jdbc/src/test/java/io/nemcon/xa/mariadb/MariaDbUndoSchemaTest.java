@@ -196,6 +196,29 @@ class MariaDbUndoSchemaTest extends MariaDbUndoBank {
         }
     }
 
+    @Test
+    void ofTheViewsWhoseDefinitionIsHiddenOnlyThoseOfTheApplicationAreSuspectedOfWriting() throws Exception {
+        execute(
+                "drop user if exists reader",
+                "create user reader identified by 'secret'",
+                "grant select, insert, update, delete on account to reader");
+        try (Connection connection = connect()) {
+            run(
+                    connection,
+                    schema.install(connection, new Choice(List.of("account"), Capture.UNDO, List.of("reader"))));
+        }
+        String owner = url;
+        String reader = url.replace("user=root", "user=reader&password=secret&allowPublicKeyRetrieval=true");
+
+        url = reader;
+        assertThat(open("orders").limits()).isEmpty();
+
+        url = owner;
+        execute("create view balances as select balance from account", "grant select on balances to reader");
+        url = reader;
+        assertThat(open("stock").limits()).contains("views call stored functions");
+    }
+
     /** MariaDB lets its owner alter a table that has undecided rows. */
     @Test
     void aBranchIsUndoneAlsoWhereItsTableWasAlteredMeanwhile() throws Exception {
