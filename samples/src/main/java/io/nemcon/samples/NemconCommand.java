@@ -10,6 +10,7 @@ import io.nemcon.cli.context.UserSettings;
 import io.nemcon.cli.doctor.DoctorCommand;
 import io.nemcon.cli.importing.ImportCommand;
 import io.nemcon.cli.manual.CompletionCommand;
+import io.nemcon.cli.manual.NestedHelpCommand;
 import io.nemcon.cli.node.StatusCommand;
 import io.nemcon.cli.operator.ElectionCommand;
 import io.nemcon.cli.operator.IncidentCommand;
@@ -27,7 +28,6 @@ import io.nemcon.cli.undo.UndoCommand;
 import io.nemcon.samples.demo.DemoCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.HelpCommand;
 
 /**
  * The root of the command line. It does nothing by itself: without a subcommand it prints its usage and exits with 2.
@@ -66,7 +66,7 @@ import picocli.CommandLine.HelpCommand;
             ConfigCommand.class,
             ContextCommand.class,
             CompletionCommand.class,
-            HelpCommand.class
+            NestedHelpCommand.class
         },
         footer = {
             "",

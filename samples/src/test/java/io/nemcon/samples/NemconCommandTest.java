@@ -25,6 +25,22 @@ class NemconCommandTest {
     }
 
     @Test
+    void helpExplainsTheSubcommandOfASubcommand() {
+        assertThat(nemcon.run("help", "undo", "install")).isZero();
+
+        assertThat(nemcon.err()).isEmpty();
+        assertThat(nemcon.out()).contains("Usage: nemcon undo install");
+    }
+
+    @Test
+    void helpForAnUnknownSubcommandListsTheKnownOnesAndExitsWithTwo() {
+        assertThat(nemcon.run("help", "undo", "instal")).isEqualTo(2);
+
+        assertThat(nemcon.out()).isEmpty();
+        assertThat(nemcon.err()).contains("'instal'", "Usage: nemcon undo", "install");
+    }
+
+    @Test
     void aCheckoutHasEveryCommandOfAnInstallation() {
         assertThat(NemconCommand.commandLine().getSubcommands())
                 .containsKeys(new CommandLine(new io.nemcon.cli.MainCommand())

@@ -9,6 +9,7 @@ import io.nemcon.cli.context.UserSettings;
 import io.nemcon.cli.doctor.DoctorCommand;
 import io.nemcon.cli.importing.ImportCommand;
 import io.nemcon.cli.manual.CompletionCommand;
+import io.nemcon.cli.manual.NestedHelpCommand;
 import io.nemcon.cli.node.StatusCommand;
 import io.nemcon.cli.operator.ElectionCommand;
 import io.nemcon.cli.operator.IncidentCommand;
@@ -25,7 +26,6 @@ import io.nemcon.cli.server.ServerCommand;
 import io.nemcon.cli.undo.UndoCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.HelpCommand;
 
 /**
  * The {@code nemcon} command. Without a subcommand it prints its usage and exits with 2.
@@ -62,7 +62,7 @@ import picocli.CommandLine.HelpCommand;
             ConfigCommand.class,
             ContextCommand.class,
             CompletionCommand.class,
-            HelpCommand.class
+            NestedHelpCommand.class
         },
         footer = {"", "Options of a command: nemcon help COMMAND", "A demonstration on this machine: nemcon demo"})
 public class MainCommand implements UserSettings.Heeded {

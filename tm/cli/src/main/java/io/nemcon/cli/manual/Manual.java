@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine;
-import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Writes what an archive and a package have for {@code man} and for completion. The build runs it. */
@@ -60,7 +59,6 @@ public final class Manual {
 
     /** Whether a command has a page. The help is not explained. */
     static boolean isExplained(CommandSpec command) {
-        return !(command.userObject() instanceof HelpCommand)
-                && !command.usageMessage().hidden();
+        return !command.helpCommand() && !command.usageMessage().hidden();
     }
 }
