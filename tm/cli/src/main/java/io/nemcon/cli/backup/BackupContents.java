@@ -2,6 +2,7 @@ package io.nemcon.cli.backup;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.cli.group.JsonText;
+import io.nemcon.cli.group.Plural;
 import io.nemcon.cli.operator.Details;
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.protocol.Answer;
@@ -51,9 +52,11 @@ record BackupContents(Path file, BackupFile backup, int ledgerVersion, long entr
                         + size(backup.state().length) + ", version " + ledgerVersion + " of the ledger");
         out.line(
                 "holds",
-                status.committed() + " committed transactions, " + status.transactionsUnfinished() + " unfinished, "
-                        + status.incidentsOpen() + " open incidents, " + status.sessionsAlive() + " sessions, "
-                        + status.resources().size() + " databases");
+                Plural.of(status.committed(), "committed transaction", "committed transactions") + ", "
+                        + status.transactionsUnfinished() + " unfinished, "
+                        + Plural.of(status.incidentsOpen(), "open incident", "open incidents") + ", "
+                        + Plural.of(status.sessionsAlive(), "session", "sessions") + ", "
+                        + Plural.of(status.resources().size(), "database", "databases"));
     }
 
     void fields(JsonGenerator json) throws IOException {

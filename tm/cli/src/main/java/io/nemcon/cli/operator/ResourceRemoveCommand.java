@@ -4,6 +4,7 @@ import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.GroupClient;
 import io.nemcon.cli.group.JsonText;
+import io.nemcon.cli.group.Plural;
 import io.nemcon.cli.group.RemoveAction;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.ResourceRow;
@@ -76,8 +77,8 @@ final class ResourceRemoveCommand extends GroupTask {
         if (before.unfinished() + before.incidentsOpen() > 0) {
             out.line(
                     "settled",
-                    before.unfinished() + " branches count as finished, " + before.incidentsOpen()
-                            + " incidents as closed");
+                    Plural.of(before.unfinished(), "branch counts", "branches count") + " as finished, "
+                            + Plural.of(before.incidentsOpen(), "incident", "incidents") + " as closed");
         }
     }
 }

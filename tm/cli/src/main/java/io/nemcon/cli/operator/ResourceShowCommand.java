@@ -6,6 +6,7 @@ import io.nemcon.cli.group.GroupClient;
 import io.nemcon.cli.group.HealthCheck;
 import io.nemcon.cli.group.JsonText;
 import io.nemcon.cli.group.Lookups;
+import io.nemcon.cli.group.Plural;
 import io.nemcon.cli.group.ResourceView;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.ResourceRow;
@@ -74,7 +75,10 @@ final class ResourceShowCommand extends GroupTask {
             out.line("", "and " + (row.agentCount() - row.agents().size()) + " more");
         }
         out.line("full scan", ResourceListCommand.scan(row, nowMs));
-        out.line("unfinished", row.unfinished() + " branches of decided transactions" + oldest(row, nowMs));
+        out.line(
+                "unfinished",
+                Plural.of(row.unfinished(), "branch of a decided transaction", "branches of decided transactions")
+                        + oldest(row, nowMs));
         out.line("incidents", row.incidentsOpen() + " open");
     }
 
@@ -93,8 +97,9 @@ final class ResourceShowCommand extends GroupTask {
         if (undo != null) {
             out.line(
                     "undo log",
-                    undo.undecided() + " branches wait for the decision, " + undo.unclean()
-                            + " finished ones have not been cleaned up yet");
+                    Plural.of(undo.undecided(), "branch waits", "branches wait") + " for the decision, "
+                            + Plural.of(undo.unclean(), "finished one has", "finished ones have")
+                            + " not been cleaned up yet");
         }
         if (report.redoBehindMs() != AgentReport.NONE) {
             out.line(
@@ -103,7 +108,7 @@ final class ResourceShowCommand extends GroupTask {
         }
         out.line(
                 "recovered",
-                report.committed() + " branches committed and " + report.rolledBack()
+                Plural.of(report.committed(), "branch", "branches") + " committed and " + report.rolledBack()
                         + " rolled back by this agent since it was started");
         report.faults().forEach(fault -> out.line("fault", fault));
     }

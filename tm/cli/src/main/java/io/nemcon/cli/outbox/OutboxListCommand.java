@@ -1,5 +1,6 @@
 package io.nemcon.cli.outbox;
 
+import io.nemcon.cli.group.Plural;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.client.outbox.internal.OutboxTable;
 import java.io.IOException;
@@ -86,6 +87,7 @@ final class OutboxListCommand implements Callable<Integer> {
                     one.failures(),
                     one.failure());
         }
-        options.say(waiting + " messages are waiting for delivery, " + refused.size() + " of them were refused");
+        options.say(Plural.of(waiting, "message is", "messages are") + " waiting for delivery, "
+                + Plural.of(refused.size(), "of them was", "of them were") + " refused");
     }
 }

@@ -1,6 +1,7 @@
 package io.nemcon.cli.outbox;
 
 import io.nemcon.cli.context.UserSettings;
+import io.nemcon.cli.group.Plural;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.login.DatabaseLogin;
 import io.nemcon.client.outbox.internal.OutboxTable;
@@ -89,7 +90,7 @@ final class OutboxOptions {
             if (inJson) {
                 out.println(CommandAnswer.json(json -> json.writeNumberField(done, changed)));
             } else {
-                say(changed + " messages " + done);
+                say(Plural.of(changed, "message", "messages") + " " + done);
             }
         }
     }

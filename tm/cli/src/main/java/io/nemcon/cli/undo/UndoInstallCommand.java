@@ -1,5 +1,6 @@
 package io.nemcon.cli.undo;
 
+import io.nemcon.cli.group.Plural;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.undo.Undo;
@@ -116,7 +117,7 @@ final class UndoInstallCommand implements Callable<Integer> {
         }
         UndoOptions.tables(out, captured);
         notes.forEach(options::say);
-        options.say(captured.size() + " tables are captured by the undo log");
+        options.say(Plural.of(captured.size(), "table is", "tables are") + " captured by the undo log");
         return CommandAnswer.DONE;
     }
 

@@ -1,6 +1,7 @@
 package io.nemcon.cli.undo;
 
 import io.nemcon.agent.ResourceUnreachableException;
+import io.nemcon.cli.group.Plural;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -67,8 +68,8 @@ final class UndoSettleCommand implements Callable<Integer> {
             }));
         } else {
             left.forEach(out::println);
-            options.say("the branch is rolled back, except for " + left.size() + " rows that somebody else has"
-                    + " changed");
+            options.say("the branch is rolled back, except for " + Plural.of(left.size(), "row", "rows")
+                    + " that somebody else has changed");
         }
         return CommandAnswer.DONE;
     }

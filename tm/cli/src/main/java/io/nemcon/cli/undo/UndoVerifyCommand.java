@@ -1,5 +1,6 @@
 package io.nemcon.cli.undo;
 
+import io.nemcon.cli.group.Plural;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.undo.Undo;
@@ -51,7 +52,8 @@ final class UndoVerifyCommand implements Callable<Integer> {
         } else {
             differences.forEach(one -> out.println(UndoCommandLine.addressed(one.sentence(), settings.url())));
             if (differences.isEmpty()) {
-                out.println("intact: " + captured.size() + " tables are captured by the undo log");
+                out.println("intact: " + Plural.of(captured.size(), "table is", "tables are")
+                        + " captured by the undo log");
             }
         }
         return differences.isEmpty() ? CommandAnswer.DONE : CommandAnswer.UNWELL;

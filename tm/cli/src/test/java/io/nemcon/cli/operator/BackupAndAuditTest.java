@@ -77,7 +77,7 @@ class BackupAndAuditTest {
         Gtrid tx = node.committed(1);
         Path file = folder.resolve("monday");
         assertThat(save(file, "--who", "ann", "--reason", "daily")).as(err).isZero();
-        assertThat(out).contains("1 committed transactions, 1 unfinished", "from " + node.endpoint());
+        assertThat(out).contains("1 committed transaction, 1 unfinished", "from " + node.endpoint());
 
         assertThat(run(new BackupCommand(), "show", file)).isZero();
         assertThat(out).contains("group", tx.group().toString(), "1 committed transactions");

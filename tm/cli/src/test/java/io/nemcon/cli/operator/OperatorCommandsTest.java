@@ -251,7 +251,7 @@ class OperatorCommandsTest {
         assertThat(out)
                 .contains(
                         "active      agent at db1, agent session " + node.agent,
-                        "1 branches of decided transactions, the oldest decided ");
+                        "1 branch of a decided transaction, the oldest decided ");
         assertThat(run("resource", "show", "stock")).isEqualTo(1);
         assertThat(err).contains("there is no resource stock");
         node.reportForgotten(node.forgotten(1));
@@ -272,7 +272,7 @@ class OperatorCommandsTest {
         assertThat(err).contains("refused: resource orders has 1 unfinished branches");
         assertThat(run("resource", "remove", "orders", "--reason", "merged", "--settled", "--dry-run"))
                 .isZero();
-        assertThat(out).contains("would be    removed", "1 branches count as finished");
+        assertThat(out).contains("would be    removed", "1 branch counts as finished");
         assertThat(run("resource", "show", "orders")).isZero();
         assertThat(run("resource", "remove", "orders", "--reason", "merged", "--settled", "--output", "json"))
                 .isZero();

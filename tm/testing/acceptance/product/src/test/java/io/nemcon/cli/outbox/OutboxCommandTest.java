@@ -87,7 +87,7 @@ class OutboxCommandTest {
 
         assertThat(run("list")).isZero();
         assertThat(out.toString()).isEqualTo("1 to mails with key anna, refused 3 times: no room\n");
-        assertThat(err.toString()).contains("2 messages are waiting for delivery, 1 of them were refused");
+        assertThat(err.toString()).contains("2 messages are waiting for delivery, 1 of them was refused");
         assertThat(run("list", "--output", "json")).isZero();
         assertThat(out.toString()).contains("\"waiting\":2", "\"message\":1", "\"failure\":\"no room\"");
 
@@ -99,7 +99,7 @@ class OutboxCommandTest {
 
         refuse("seq = 2");
         assertThat(run("retry")).isZero();
-        assertThat(err.toString()).contains("1 messages retried");
+        assertThat(err.toString()).contains("1 message retried");
         assertThat(run("list", "--output", "json")).isZero();
         assertThat(out.toString()).contains("\"waiting\":1", "\"refused\":[]");
     }
