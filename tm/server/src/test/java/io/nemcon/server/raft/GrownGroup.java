@@ -25,7 +25,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -98,8 +97,7 @@ final class GrownGroup implements AutoCloseable {
                 "-Xlog:gc:file=" + folder + ".gc",
                 "-cp",
                 System.getProperty("java.class.path"),
-                GrowthBenchmark.class.getName(),
-                "node",
+                GrownGroup.class.getName(),
                 "node.listen=" + self,
                 "data.folder=" + folder,
                 "group.nodes=" + members.stream().map(WireEndpoint::toString).collect(Collectors.joining(","))));
@@ -111,8 +109,8 @@ final class GrownGroup implements AutoCloseable {
     }
 
     /** Runs a node until its standard input ends, as it does when the process that started it dies. */
-    static void runNode(String[] args) throws Exception {
-        NodeConfig config = NodeConfig.read(null, Map.of(), Arrays.asList(args).subList(1, args.length));
+    public static void main(String[] settings) throws Exception {
+        NodeConfig config = NodeConfig.read(null, Map.of(), List.of(settings));
         try (TmServer node = new TmServer(config, "growth")) {
             node.start();
             while (System.in.read() >= 0) {}
@@ -216,5 +214,6 @@ final class GrownGroup implements AutoCloseable {
                 throw new UncheckedIOException(e);
             }
         }
+        processes.forEach(process -> process.onExit().join()); // before their folders are deleted
     }
 }

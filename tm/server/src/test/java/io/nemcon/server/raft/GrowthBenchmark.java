@@ -8,37 +8,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A main, not a test: whether requests cost more when a group has grown. Prints processor time, which a busy machine
- * hardly changes, and latency.
+ * Measures whether requests cost more when a group has grown. It prints processor time, which a busy machine hardly
+ * changes, and latency. Runs only when it is named.
  *
- * <pre>
- * ledger          the ledger alone, empty and full
- * group FOLDER    groups in a new folder, with all that a request passes: an empty one, one with a full ledger, and one
- *                 with 1,000 clients beside those that ask, where the others have a single one
- * </pre>
- *
- * Before them may stand {@code -Dnodes=3} (of each group), {@code -Drounds=5}, {@code -Dtimes=2000} (that each client
- * does its work in a round), and {@code -Dsessions=1000} (of the full ledger, and clients of the large group).
+ * <p>The options are {@code -Dnodes=3} (in each group), {@code -Drounds=5}, {@code -Dtimes=2000} (operations of each
+ * client in a round) and {@code -Dsessions=1000} (in the large ledger, and the number of additional clients).
  */
-final class GrowthBenchmark {
+class GrowthBenchmark {
 
     private static final int WARM_UPS = 4;
     private static final int ROUNDS = 9;
     private static final int TIMES = 10_000;
     private static final int IDLE_SECONDS = 10;
-
-    private GrowthBenchmark() {}
-
-    public static void main(String[] args) throws Exception {
-        switch (args[0]) {
-            case "ledger" -> ledger();
-            case "group" -> group(Path.of(args[1]));
-            case "node" -> GrownGroup.runNode(args);
-            default -> throw new IllegalArgumentException(args[0]);
-        }
-    }
 
     private static double median(List<Double> all) {
         return median(all, Double::doubleValue);
@@ -49,7 +34,9 @@ final class GrowthBenchmark {
         return sorted[sorted.length / 2];
     }
 
-    private static void ledger() {
+    /** Compares an empty and a large ledger in memory. */
+    @Test
+    void ledger() {
         GrowingClient empty = new GrowingClient(new GrownLedger()::apply, 0);
         GrownLedger filled = new GrownLedger().fill();
         GrowingClient full = new GrowingClient(filled::apply, 0);
@@ -96,7 +83,9 @@ final class GrowthBenchmark {
         return (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - began) / 1e3 / TIMES;
     }
 
-    private static void group(Path folder) throws Exception {
+    /** Compares a new group with one that has a large ledger, and with one that has many more clients. */
+    @Test
+    void groups(@TempDir Path folder) throws Exception {
         int times = Integer.getInteger("times", 2_000);
         int rounds = Integer.getInteger("rounds", 5);
         List<String> names = List.of("empty", "full", "clients");

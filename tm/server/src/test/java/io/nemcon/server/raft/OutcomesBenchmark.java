@@ -18,11 +18,9 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -46,12 +44,6 @@ class OutcomesBenchmark {
     private static final double MB = 1e6;
     private static final long TIMEOUT_SECONDS = 300;
 
-    /** The options of {@code nemcon server}. */
-    private static final String JVM_OPTIONS = "-XX:+ExitOnOutOfMemoryError -XX:FreqInlineSize=50"
-            + " -XX:Tier3InvocationThreshold=50 -XX:Tier3MinInvocationThreshold=30 -XX:Tier3CompileThreshold=500"
-            + " -XX:Tier0InvokeNotifyFreqLog=5 -XX:Tier0ProfilingStartPercentage=2000 -Xms32m -XX:+UseSerialGC"
-            + " -XX:PerfDataSamplingInterval=1000 -XX:MinHeapFreeRatio=70 -XX:MaxHeapFreeRatio=90 -XX:MetaspaceSize=64m";
-
     @Test
     void measure(@TempDir Path folder) throws Exception {
         long beganNs = System.nanoTime();
@@ -65,7 +57,7 @@ class OutcomesBenchmark {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = String.valueOf(free.getLocalPort());
         }
-        String own = System.getProperty("java.class.path");
+        String own = BenchmarkJvm.OWN_CLASS_PATH;
         String baseline = System.getProperty("baseline");
         if (baseline != null) {
             measure(
@@ -102,19 +94,18 @@ class OutcomesBenchmark {
         try (DataFolder made = DataFolder.open(folder, node.group(), node.address())) {
             GroupRestore.write(made.snapshots(), new SnapshotFile(ledger.index(), 1, state), log);
         }
-        List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-        command.addAll(List.of(JVM_OPTIONS.split(" ")));
-        command.addAll(List.of("-cp", classPath, OutcomesBenchmark.class.getName()));
-        command.addAll(
-                List.of(folder.toString(), port, String.valueOf(ledger.counts().committed())));
+        String committed = String.valueOf(ledger.counts().committed());
         for (int i = 0; i < starts; i++) {
-            ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-            builder.environment().putAll(Map.of("MALLOC_ARENA_MAX", "2", "MALLOC_TRIM_THRESHOLD_", "131072"));
-            Process process = builder.start();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor()).as(output).isZero();
-            output.lines().filter(line -> line.startsWith("  leads")).forEach(System.out::println);
+            BenchmarkJvm.run(
+                            BenchmarkJvm.NODE_OPTIONS,
+                            classPath,
+                            OutcomesBenchmark.class,
+                            folder.toString(),
+                            port,
+                            committed)
+                    .stream()
+                    .filter(line -> line.startsWith("  leads"))
+                    .forEach(System.out::println);
         }
     }
 

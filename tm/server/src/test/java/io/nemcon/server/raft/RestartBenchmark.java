@@ -26,37 +26,62 @@ import io.nemcon.server.raft.disk.NodeLog;
 import io.nemcon.wire.WireEndpoint;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A main, not a test: how long a node and an embedded ledger take to start with a long history behind them.
- *
- * <pre>
- * make-node FOLDER ENTRIES   makes the node's folder, as it is just before the next snapshot; once
- * make-app FOLDER ENTRIES    makes the ledger's, likewise
- * node FOLDER                starts the node, and says how long after the start of the JVM it led and had applied all
- * app FOLDER                 starts the ledger, likewise
- * </pre>
+ * Measures how long a node and an embedded ledger take to start after many log entries. Runs only when it is named.
+ * {@code -Dentries=N} sets the number of entries.
  */
-final class RestartBenchmark {
+class RestartBenchmark {
 
+    private static final long ENTRIES = Long.getLong("entries", 10_000_000);
+    private static final int STARTS = 3;
     private static final WireEndpoint SELF = new WireEndpoint("127.0.0.1", 17650);
     private static final int BATCH = 4096;
 
-    private RestartBenchmark() {}
+    @Test
+    void node(@TempDir Path folder) throws Exception {
+        makeNode(folder.resolve("original"), ENTRIES);
+        measure("node", BenchmarkJvm.NODE_OPTIONS, folder);
+    }
 
-    public static void main(String[] args) throws Exception {
-        Path folder = Path.of(args[1]);
-        switch (args[0]) {
-            case "make-node" -> makeNode(folder.resolve("node"), Long.parseLong(args[2]));
-            case "make-app" -> makeApp(folder.resolve("app"), Long.parseLong(args[2]));
-            case "node" -> startNode(folder.resolve("node"));
-            case "app" -> startApp(folder.resolve("app"));
-            default -> throw new IllegalArgumentException(args[0]);
+    @Test
+    void embeddedLedger(@TempDir Path folder) throws Exception {
+        makeApp(folder.resolve("original"), ENTRIES);
+        measure("embedded", List.of(), folder);
+    }
+
+    /** Each start gets a copy of the folder, because a start may take a snapshot that would shorten the next one. */
+    private static void measure(String kind, List<String> options, Path folder) throws Exception {
+        Path original = folder.resolve("original");
+        for (int start = 1; start <= STARTS; start++) {
+            Path copy = folder.resolve("start-" + start);
+            try (Stream<Path> files = Files.walk(original)) {
+                for (Path file : files.toList()) {
+                    Files.copy(file, copy.resolve(original.relativize(file)));
+                }
+            }
+            BenchmarkJvm.run(options, BenchmarkJvm.OWN_CLASS_PATH, RestartBenchmark.class, kind, copy.toString())
+                    .stream()
+                    .filter(line -> line.startsWith("leads"))
+                    .forEach(line -> System.out.println(kind + " " + line));
+        }
+    }
+
+    /** Runs one start. The arguments are "node" or "embedded", and the data folder. */
+    public static void main(String[] arguments) throws Exception {
+        if (arguments[0].equals("node")) {
+            startNode(Path.of(arguments[1]));
+        } else {
+            startApp(Path.of(arguments[1]));
         }
     }
 
@@ -70,15 +95,13 @@ final class RestartBenchmark {
 
     private static void startNode(Path folder) throws Exception {
         NodeConfig config = NodeConfig.read(null, Map.of(), List.of("node.listen=" + SELF, "data.folder=" + folder));
-        say("configured");
         try (TmServer node = new TmServer(config, "test")) {
             node.start();
-            say("listens");
             while (node.state().role() != Role.LEADER) {
                 Thread.sleep(1);
             }
             node.caughtUp().join();
-            say("leads with entry " + node.status().join().appliedIndex());
+            say("leads with entry " + node.status().join().appliedIndex() + ",");
         }
     }
 
@@ -87,13 +110,14 @@ final class RestartBenchmark {
                 Host.real(), LedgerNodeConfig.embedded(), new LocalLog(LocalLogConfig.of(folder)), cause -> {});
         node.start();
         node.leading().join();
-        say("leads with entry " + node.appliedIndex());
+        say("leads with entry " + node.appliedIndex() + ",");
         node.close();
     }
 
     /** Writes a snapshot and the entries on both sides of it, which a node keeps until the next one. */
     private static void makeNode(Path folder, long entries) throws Exception {
-        startNode(folder); // makes all other files
+        // An empty node makes all other files.
+        BenchmarkJvm.run(List.of(), BenchmarkJvm.OWN_CLASS_PATH, RestartBenchmark.class, "node", folder.toString());
         SnapshotPolicy policy = SnapshotPolicy.standard();
         long kept = Math.min(entries / 2, policy.entries() / SnapshotPace.EARLY - 1);
         long first = entries - 2 * kept;
@@ -127,7 +151,6 @@ final class RestartBenchmark {
             }
         }
         log.shutdown();
-        say("made " + folder);
     }
 
     private static LogEntry logEntry(long index, byte[] bytes) {
@@ -168,7 +191,6 @@ final class RestartBenchmark {
         }
         room.acquire(BATCH);
         log.close();
-        say("made " + folder);
     }
 
     private static final class Applier implements LogListener {
