@@ -44,7 +44,7 @@ abstract class SpeedBenchmark extends Benchmark {
             names = "--warmup",
             paramLabel = "N",
             description =
-                    "Seconds of the same work after each start of a system (default: 45; 30 for undo mode)."
+                    "Seconds of the same work after each start of a system (default: 45; 120 for undo mode)."
                             + " Transactions that keep three servers busy get four times as long, because four JVMs have to compile.")
     private @Nullable Integer warmup;
 

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         description = {
             "Measures undo mode over two databases: one UPDATE in each.",
             "",
-            "Compares it with two local transactions (x local) and with two-phase commit. Takes about 20 minutes with"
+            "Compares it with two local transactions (x local) and with two-phase commit. Takes about an hour with"
                     + " the defaults. Run nothing else meanwhile."
         })
 final class UndoBenchmark extends TransactionBenchmark {
@@ -30,8 +30,8 @@ final class UndoBenchmark extends TransactionBenchmark {
     /** Number of rows that is so small that many threads are always in each other's way. */
     private static final int HOT_ACCOUNTS = 10;
 
-    /** Short, for each system is started anew in each round. */
-    private static final int WARMUP = 30;
+    /** Each system is started anew in each round, and on two slow cores its JVM compiles for well over a minute. */
+    private static final int WARMUP = 120;
 
     /** Named as they are typed. */
     private enum Accounts {
@@ -66,6 +66,9 @@ final class UndoBenchmark extends TransactionBenchmark {
     @Override
     BenchResult measure(Path scratch, Teardown teardown) throws Exception {
         BankServers servers = startServers(db, scratch, Duration.ZERO, false, teardown);
+        if (db == DatabaseKind.MARIADB) {
+            servers.useRowFormatForBinaryLog();
+        }
         String workload = "undo-" + db.name().toLowerCase(Locale.ROOT);
         List<Row> measured = new ArrayList<>();
         if (rows != Accounts.hot) {

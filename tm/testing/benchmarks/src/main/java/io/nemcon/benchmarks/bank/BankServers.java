@@ -15,7 +15,9 @@ import io.nemcon.xa.undo.Undo;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 
 /** Two database servers that force their writes to disk, with accounts whose money is counted. Used by one thread. */
@@ -69,6 +71,16 @@ public final class BankServers {
     public void addSynchronousStandbys(Teardown teardown) throws IOException, SQLException {
         for (BankServer server : databases.servers()) {
             teardown.add(Standby.synchronous(server));
+        }
+    }
+
+    /** Sets the format of MariaDB's binary log that undo mode should have. It applies to connections that are opened later. */
+    public void useRowFormatForBinaryLog() throws SQLException {
+        for (BankServer server : databases.servers()) {
+            try (Connection connection = server.admin().getConnection();
+                    Statement statement = connection.createStatement()) {
+                statement.execute("SET GLOBAL binlog_format = 'ROW'");
+            }
         }
     }
 
