@@ -80,7 +80,7 @@ class BackupAndAuditTest {
         assertThat(out).contains("1 committed transaction, 1 unfinished", "from " + node.endpoint());
 
         assertThat(run(new BackupCommand(), "show", file)).isZero();
-        assertThat(out).contains("group", tx.group().toString(), "1 committed transactions");
+        assertThat(out).contains("group", tx.group().toString(), "1 committed transaction, 1 unfinished");
         assertThat(run(new BackupCommand(), "show", file, "--output", "json")).isZero();
         assertThat(out).contains("\"whole\":true", "\"committed\":1", "\"resources\":[\"orders\"]");
 
