@@ -166,7 +166,8 @@ final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner 
     @Override
     public String limits() {
         return readsMayWrite
-                ? "Some views call stored functions, which could write, so read-only transactions are prepared too."
+                ? "Some views call stored functions, or this user may not see their definitions. Such a view could write,"
+                        + " so read-only transactions are prepared too."
                 : "";
     }
 }

@@ -172,8 +172,8 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, DatabaseLockWaits.Ow
     @Override
     public String limits() {
         return readsMayWrite
-                ? "Some views call stored functions, which could write, so read-only transactions go through the same"
-                        + " commit steps as those that write."
+                ? "Some views call stored functions, or this user may not see their definitions. Such a view could write,"
+                        + " so read-only transactions go through the same commit steps as those that write."
                 : "";
     }
 

@@ -22,8 +22,8 @@ public final class Connecting {
 
     /** The remedy for a login that MySQL accepts only over an encrypted connection. */
     public static final String USE_TLS =
-            "append sslMode=trust to the URL, or preferably sslMode=verify-full with serverSslCert set to the server's"
-                    + " certificate file";
+            "append sslMode=trust to the URL, or preferably sslMode=verify-ca with serverSslCert set to the file of the"
+                    + " server's CA certificate (verify-full also checks the host name); the server must have TLS enabled";
 
     private Connecting() {}
 
