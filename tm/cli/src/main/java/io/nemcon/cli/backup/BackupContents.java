@@ -2,11 +2,11 @@ package io.nemcon.cli.backup;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.cli.group.JsonText;
-import io.nemcon.cli.group.Plural;
 import io.nemcon.cli.operator.Details;
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.node.health.Phrases;
 import io.nemcon.server.backup.BackupFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,11 +52,11 @@ record BackupContents(Path file, BackupFile backup, int ledgerVersion, long entr
                         + size(backup.state().length) + ", version " + ledgerVersion + " of the ledger");
         out.line(
                 "holds",
-                Plural.of(status.committed(), "committed transaction", "committed transactions") + ", "
+                Phrases.count(status.committed(), "committed transaction", "committed transactions") + ", "
                         + status.transactionsUnfinished() + " unfinished, "
-                        + Plural.of(status.incidentsOpen(), "open incident", "open incidents") + ", "
-                        + Plural.of(status.sessionsAlive(), "session", "sessions") + ", "
-                        + Plural.of(status.resources().size(), "database", "databases"));
+                        + Phrases.count(status.incidentsOpen(), "open incident", "open incidents") + ", "
+                        + Phrases.count(status.sessionsAlive(), "session", "sessions") + ", "
+                        + Phrases.count(status.resources().size(), "database", "databases"));
     }
 
     void fields(JsonGenerator json) throws IOException {

@@ -4,10 +4,10 @@ import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.GroupClient;
 import io.nemcon.cli.group.JsonText;
-import io.nemcon.cli.group.Plural;
 import io.nemcon.cli.group.RemoveAction;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.ResourceRow;
+import io.nemcon.node.health.Phrases;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
@@ -77,8 +77,8 @@ final class ResourceRemoveCommand extends GroupTask {
         if (before.unfinished() + before.incidentsOpen() > 0) {
             out.line(
                     "settled",
-                    Plural.of(before.unfinished(), "branch counts", "branches count") + " as finished, "
-                            + Plural.of(before.incidentsOpen(), "incident", "incidents") + " as closed");
+                    Phrases.count(before.unfinished(), "branch counts", "branches count") + " as finished, "
+                            + Phrases.count(before.incidentsOpen(), "incident", "incidents") + " as closed");
         }
     }
 }

@@ -6,11 +6,11 @@ import io.nemcon.cli.group.GroupClient;
 import io.nemcon.cli.group.HealthCheck;
 import io.nemcon.cli.group.JsonText;
 import io.nemcon.cli.group.Lookups;
-import io.nemcon.cli.group.Plural;
 import io.nemcon.cli.group.ResourceView;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.ResourceRow;
 import io.nemcon.core.protocol.Answer.SessionInfo;
+import io.nemcon.node.health.Phrases;
 import io.nemcon.node.recent.AgentReport;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -77,7 +77,7 @@ final class ResourceShowCommand extends GroupTask {
         out.line("full scan", ResourceListCommand.scan(row, nowMs));
         out.line(
                 "unfinished",
-                Plural.of(row.unfinished(), "branch of a decided transaction", "branches of decided transactions")
+                Phrases.count(row.unfinished(), "branch of a decided transaction", "branches of decided transactions")
                         + oldest(row, nowMs));
         out.line("incidents", row.incidentsOpen() + " open");
     }
@@ -97,8 +97,8 @@ final class ResourceShowCommand extends GroupTask {
         if (undo != null) {
             out.line(
                     "undo log",
-                    Plural.of(undo.undecided(), "branch waits", "branches wait") + " for the decision, "
-                            + Plural.of(undo.unclean(), "finished one has", "finished ones have")
+                    Phrases.count(undo.undecided(), "branch waits", "branches wait") + " for the decision, "
+                            + Phrases.count(undo.unclean(), "finished one has", "finished ones have")
                             + " not been cleaned up yet");
         }
         if (report.redoBehindMs() != AgentReport.NONE) {
@@ -108,7 +108,7 @@ final class ResourceShowCommand extends GroupTask {
         }
         out.line(
                 "recovered",
-                Plural.of(report.committed(), "branch", "branches") + " committed and " + report.rolledBack()
+                Phrases.count(report.committed(), "branch", "branches") + " committed and " + report.rolledBack()
                         + " rolled back by this agent since it was started");
         report.faults().forEach(fault -> out.line("fault", fault));
     }

@@ -4,12 +4,12 @@ import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.GroupClient;
 import io.nemcon.cli.group.JsonText;
-import io.nemcon.cli.group.Plural;
 import io.nemcon.cli.group.ServiceJson;
 import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.protocol.Change;
 import io.nemcon.core.protocol.RegisteredInstance;
 import io.nemcon.core.protocol.Topics;
+import io.nemcon.node.health.Phrases;
 import io.nemcon.node.watch.WatchNews;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -92,7 +92,7 @@ final class ServiceWatchCommand extends GroupTask {
     private static void print(WatchNews event, PrintWriter out) {
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         if (event.fresh()) {
-            out.println(now + "  " + Plural.of(event.changes().size(), "instance", "instances"));
+            out.println(now + "  " + Phrases.count(event.changes().size(), "instance", "instances"));
         }
         for (Change change : event.changes()) {
             String line = Text.clean(now + "  " + message(change));

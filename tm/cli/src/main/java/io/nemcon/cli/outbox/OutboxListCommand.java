@@ -1,8 +1,8 @@
 package io.nemcon.cli.outbox;
 
-import io.nemcon.cli.group.Plural;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.client.outbox.internal.OutboxTable;
+import io.nemcon.node.health.Phrases;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.Connection;
@@ -87,7 +87,7 @@ final class OutboxListCommand implements Callable<Integer> {
                     one.failures(),
                     one.failure());
         }
-        options.say(Plural.of(waiting, "message is", "messages are") + " waiting for delivery, "
-                + Plural.of(refused.size(), "of them was", "of them were") + " refused");
+        options.say(Phrases.count(waiting, "message is", "messages are") + " waiting for delivery, "
+                + Phrases.count(refused.size(), "of them was", "of them were") + " refused");
     }
 }

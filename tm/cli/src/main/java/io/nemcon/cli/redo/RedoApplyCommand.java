@@ -1,8 +1,8 @@
 package io.nemcon.cli.redo;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.nemcon.cli.group.Plural;
 import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.node.health.Phrases;
 import io.nemcon.xa.redo.Difference;
 import io.nemcon.xa.redo.Redo;
 import io.nemcon.xa.redo.file.RedoFiles;
@@ -77,8 +77,8 @@ final class RedoApplyCommand implements Callable<Integer> {
                         + which);
             }
             Redo.Lost lost = database.lost(files, choice);
-            options.say(Plural.of(lost.read(), "branch is", "branches are") + " in the redo log, "
-                    + Plural.of(lost.branches().size(), "of them is", "of them are") + " missing in the database");
+            options.say(Phrases.count(lost.read(), "branch is", "branches are") + " in the redo log, "
+                    + Phrases.count(lost.branches().size(), "of them is", "of them are") + " missing in the database");
             try {
                 database.putBack(files, lost.branches(), choice.sinceMs(), dryRun, this::note);
             } catch (SQLException e) {

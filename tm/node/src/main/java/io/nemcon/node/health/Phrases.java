@@ -3,14 +3,15 @@ package io.nemcon.node.health;
 import java.util.List;
 import java.util.Locale;
 
-/** Parts of the sentences that describe problems. */
-final class Phrases {
+/** Parts of the sentences that operators read. */
+public final class Phrases {
 
     private static final int NAMES_MAX = 3;
 
     private Phrases() {}
 
-    static String count(long amount, String one, String many) {
+    /** For example, {@code count(1, "table is", "tables are")} returns "1 table is". */
+    public static String count(long amount, String one, String many) {
         return String.format(Locale.ROOT, "%,d %s", amount, amount == 1 ? one : many);
     }
 
