@@ -28,6 +28,7 @@
   <!-- The libraries that applications and nodes are made of. All other modules are in the profile "everything". -->
   <modules>
     <module>tm/bom</module>
+    <module>tm/testing/fixtures</module>
     <module>tm/core</module>
     <module>tm/node</module>
     <module>tm/wire</module>
@@ -120,6 +121,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-fixtures</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-wire</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-client</artifactId><version>${project.version}</version></dependency>

@@ -41,6 +41,10 @@
       <groupId>io.nemcon</groupId><artifactId>nemcon-harness</artifactId><version>${project.version}</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.nemcon</groupId><artifactId>nemcon-fixtures</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <!-- Compares the API with that of releases. Its other dependencies are for reports. -->
     <dependency>

@@ -19,6 +19,7 @@
 
   <dependencies>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-cli</artifactId></dependency>
+    <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-fixtures</artifactId></dependency>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-xa-adapters</artifactId></dependency>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-server</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>

@@ -12,6 +12,7 @@
       <excludes>
         <exclude>io.nemcon:nemcon-samples</exclude>
         <exclude>io.nemcon:nemcon-harness</exclude>
+        <exclude>io.nemcon:nemcon-fixtures</exclude>
         <exclude>io.nemcon:nemcon-log-takeover</exclude>
         <exclude>org.rocksdb:rocksdbjni</exclude>
       </excludes>
@@ -21,7 +22,7 @@
       <outputDirectory>demo</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
       <fileMode>0644</fileMode>
-      <includes><include>io.nemcon:nemcon-samples</include><include>io.nemcon:nemcon-harness</include></includes>
+      <includes><include>io.nemcon:nemcon-samples</include><include>io.nemcon:nemcon-harness</include><include>io.nemcon:nemcon-fixtures</include></includes>
     </dependencySet>
   </dependencySets>
   <fileSets>

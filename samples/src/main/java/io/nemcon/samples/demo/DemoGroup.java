@@ -1,8 +1,8 @@
 package io.nemcon.samples.demo;
 
+import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.harness.group.GroupLogin;
 import io.nemcon.harness.group.TmNodeProcess;
-import io.nemcon.harness.process.ChildProcess;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.nemcon.samples.demo;
 
+import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.harness.group.GroupLogin;
 import io.nemcon.harness.group.TmGroup;
 import io.nemcon.harness.group.TmNodeProcess;
-import io.nemcon.harness.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

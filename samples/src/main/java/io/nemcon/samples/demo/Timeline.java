@@ -1,10 +1,10 @@
 package io.nemcon.samples.demo;
 
 import io.nemcon.core.text.Durations;
+import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.harness.Screen;
 import io.nemcon.harness.database.BankDatabases;
 import io.nemcon.harness.group.TmNodeProcess;
-import io.nemcon.harness.process.ChildProcess;
 import io.nemcon.samples.demo.bank.AppNotes;
 import java.io.IOException;
 import java.sql.SQLException;

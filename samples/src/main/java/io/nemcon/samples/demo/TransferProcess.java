@@ -1,9 +1,9 @@
 package io.nemcon.samples.demo;
 
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.CountedProcess;
-import io.nemcon.harness.process.JvmLaunch;
-import io.nemcon.harness.process.ParentPipe;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.fixtures.process.ParentPipe;
+import io.nemcon.harness.CountedProcess;
 import io.nemcon.samples.demo.app.TransferApp;
 import io.nemcon.samples.demo.app.TransferConfig;
 import io.nemcon.samples.demo.bank.AppNotes;

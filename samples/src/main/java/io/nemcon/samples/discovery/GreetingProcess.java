@@ -7,7 +7,7 @@ import io.nemcon.client.NemconConfig;
 import io.nemcon.client.registry.OwnInstance;
 import io.nemcon.client.registry.Registration;
 import io.nemcon.core.protocol.Health;
-import io.nemcon.harness.process.ParentPipe;
+import io.nemcon.fixtures.process.ParentPipe;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -1,11 +1,11 @@
 package io.nemcon.samples.locks;
 
 import io.nemcon.core.text.Durations;
+import io.nemcon.fixtures.process.Signals;
+import io.nemcon.fixtures.process.TalkingProcess;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.process.Signals;
-import io.nemcon.harness.process.TalkingProcess;
 import io.nemcon.samples.stage.SampleProcess;
 import io.nemcon.samples.stage.SampleStage;
 import io.nemcon.samples.stage.SampleTask;

@@ -1,9 +1,9 @@
 package io.nemcon.samples.services;
 
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.JvmLaunch;
-import io.nemcon.harness.process.RecordFile;
-import io.nemcon.harness.process.TalkingProcess;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.fixtures.process.RecordFile;
+import io.nemcon.fixtures.process.TalkingProcess;
 import io.nemcon.samples.stage.SampleConfig;
 import java.io.IOException;
 import java.nio.file.Path;

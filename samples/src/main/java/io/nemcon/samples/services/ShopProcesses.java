@@ -1,5 +1,6 @@
 package io.nemcon.samples.services;
 
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
@@ -7,7 +8,6 @@ import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.database.PlainSql;
 import io.nemcon.harness.group.AgentProcess;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.process.JvmLaunch;
 import io.nemcon.samples.stage.SampleConfig;
 import java.io.IOException;
 import java.net.URI;

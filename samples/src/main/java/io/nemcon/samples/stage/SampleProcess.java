@@ -1,8 +1,8 @@
 package io.nemcon.samples.stage;
 
 import io.nemcon.client.Nemcon;
-import io.nemcon.harness.process.ChildMain;
-import io.nemcon.harness.process.ParentPipe;
+import io.nemcon.fixtures.process.ChildMain;
+import io.nemcon.fixtures.process.ParentPipe;
 import io.nemcon.xa.NemconDataSource;
 import java.time.Duration;
 import javax.sql.DataSource;

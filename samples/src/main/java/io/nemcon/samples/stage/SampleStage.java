@@ -1,12 +1,12 @@
 package io.nemcon.samples.stage;
 
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.fixtures.process.TalkingProcess;
 import io.nemcon.harness.Screen;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.JvmLaunch;
-import io.nemcon.harness.process.TalkingProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,12 +1,12 @@
 package io.nemcon.samples.demo.app;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.fixtures.process.ChildMain;
+import io.nemcon.fixtures.process.ParentPipe;
+import io.nemcon.harness.CountedProcess;
 import io.nemcon.harness.Counts;
 import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.harness.database.BankLogin;
-import io.nemcon.harness.process.ChildMain;
-import io.nemcon.harness.process.CountedProcess;
-import io.nemcon.harness.process.ParentPipe;
 import io.nemcon.samples.demo.bank.TellFile;
 import io.nemcon.xa.NemconDataSource;
 import jakarta.transaction.NotSupportedException;

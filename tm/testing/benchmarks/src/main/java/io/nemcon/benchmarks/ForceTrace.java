@@ -2,7 +2,7 @@ package io.nemcon.benchmarks;
 
 import io.nemcon.benchmarks.load.LoadFigures;
 import io.nemcon.benchmarks.load.MeasuringProcess;
-import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.fixtures.process.JvmLaunch;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.nemcon.benchmarks;
 
 import io.nemcon.benchmarks.load.LoadOptions;
 import io.nemcon.benchmarks.load.MeasuringProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.RunFolder;
-import io.nemcon.harness.process.JvmLaunch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package io.nemcon.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.PlainSql;
 import io.nemcon.harness.group.AgentProcess;
-import io.nemcon.harness.process.FreePorts;
 import io.nemcon.torture.indoubt.Site;
 import java.net.ConnectException;
 import java.net.http.HttpResponse;

@@ -3,13 +3,13 @@ package io.nemcon.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.FreePorts;
+import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.fixtures.process.TalkingProcess;
 import io.nemcon.harness.database.BankDatabase;
 import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.FreePorts;
-import io.nemcon.harness.process.JvmLaunch;
-import io.nemcon.harness.process.TalkingProcess;
 import io.nemcon.torture.point.CrashPoints;
 import io.nemcon.torture.point.Parent;
 import io.nemcon.torture.point.QueueingApp;

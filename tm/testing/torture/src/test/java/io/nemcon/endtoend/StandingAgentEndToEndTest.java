@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.DecidedBy;
+import io.nemcon.fixtures.process.Signals;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.harness.group.AgentProcess;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.process.Signals;
 import io.nemcon.samples.demo.TransferProcess;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.nemcon.libraries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nemcon.harness.process.FreePorts;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.samples.NemconCommand;
 import java.io.IOException;
 import java.nio.file.Files;

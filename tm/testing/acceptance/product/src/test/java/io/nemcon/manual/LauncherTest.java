@@ -2,7 +2,7 @@ package io.nemcon.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.fixtures.process.JvmLaunch;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

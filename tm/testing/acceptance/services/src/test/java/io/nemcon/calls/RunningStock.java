@@ -1,11 +1,11 @@
 package io.nemcon.calls;
 
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.FreePorts;
+import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.fixtures.process.RecordFile;
+import io.nemcon.fixtures.process.TalkingProcess;
 import io.nemcon.harness.database.BankServer;
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.FreePorts;
-import io.nemcon.harness.process.JvmLaunch;
-import io.nemcon.harness.process.RecordFile;
-import io.nemcon.harness.process.TalkingProcess;
 import io.nemcon.samples.stage.SampleConfig;
 import io.nemcon.torture.point.Action;
 import io.nemcon.torture.point.CrashPoints;

@@ -2,7 +2,7 @@ package io.nemcon.springcalls;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
-import io.nemcon.harness.process.ParentPipe;
+import io.nemcon.fixtures.process.ParentPipe;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import io.nemcon.spring.boot.lock.ScheduledOnce;
 import io.nemcon.spring.boot.locking.LocksAutoConfiguration;

@@ -1,7 +1,7 @@
 package io.nemcon.springcalls;
 
 import io.nemcon.client.lock.LockException;
-import io.nemcon.harness.process.ParentPipe;
+import io.nemcon.fixtures.process.ParentPipe;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import io.nemcon.spring.boot.lock.TransactionLock;
 import io.nemcon.spring.boot.services.ServicesAutoConfiguration;

@@ -1,7 +1,7 @@
 package io.nemcon.springcloud;
 
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;

@@ -1,7 +1,7 @@
 package io.nemcon.springcloud;
 
 import io.nemcon.client.context.TransactionContext;
-import io.nemcon.harness.process.ParentPipe;
+import io.nemcon.fixtures.process.ParentPipe;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.beans.factory.annotation.Value;

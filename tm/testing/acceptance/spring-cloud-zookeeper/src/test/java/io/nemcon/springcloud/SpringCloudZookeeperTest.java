@@ -3,10 +3,10 @@ package io.nemcon.springcloud;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.process.FreePorts;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

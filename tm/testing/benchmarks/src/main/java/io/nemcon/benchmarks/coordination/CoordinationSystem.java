@@ -1,8 +1,8 @@
 package io.nemcon.benchmarks.coordination;
 
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.process.JvmLaunch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

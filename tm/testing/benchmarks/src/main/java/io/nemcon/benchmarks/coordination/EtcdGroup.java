@@ -1,6 +1,6 @@
 package io.nemcon.benchmarks.coordination;
 
-import io.nemcon.harness.process.ChildProcess;
+import io.nemcon.fixtures.process.ChildProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

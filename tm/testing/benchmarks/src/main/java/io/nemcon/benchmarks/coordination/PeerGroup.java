@@ -1,7 +1,7 @@
 package io.nemcon.benchmarks.coordination;
 
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.FreePorts;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

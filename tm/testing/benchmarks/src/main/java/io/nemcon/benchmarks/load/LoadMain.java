@@ -2,7 +2,7 @@ package io.nemcon.benchmarks.load;
 
 import io.nemcon.benchmarks.system.Bank;
 import io.nemcon.benchmarks.system.SystemUnderTest;
-import io.nemcon.harness.process.ParentPipe;
+import io.nemcon.fixtures.process.ParentPipe;
 
 /**
  * Main class of a process that measures transactions: it warms up, and then measures whenever its parent names a number

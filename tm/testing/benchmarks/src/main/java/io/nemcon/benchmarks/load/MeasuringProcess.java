@@ -2,10 +2,10 @@ package io.nemcon.benchmarks.load;
 
 import io.nemcon.benchmarks.result.Json;
 import io.nemcon.benchmarks.result.MemoryRow;
-import io.nemcon.harness.process.ChildMain;
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.JvmLaunch;
-import io.nemcon.harness.process.ParentPipe;
+import io.nemcon.fixtures.process.ChildMain;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.fixtures.process.ParentPipe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.nemcon.benchmarks.metrics;
 
 import io.nemcon.cli.http.HttpPorts;
 import io.nemcon.cli.metrics.NodeMeters;
-import io.nemcon.harness.process.ParentPipe;
+import io.nemcon.fixtures.process.ParentPipe;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
 import io.nemcon.wire.config.ConfigException;

@@ -2,14 +2,14 @@ package io.nemcon.benchmarks.metrics;
 
 import io.nemcon.benchmarks.system.SystemName;
 import io.nemcon.benchmarks.system.SystemUnderTest;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.FreePorts;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.Screen;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;
 import io.nemcon.harness.group.TmNodeProcess;
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.FreePorts;
-import io.nemcon.harness.process.JvmLaunch;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;

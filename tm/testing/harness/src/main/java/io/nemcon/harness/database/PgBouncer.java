@@ -1,7 +1,7 @@
 package io.nemcon.harness.database;
 
-import io.nemcon.harness.process.FreePorts;
-import io.nemcon.harness.process.Signals;
+import io.nemcon.fixtures.process.FreePorts;
+import io.nemcon.fixtures.process.Signals;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,8 +1,8 @@
 package io.nemcon.harness.database;
 
 import com.zaxxer.hikari.HikariConfig;
-import io.nemcon.harness.process.FreePorts;
-import io.nemcon.harness.process.Signals;
+import io.nemcon.fixtures.process.FreePorts;
+import io.nemcon.fixtures.process.Signals;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

@@ -1,7 +1,7 @@
 package io.nemcon.harness.database;
 
-import io.nemcon.harness.process.Leash;
-import io.nemcon.harness.process.Signals;
+import io.nemcon.fixtures.process.Leash;
+import io.nemcon.fixtures.process.Signals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@
  * PostgreSQL server can have a {@link io.nemcon.harness.database.Standby}, a
  * {@link io.nemcon.harness.database.BaseBackup} and a {@link io.nemcon.harness.database.PgBouncer}.
  *
- * <p>May import {@code harness.process}. Start reading at {@link io.nemcon.harness.database.BankServer}.
+ * <p>May import {@code fixtures.process}. Start reading at {@link io.nemcon.harness.database.BankServer}.
  */
 @NullMarked
 package io.nemcon.harness.database;

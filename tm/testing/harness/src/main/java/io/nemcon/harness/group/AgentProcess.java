@@ -1,8 +1,8 @@
 package io.nemcon.harness.group;
 
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.database.BankLogin;
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.JvmLaunch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.nemcon.harness.group;
 
-import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.server.raft.RaftTimings;
 import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.credentials.SecretFile;

@@ -1,7 +1,7 @@
 package io.nemcon.harness.group;
 
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireSecurity;

@@ -1,7 +1,7 @@
 package io.nemcon.harness.group;
 
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.FreePorts;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
 import java.nio.file.Path;

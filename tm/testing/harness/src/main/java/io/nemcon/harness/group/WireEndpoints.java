@@ -1,6 +1,6 @@
 package io.nemcon.harness.group;
 
-import io.nemcon.harness.process.FreePorts;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
 import java.util.List;

@@ -1,7 +1,7 @@
 /**
  * coordinator nodes and agents as processes of their own, started by the command line as an operator would.
  *
- * <p>May import {@code harness.process} and {@code harness.database}. Start reading at
+ * <p>May import {@code fixtures.process} and {@code harness.database}. Start reading at
  * {@link io.nemcon.harness.group.TmGroup}.
  */
 @NullMarked

@@ -2,10 +2,10 @@ package io.nemcon.torture.beside;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.fixtures.process.ChildMain;
+import io.nemcon.fixtures.process.ParentPipe;
 import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.harness.TransactionCalls;
-import io.nemcon.harness.process.ChildMain;
-import io.nemcon.harness.process.ParentPipe;
 import io.nemcon.torture.point.Parent;
 import io.nemcon.xa.NemconDataSource;
 import jakarta.transaction.UserTransaction;

@@ -1,7 +1,7 @@
 package io.nemcon.torture.beside;
 
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.TalkingProcess;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.TalkingProcess;
 import io.nemcon.torture.point.Action;
 import io.nemcon.torture.point.CrashPoint;
 import io.nemcon.torture.point.Parent;

@@ -1,6 +1,9 @@
 package io.nemcon.torture.beside;
 
 import io.nemcon.client.DecidedBy;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.FreePorts;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankDatabase;
 import io.nemcon.harness.database.BankServer;
@@ -8,9 +11,6 @@ import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.harness.group.Leaders;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.FreePorts;
-import io.nemcon.harness.process.JvmLaunch;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.torture.point.CrashPoints;
 import io.nemcon.wire.WireEndpoint;

@@ -1,6 +1,6 @@
 package io.nemcon.torture.beside;
 
-import io.nemcon.harness.process.ParentPipe;
+import io.nemcon.fixtures.process.ParentPipe;
 import io.nemcon.torture.point.Parent;
 import java.util.concurrent.CountDownLatch;
 

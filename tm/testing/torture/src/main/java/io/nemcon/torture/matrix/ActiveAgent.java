@@ -1,6 +1,6 @@
 package io.nemcon.torture.matrix;
 
-import io.nemcon.harness.process.ChildProcess;
+import io.nemcon.fixtures.process.ChildProcess;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

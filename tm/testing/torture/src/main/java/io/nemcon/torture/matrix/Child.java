@@ -1,8 +1,8 @@
 package io.nemcon.torture.matrix;
 
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.Leash;
-import io.nemcon.harness.process.Signals;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.Leash;
+import io.nemcon.fixtures.process.Signals;
 import io.nemcon.torture.point.Action;
 import io.nemcon.torture.point.CrashPoint;
 import io.nemcon.torture.point.Parent;

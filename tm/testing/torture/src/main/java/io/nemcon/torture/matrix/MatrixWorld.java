@@ -1,6 +1,10 @@
 package io.nemcon.torture.matrix;
 
 import io.nemcon.client.DecidedBy;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.FreePorts;
+import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.fixtures.process.RecordFile;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankDatabase;
 import io.nemcon.harness.database.BankLogin;
@@ -9,10 +13,6 @@ import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.harness.group.Leaders;
 import io.nemcon.harness.group.NodeFile;
 import io.nemcon.harness.group.WireEndpoints;
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.FreePorts;
-import io.nemcon.harness.process.JvmLaunch;
-import io.nemcon.harness.process.RecordFile;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.torture.point.CrashPoints;
 import io.nemcon.torture.point.PointApp;

@@ -1,7 +1,7 @@
 package io.nemcon.torture.node;
 
 import io.nemcon.cli.server.ServedNode;
-import io.nemcon.harness.process.ParentPipe;
+import io.nemcon.fixtures.process.ParentPipe;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;
 import io.nemcon.server.config.NodeConfig;

@@ -1,6 +1,6 @@
 package io.nemcon.torture.point;
 
-import io.nemcon.harness.process.ParentPipe;
+import io.nemcon.fixtures.process.ParentPipe;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,10 +1,10 @@
 package io.nemcon.torture.world;
 
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.ParentPipe;
+import io.nemcon.fixtures.process.RecordFile;
+import io.nemcon.harness.CountedProcess;
 import io.nemcon.harness.Counts;
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.CountedProcess;
-import io.nemcon.harness.process.ParentPipe;
-import io.nemcon.harness.process.RecordFile;
 import io.nemcon.torture.app.IncarnationConfig;
 import io.nemcon.torture.app.TortureApp;
 import java.io.IOException;

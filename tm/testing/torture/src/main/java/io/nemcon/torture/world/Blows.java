@@ -1,6 +1,6 @@
 package io.nemcon.torture.world;
 
-import io.nemcon.harness.process.ChildProcess;
+import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.torture.clock.JumpingHost;
 import io.nemcon.torture.plan.FaultAction;
 import io.nemcon.torture.plan.PlannedFault;

@@ -1,7 +1,7 @@
 package io.nemcon.torture.world;
 
+import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.harness.group.NodeFile;
-import io.nemcon.harness.process.ChildProcess;
 import io.nemcon.torture.node.TortureNode;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;

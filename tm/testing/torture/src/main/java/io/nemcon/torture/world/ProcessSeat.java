@@ -1,8 +1,8 @@
 package io.nemcon.torture.world;
 
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.JvmLaunch;
-import io.nemcon.harness.process.Signals;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.fixtures.process.Signals;
 import java.io.IOException;
 import java.util.List;
 

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.endtoend.EndToEnd;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.harness.group.AgentProcess;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.process.JvmLaunch;
 import io.nemcon.torture.planted.WovenBug;
 import io.nemcon.torture.proxy.FaultProxy;
 import io.nemcon.torture.proxy.LinkState;

@@ -1,9 +1,9 @@
 package io.nemcon.endtoend.locks;
 
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.fixtures.process.Signals;
 import io.nemcon.harness.database.BankLogin;
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.JvmLaunch;
-import io.nemcon.harness.process.Signals;
 import io.nemcon.torture.point.CrashPoints;
 import io.nemcon.torture.point.LockingApp;
 import io.nemcon.torture.point.Parent;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.endtoend.EndToEnd;
 import io.nemcon.endtoend.NemconShell;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.Leaders;
 import io.nemcon.harness.group.TmGroup;
 import io.nemcon.harness.group.TmNodeProcess;
-import io.nemcon.harness.process.JvmLaunch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

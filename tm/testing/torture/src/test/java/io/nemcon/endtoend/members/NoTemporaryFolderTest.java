@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.endtoend.EndToEnd;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.process.JvmLaunch;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

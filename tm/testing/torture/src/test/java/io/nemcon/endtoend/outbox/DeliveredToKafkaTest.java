@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.group.AgentProcess;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.process.FreePorts;
 import io.nemcon.xa.NemconDataSource;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,8 +1,8 @@
 package io.nemcon.endtoend.outbox;
 
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.FreePorts;
-import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.FreePorts;
+import io.nemcon.fixtures.process.JvmLaunch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.nemcon.endtoend.production;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.Signals;
-import io.nemcon.harness.process.TalkingProcess;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.Signals;
+import io.nemcon.fixtures.process.TalkingProcess;
 import io.nemcon.torture.point.Action;
 import io.nemcon.torture.point.CrashPoint;
 import io.nemcon.torture.point.Parent;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.nemcon.client.DecidedBy;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
-import io.nemcon.harness.process.JvmLaunch;
 import io.nemcon.torture.point.CrashPoints;
 import java.io.IOException;
 import java.nio.file.Files;

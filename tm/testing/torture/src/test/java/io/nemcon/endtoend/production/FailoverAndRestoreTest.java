@@ -4,9 +4,9 @@ import static io.nemcon.endtoend.production.Run.SET_BACK;
 import static io.nemcon.endtoend.production.Run.eventually;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.fixtures.process.Signals;
 import io.nemcon.harness.database.BaseBackup;
 import io.nemcon.harness.database.Standby;
-import io.nemcon.harness.process.Signals;
 import io.nemcon.torture.point.CrashPoint;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

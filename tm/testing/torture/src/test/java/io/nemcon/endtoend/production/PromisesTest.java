@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.lock.DistributedLock;
+import io.nemcon.fixtures.process.Signals;
 import io.nemcon.harness.database.BaseBackup;
-import io.nemcon.harness.process.Signals;
 import io.nemcon.torture.point.CrashPoint;
 import java.sql.SQLException;
 import java.time.Duration;

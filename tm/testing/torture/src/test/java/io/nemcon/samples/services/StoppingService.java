@@ -1,6 +1,6 @@
 package io.nemcon.samples.services;
 
-import io.nemcon.harness.process.RecordFile;
+import io.nemcon.fixtures.process.RecordFile;
 import io.nemcon.samples.stage.SampleConfig;
 import io.nemcon.torture.point.Parent;
 import java.io.IOException;

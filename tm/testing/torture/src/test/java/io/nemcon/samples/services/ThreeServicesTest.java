@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.endtoend.EndToEnd;
-import io.nemcon.harness.process.JvmLaunch;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.torture.point.Action;
 import io.nemcon.torture.point.CrashPoints;
 import io.nemcon.torture.point.Parent;

@@ -3,14 +3,14 @@ package io.nemcon.torture.indoubt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.endtoend.EndToEnd;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.Signals;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.harness.group.AgentProcess;
 import io.nemcon.harness.group.TmGroup;
 import io.nemcon.harness.group.TmNodeProcess;
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.Signals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

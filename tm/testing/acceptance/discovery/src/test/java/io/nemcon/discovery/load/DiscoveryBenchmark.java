@@ -2,10 +2,10 @@ package io.nemcon.discovery.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.process.FreePorts;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.process.FreePorts;
-import io.nemcon.harness.process.JvmLaunch;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -1,10 +1,10 @@
 package io.nemcon.discovery.servers;
 
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.FreePorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

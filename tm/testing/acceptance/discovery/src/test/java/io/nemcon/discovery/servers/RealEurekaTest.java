@@ -1,9 +1,9 @@
 package io.nemcon.discovery.servers;
 
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.process.FreePorts;
 import io.nemcon.wire.WireEndpoint;
 import java.nio.file.Path;
 import java.util.Locale;

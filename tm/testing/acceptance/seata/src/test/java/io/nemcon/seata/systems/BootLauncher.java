@@ -3,8 +3,8 @@ package io.nemcon.seata.systems;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.harness.Teardown;
-import io.nemcon.harness.process.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -1,11 +1,11 @@
 package io.nemcon.seata.systems;
 
+import io.nemcon.fixtures.process.FreePorts;
+import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.fixtures.process.Parallel;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.harness.process.FreePorts;
-import io.nemcon.harness.process.JvmLaunch;
-import io.nemcon.harness.process.Parallel;
 import io.nemcon.seata.service.BankService;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.nemcon.seata.systems;
 
-import io.nemcon.harness.process.FreePorts;
+import io.nemcon.fixtures.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

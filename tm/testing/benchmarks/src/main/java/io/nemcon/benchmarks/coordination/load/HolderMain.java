@@ -1,10 +1,10 @@
 package io.nemcon.benchmarks.coordination.load;
 
 import io.nemcon.benchmarks.coordination.LockSession;
-import io.nemcon.harness.process.ChildMain;
-import io.nemcon.harness.process.ChildProcess;
-import io.nemcon.harness.process.JvmLaunch;
-import io.nemcon.harness.process.ParentPipe;
+import io.nemcon.fixtures.process.ChildMain;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.fixtures.process.ParentPipe;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 

@@ -3,7 +3,7 @@ package io.nemcon.benchmarks.coordination.load;
 import io.nemcon.benchmarks.coordination.LockSession;
 import io.nemcon.benchmarks.coordination.NamedLock;
 import io.nemcon.benchmarks.load.LoadFigures;
-import io.nemcon.harness.process.ChildProcess;
+import io.nemcon.fixtures.process.ChildProcess;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

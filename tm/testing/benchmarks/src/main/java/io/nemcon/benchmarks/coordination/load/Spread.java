@@ -2,7 +2,7 @@ package io.nemcon.benchmarks.coordination.load;
 
 import io.nemcon.benchmarks.load.MeasuringProcess;
 import io.nemcon.benchmarks.result.MemoryRow;
-import io.nemcon.harness.process.Parallel;
+import io.nemcon.fixtures.process.Parallel;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.nemcon.benchmarks.coordination.load;
 import io.nemcon.benchmarks.coordination.BenchInstance;
 import io.nemcon.benchmarks.coordination.RegistrySession;
 import io.nemcon.benchmarks.load.LoadFigures;
-import io.nemcon.harness.process.Parallel;
+import io.nemcon.fixtures.process.Parallel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

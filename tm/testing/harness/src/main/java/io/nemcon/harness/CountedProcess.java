@@ -1,6 +1,6 @@
-package io.nemcon.harness.process;
+package io.nemcon.harness;
 
-import io.nemcon.harness.Counts;
+import io.nemcon.fixtures.process.ChildProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
