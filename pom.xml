@@ -25,7 +25,8 @@
     <url>${nemcon.url}</url>
   </scm>
 
-  <!-- The libraries that applications and nodes are made of. All other modules are in the profile "everything". -->
+  <!-- The libraries that applications and nodes are made of, and the fixtures of their tests. All other modules are
+       in profiles. -->
   <modules>
     <module>tm/bom</module>
     <module>tm/testing/fixtures</module>
@@ -52,15 +53,16 @@
     <!-- The JDK that the tests run on. It makes no difference for what is built. -->
     <test.jdk>${java.home}</test.jdk>
     <maven.test.skip>false</maven.test.skip>
+    <!-- Jars are made anew at each build, because later plugins change those of libraries. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <!-- Switches off checks that are matters of taste, so that every warning is worth reading. -->
     <errorprone.off>-Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:AnnotateFormatMethod:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:EnumOrdinal:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF -Xep:DoNotCallSuggester:OFF -Xep:InlineMeSuggester:OFF</errorprone.off>
-    <!-- Error Prone and NullAway, which take longer than the compiler itself. -DskipTests builds without them. -->
-    <lint>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* ${errorprone.off} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</lint>
-    <!-- Tests pass Error Prone in the profile "long": it would take a fifth of each build. -->
+    <!-- The profile "lint" replaces these harmless options of the compiler. -->
+    <lint>-g</lint>
     <lint.tests>-g</lint.tests>
     <jspecify.version>1.0.0</jspecify.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -104,10 +106,13 @@
     <moditect.version>1.3.0.Final</moditect.version>
     <pitest.version>1.30.1</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
-    <!-- A build leaves out tests with the tag "long", because it has to end within 10 minutes on two cores. The
-         profile "long" runs only those, and leaves the ones that also have the tag "extended" to that profile. -->
-    <groups/>
-    <excludedGroups>long</excludedGroups>
+    <!-- Only the first JIT compiler: a test class is over before the second one's work pays, and on two cores that
+         work slows down the tests. Mockito would start a process if it could not attach to its own JVM. -->
+    <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djdk.attach.allowAttachSelf=true</test.options>
+    <argLine>${test.options}</argLine>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- The integration tests of a plain "mvn verify". The stages of .ci/run select the others. -->
+    <failsafe.includes>**/*SmokeIT.java</failsafe.includes>
     <!-- Number of test classes that run at a time, each in a JVM of its own: most of them wait. It is one in
          samples whose groups and applications keep both cores busy. -->
     <test.forks>2</test.forks>
@@ -219,8 +224,6 @@
           <version>3.4.2</version>
           <configuration>
             <archive><manifestEntries><Automatic-Module-Name>${module.name}</Automatic-Module-Name></manifestEntries></archive>
-            <!-- At each build, because later plugins change the jars of libraries. -->
-            <forceCreation>true</forceCreation>
           </configuration>
         </plugin>
         <plugin>
@@ -250,9 +253,16 @@
             <trimStackTrace>false</trimStackTrace>
             <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
             <forkCount>${test.forks}</forkCount>
-            <!-- Only the first JIT compiler: a test class is over before the second one's work pays, and on two
-                 cores that work slows down the tests. -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          </configuration>
+        </plugin>
+        <plugin>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>3.5.4</version>
+          <configuration>
+            <jvm>${test.jdk}/bin/java</jvm>
+            <forkCount>${test.forks}</forkCount>
+            <!-- Not the module's jar, in which libraries have other names than those that its tests were compiled with. -->
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           </configuration>
         </plugin>
         <plugin>
@@ -334,10 +344,9 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
-          <execution><goals><goal>check</goal></goals><phase>process-sources</phase></execution>
+          <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
         </executions>
       </plugin>
     </plugins>
@@ -361,9 +370,6 @@
         <module>tm/distribution</module>
         <module>tm/testing/benchmarks</module>
         <module>samples/frameworks</module>
-        <module>tm/testing/acceptance/services</module>
-        <module>tm/testing/acceptance/spring-boot</module>
-        <module>tm/testing/acceptance/spring-boot-4</module>
       </modules>
     </profile>
     <profile>
@@ -371,8 +377,6 @@
       <activation><property><name>skipTests</name></property></activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <lint>-g</lint>
       </properties>
     </profile>
     <profile>
@@ -426,30 +430,52 @@
       </build>
     </profile>
     <profile>
-      <id>long</id>
-      <modules>
-        <module>tm/testing/acceptance/zookeeper</module>
-      </modules>
+      <!-- The formatter, Error Prone and NullAway, which take longer than the compiler itself. -->
+      <id>lint</id>
       <properties>
-        <groups>long</groups>
-        <excludedGroups>extended</excludedGroups>
+        <lint>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* ${errorprone.off} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</lint>
         <lint.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:OFF</lint.tests>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution><goals><goal>check</goal></goals><phase>process-sources</phase></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
-      <!-- Tests with other projects' software, and the longer runs of tests that have a short form in another profile. -->
-      <id>extended</id>
+      <!-- Integration tests with other projects' clients and frameworks. -->
+      <id>clients</id>
       <modules>
+        <module>tm/testing/acceptance/boot-3-parent</module>
+        <module>tm/testing/acceptance/boot-4-parent</module>
+        <module>tm/testing/acceptance/services</module>
+        <module>tm/testing/acceptance/services-boot-4</module>
+        <module>tm/testing/acceptance/spring-boot</module>
+        <module>tm/testing/acceptance/spring-boot-4</module>
         <module>tm/testing/acceptance/discovery</module>
         <module>tm/testing/acceptance/discovery-boot-4</module>
         <module>tm/testing/acceptance/dubbo</module>
         <module>tm/testing/acceptance/spring-cloud-zookeeper</module>
-        <module>tm/testing/acceptance/services-boot-4</module>
+        <module>tm/testing/acceptance/zookeeper</module>
       </modules>
-      <properties>
-        <groups>extended</groups>
-        <excludedGroups>none</excludedGroups>
-      </properties>
+    </profile>
+    <profile>
+      <!-- Applications that are built on their own. They are here so that continuous integration compiles them. -->
+      <id>applications</id>
+      <modules>
+        <module>samples/dubbo</module>
+        <module>samples/shop</module>
+        <module>samples/three-services</module>
+        <module>tm/testing/benchmarks/starters/atomikos</module>
+        <module>tm/testing/benchmarks/starters/narayana</module>
+        <module>tm/testing/benchmarks/starters/nemcon</module>
+      </modules>
     </profile>
     <profile>
       <!-- The comparison with Apache Seata. No other build downloads Seata. -->

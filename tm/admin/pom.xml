@@ -20,5 +20,6 @@
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-client</artifactId></dependency>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-server</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-fixtures</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -31,6 +31,7 @@
   <dependencies>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-fixtures</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

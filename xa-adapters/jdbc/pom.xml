@@ -45,6 +45,9 @@
       io/nemcon/xa/spi/Trials.java,
       io/nemcon/xa/spi/WorkBranch.java
     </spi>
+    <!-- H2 runs in this JVM, without assertions, as in an application: one in its store fails when it closes
+         after a prepared branch was rolled back. Our own assertions stay on. -->
+    <argLine>${test.options} -da:org.h2...</argLine>
   </properties>
 
   <dependencies>
@@ -67,18 +70,10 @@
     <dependency><groupId>org.firebirdsql.jdbc</groupId><artifactId>jaybird</artifactId><version>${jaybird.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-fixtures</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
-      <!-- H2 runs in this JVM, without assertions, as in an application: one in its store fails when it closes
-           after a prepared branch was rolled back. Our own assertions stay on. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -da:org.h2...</argLine>
-        </configuration>
-      </plugin>
       <plugin><groupId>org.moditect</groupId><artifactId>moditect-maven-plugin</artifactId></plugin>
     </plugins>
   </build>

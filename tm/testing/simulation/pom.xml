@@ -16,6 +16,8 @@
     <module.name>io.nemcon.simulation</module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- The options that ./nemcon simulate uses, and explains. -->
+    <argLine>-XX:+UseSerialGC -Xmn64m -XX:FreqInlineSize=50 --add-opens java.base/java.lang=ALL-UNNAMED</argLine>
   </properties>
 
   <dependencies>
@@ -26,6 +28,7 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <!-- Plants bugs into production classes as they are loaded. -->
     <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId></dependency>
+    <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-fixtures</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -43,13 +46,6 @@
             <configuration><sources><source>../../client/src/hosted/java</source></sources></configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- The options that ./nemcon simulate uses, and explains. -->
-          <argLine>-XX:+UseSerialGC -Xmn64m -XX:FreqInlineSize=50 --add-opens java.base/java.lang=ALL-UNNAMED</argLine>
-        </configuration>
       </plugin>
       <plugin>
         <!-- Writes the class path for the launcher, ./nemcon. -->

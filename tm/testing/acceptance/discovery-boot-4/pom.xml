@@ -3,24 +3,15 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- The parent that an application has: the versions of all libraries come from Spring Boot, not from Nemcon. -->
   <parent>
-    <groupId>org.springframework.boot</groupId>
-    <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.1.2</version>
-    <relativePath/>
+    <groupId>io.nemcon</groupId>
+    <artifactId>nemcon-boot-4-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../boot-4-parent/pom.xml</relativePath>
   </parent>
-  <groupId>io.nemcon</groupId>
   <artifactId>nemcon-discovery-boot-4</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
   <name>Nemcon: Eureka and Consul, with Spring Boot 4</name>
   <description>The tests of nemcon-discovery with Spring Cloud's clients, for Spring Boot 4. Ships nowhere.</description>
-  <properties>
-    <java.version>17</java.version>
-    <test.jdk>${java.home}</test.jdk>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
-  </properties>
 
   <dependencyManagement>
     <dependencies>
@@ -44,14 +35,6 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration><testIncludes><testInclude>io/nemcon/discovery/clients/*</testInclude></testIncludes></configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <jvm>${test.jdk}/bin/java</jvm>
-          <trimStackTrace>false</trimStackTrace>
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -3,25 +3,18 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- The parent that an application has: the versions of all libraries come from Spring Boot, not from Nemcon. -->
   <parent>
-    <groupId>org.springframework.boot</groupId>
-    <artifactId>spring-boot-starter-parent</artifactId>
-    <version>3.5.16</version>
-    <relativePath/>
+    <groupId>io.nemcon</groupId>
+    <artifactId>nemcon-boot-3-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../boot-3-parent/pom.xml</relativePath>
   </parent>
-  <groupId>io.nemcon</groupId>
   <artifactId>nemcon-dubbo-sample</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
   <name>Nemcon: Dubbo sample</name>
   <description>Tests of samples/dubbo, on real processes. Ships nowhere.</description>
   <properties>
-    <java.version>17</java.version>
     <dubbo.version>3.3.6</dubbo.version>
     <sample>${project.basedir}/../../../../samples/dubbo</sample>
-    <test.jdk>${java.home}</test.jdk>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
   </properties>
 
   <dependencies>
@@ -47,25 +40,6 @@
             <goals><goal>add-test-source</goal></goals>
             <configuration><sources><source>${sample}/src/main/java</source><source>${sample}/src/test/java</source></sources></configuration>
           </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <jvm>${test.jdk}/bin/java</jvm>
-          <trimStackTrace>false</trimStackTrace>
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
-        <configuration>
-          <java><palantirJavaFormat><version>2.83.0</version></palantirJavaFormat><removeUnusedImports/></java>
-        </configuration>
-        <executions>
-          <execution><goals><goal>check</goal></goals><phase>process-sources</phase></execution>
         </executions>
       </plugin>
     </plugins>

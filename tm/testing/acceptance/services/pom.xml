@@ -3,26 +3,17 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- The parent that an application has: the versions of all libraries come from Spring Boot, not from Nemcon. -->
   <parent>
-    <groupId>org.springframework.boot</groupId>
-    <artifactId>spring-boot-starter-parent</artifactId>
-    <version>3.5.16</version>
-    <relativePath/>
+    <groupId>io.nemcon</groupId>
+    <artifactId>nemcon-boot-3-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../boot-3-parent/pom.xml</relativePath>
   </parent>
-  <groupId>io.nemcon</groupId>
   <artifactId>nemcon-calls</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
   <name>Nemcon: calls</name>
   <description>Transactions over two services, with each framework that carries them: set-ups to copy, tested on real processes. Ships nowhere.</description>
   <properties>
-    <java.version>17</java.version>
     <grpc.version>1.85.1</grpc.version>
-    <test.jdk>${java.home}</test.jdk>
-    <groups/>
-    <excludedGroups>long</excludedGroups>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
   </properties>
 
   <dependencyManagement>
@@ -48,45 +39,4 @@
     <dependency><groupId>org.apache.dubbo</groupId><artifactId>dubbo</artifactId><version>3.3.7</version></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-test</artifactId><scope>test</scope></dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <jvm>${test.jdk}/bin/java</jvm>
-          <trimStackTrace>false</trimStackTrace>
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
-        <configuration>
-          <java><palantirJavaFormat><version>2.83.0</version></palantirJavaFormat><removeUnusedImports/></java>
-        </configuration>
-        <executions>
-          <execution><goals><goal>check</goal></goals><phase>process-sources</phase></execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
-
-  <profiles>
-    <profile>
-      <id>long</id>
-      <properties>
-        <groups>long</groups>
-        <excludedGroups>extended</excludedGroups>
-      </properties>
-    </profile>
-    <profile>
-      <id>extended</id>
-      <properties>
-        <groups>extended</groups>
-        <excludedGroups>none</excludedGroups>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -3,26 +3,15 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- The parent that an application has: the versions of all libraries come from Spring Boot, not from Nemcon. -->
   <parent>
-    <groupId>org.springframework.boot</groupId>
-    <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.1.2</version>
-    <relativePath/>
+    <groupId>io.nemcon</groupId>
+    <artifactId>nemcon-boot-4-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../boot-4-parent/pom.xml</relativePath>
   </parent>
-  <groupId>io.nemcon</groupId>
   <artifactId>nemcon-spring-boot-4</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
   <name>Nemcon: Spring Boot 4</name>
   <description>The application of tm/testing/acceptance/spring-boot with the libraries that Spring Boot 4 brings. Ships nowhere.</description>
-  <properties>
-    <java.version>17</java.version>
-    <test.jdk>${java.home}</test.jdk>
-    <!-- Each build compiles the tests of tm/testing/acceptance/spring-boot once more; the profile "long" runs all of them. -->
-    <skipTests>true</skipTests>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
-  </properties>
 
   <dependencies>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
@@ -56,34 +45,6 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration><testIncludes><testInclude>io/nemcon/boot/comparison/**</testInclude><testInclude>io/nemcon/boot/queue/**</testInclude><testInclude>io/nemcon/boot/shop/**</testInclude></testIncludes></configuration>
       </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <jvm>${test.jdk}/bin/java</jvm>
-          <trimStackTrace>false</trimStackTrace>
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
-        <configuration>
-          <java><palantirJavaFormat><version>2.83.0</version></palantirJavaFormat><removeUnusedImports/></java>
-        </configuration>
-        <executions>
-          <execution><goals><goal>check</goal></goals><phase>process-sources</phase></execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>long</id>
-      <properties>
-        <skipTests>false</skipTests>
-      </properties>
-    </profile>
-  </profiles>
 </project>

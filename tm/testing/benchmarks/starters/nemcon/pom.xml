@@ -19,4 +19,7 @@
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
   </dependencies>
+  <build>
+    <sourceDirectory>../shop</sourceDirectory>
+  </build>
 </project>

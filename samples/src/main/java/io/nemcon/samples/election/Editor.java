@@ -3,7 +3,7 @@ package io.nemcon.samples.election;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.lock.Election.Leadership;
 import io.nemcon.client.lock.LockingTransaction;
-import io.nemcon.harness.database.PlainSql;
+import io.nemcon.fixtures.database.PlainSql;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.HeuristicRollbackException;
 import jakarta.transaction.NotSupportedException;

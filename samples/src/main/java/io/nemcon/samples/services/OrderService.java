@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.http.PropagatingHttpClient;
 import io.nemcon.client.jta.OutcomeUnknownException;
-import io.nemcon.harness.database.PlainSql;
+import io.nemcon.fixtures.database.PlainSql;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.HeuristicRollbackException;
 import jakarta.transaction.NotSupportedException;

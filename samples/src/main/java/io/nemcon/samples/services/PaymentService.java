@@ -1,7 +1,7 @@
 package io.nemcon.samples.services;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.nemcon.harness.database.PlainSql;
+import io.nemcon.fixtures.database.PlainSql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

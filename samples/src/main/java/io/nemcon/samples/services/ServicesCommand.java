@@ -1,8 +1,8 @@
 package io.nemcon.samples.services;
 
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.database.DatabaseKind;
-import io.nemcon.harness.database.PlainSql;
 import io.nemcon.samples.stage.SampleStage;
 import io.nemcon.samples.stage.SampleTask;
 import java.io.IOException;

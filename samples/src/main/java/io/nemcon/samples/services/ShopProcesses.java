@@ -1,11 +1,11 @@
 package io.nemcon.samples.services;
 
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
-import io.nemcon.harness.database.PlainSql;
 import io.nemcon.harness.group.AgentProcess;
 import io.nemcon.harness.group.TmGroup;
 import io.nemcon.samples.stage.SampleConfig;

@@ -9,9 +9,9 @@ import static io.nemcon.wire.net.Wires.failure;
 import static io.nemcon.wire.net.Wires.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.proxy.ByteFaults.Mode;
+import io.nemcon.fixtures.proxy.FaultProxy;
 import io.nemcon.wire.net.Eventually;
-import io.nemcon.wire.net.Proxy;
-import io.nemcon.wire.net.Proxy.Mode;
 import io.nemcon.wire.net.RawPeer;
 import io.nemcon.wire.net.RecordingService;
 import io.nemcon.wire.net.Wires;
@@ -47,12 +47,12 @@ class WireFaultTest {
             call.reply(call.payload());
         });
         WireServer server = wires.server(IMPATIENT, service);
-        Proxy proxy = wires.proxy(server.port());
+        FaultProxy proxy = wires.proxy(server.port());
         WireConnection connection = wires.up(wires.connection(proxy.port(), IMPATIENT));
         assertThat(answer(call(connection, "before"))).isEqualTo("before");
 
-        proxy.toServer.mode(Mode.VANISH);
-        proxy.toClient.mode(Mode.VANISH);
+        proxy.toServer().mode(Mode.VANISH);
+        proxy.toClient().mode(Mode.VANISH);
         WireException lost = failure(call(connection, "into the void"));
 
         assertThat(lost.status()).isEqualTo(WireStatus.UNKNOWN_OUTCOME);
@@ -61,8 +61,8 @@ class WireFaultTest {
                         "silent for 1500 ms (limit 'silence'), so the connection is" + " considered dead");
         Eventually.until("the server notices it by itself", () -> service.closed.size() == 1);
 
-        proxy.toServer.mode(Mode.PASS);
-        proxy.toClient.mode(Mode.PASS);
+        proxy.toServer().mode(Mode.PASS);
+        proxy.toClient().mode(Mode.PASS);
         wires.up(connection);
         assertThat(answer(call(connection, "after"))).isEqualTo("after");
         assertThat(delivered).containsExactly("before", "after");
@@ -73,12 +73,12 @@ class WireFaultTest {
     void anAnswerThatVanishedLeavesAnUnknownOutcomeAndOneDelivery() throws Exception {
         RecordingService service = RecordingService.echo();
         WireServer server = wires.server(IMPATIENT, service);
-        Proxy proxy = wires.proxy(server.port());
+        FaultProxy proxy = wires.proxy(server.port());
         WireConnection connection = wires.up(wires.connection(proxy.port(), IMPATIENT));
 
-        proxy.toClient.mode(Mode.VANISH);
+        proxy.toClient().mode(Mode.VANISH);
         assertThat(failure(call(connection, "x")).status()).isEqualTo(WireStatus.UNKNOWN_OUTCOME);
-        proxy.toClient.mode(Mode.PASS);
+        proxy.toClient().mode(Mode.PASS);
 
         wires.up(connection);
         assertThat(answer(call(connection, "y"))).isEqualTo("y");
@@ -90,7 +90,7 @@ class WireFaultTest {
         WireLimits limits = WireLimits.defaults().withHeartbeat(Duration.ofMillis(100), Duration.ofSeconds(1));
         RecordingService service = RecordingService.echo();
         WireServer server = wires.server(limits, service);
-        Proxy proxy = wires.proxy(server.port());
+        FaultProxy proxy = wires.proxy(server.port());
         WireConnection connection = wires.up(wires.connection(proxy.port(), limits));
 
         long start = System.nanoTime();
@@ -105,9 +105,9 @@ class WireFaultTest {
     void aFlippedBitInARequestHasNoEffectAndEndsTheConnectionWithTheReason() throws Exception {
         RecordingService service = RecordingService.echo();
         WireServer server = wires.server(service);
-        Proxy proxy = wires.proxy(server.port());
+        FaultProxy proxy = wires.proxy(server.port());
         WireConnection connection = wires.up(wires.connection(proxy.port()));
-        proxy.toServer.flipAfter(60);
+        proxy.toServer().flipAfter(60);
 
         WireException failure = failure(call(connection, "withdraw 100".repeat(20)));
 
@@ -125,9 +125,9 @@ class WireFaultTest {
     void aFlippedBitInAnAnswerIsNotBelieved() throws Exception {
         RecordingService service = RecordingService.echo();
         WireServer server = wires.server(service);
-        Proxy proxy = wires.proxy(server.port());
+        FaultProxy proxy = wires.proxy(server.port());
         WireConnection connection = wires.up(wires.connection(proxy.port()));
-        proxy.toClient.flipAfter(60);
+        proxy.toClient().flipAfter(60);
 
         WireException failure = failure(call(connection, "committed".repeat(20)));
 
@@ -140,7 +140,7 @@ class WireFaultTest {
     void aCutCompletesAllCallsInFlightAtOnceAndTheLineComesUpAgain() throws Exception {
         RecordingService service = RecordingService.holding();
         WireServer server = wires.server(service);
-        Proxy proxy = wires.proxy(server.port());
+        FaultProxy proxy = wires.proxy(server.port());
         WireConnection connection = wires.up(wires.connection(proxy.port()));
         List<CompletableFuture<byte[]>> calls = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
@@ -148,15 +148,15 @@ class WireFaultTest {
         }
         Eventually.until("all are delivered", () -> service.held.size() == 1_000);
 
-        proxy.refuse(true);
-        proxy.cut();
+        proxy.unreachable(true);
+        proxy.resetAll();
 
         for (CompletableFuture<byte[]> call : calls) {
             assertThat(failure(call).status()).isEqualTo(WireStatus.UNKNOWN_OUTCOME);
         }
         Eventually.until("the service hears of it", () -> service.closed.size() == 1);
         assertThat(failure(call(connection, "x")).status()).isEqualTo(WireStatus.UNAVAILABLE);
-        proxy.refuse(false);
+        proxy.unreachable(false);
         wires.up(connection);
         CompletableFuture<byte[]> next = call(connection, "next");
         service.held.forEach(call -> call.reply(call.payload()));
@@ -185,12 +185,12 @@ class WireFaultTest {
     void whoeverLearnsThatHisCallWasCutOffFindsTheLineDown() throws Exception {
         RecordingService service = RecordingService.holding();
         WireServer server = wires.server(service);
-        Proxy proxy = wires.proxy(server.port());
+        FaultProxy proxy = wires.proxy(server.port());
         WireConnection connection = wires.up(wires.connection(proxy.port()));
         CompletableFuture<Boolean> upAtFailure = call(connection, "x").handle((answer, failure) -> connection.isUp());
         service.nextHeld();
 
-        proxy.cut();
+        proxy.resetAll();
 
         assertThat(upAtFailure.get(30, TimeUnit.SECONDS)).isFalse();
     }
@@ -199,9 +199,9 @@ class WireFaultTest {
     void aConnectionCutInTheMiddleOfAFrameDeliversNothingOfIt() throws Exception {
         RecordingService service = RecordingService.echo();
         WireServer server = wires.server(service);
-        Proxy proxy = wires.proxy(server.port());
+        FaultProxy proxy = wires.proxy(server.port());
         WireConnection connection = wires.up(wires.connection(proxy.port()));
-        proxy.toServer.cutAfter(5_000);
+        proxy.toServer().cutAfter(5_000);
 
         WireException failure = failure(connection.call(RecordingService.NUMBER, 1, new byte[100_000], LONG));
 
@@ -217,15 +217,15 @@ class WireFaultTest {
     void aCallThatWasStillWaitingToBeSentWhenTheConnectionWasCutIsSurelyNotDelivered() throws Exception {
         RecordingService service = RecordingService.echo();
         WireServer server = wires.server(service);
-        Proxy proxy = wires.proxy(server.port());
+        FaultProxy proxy = wires.proxy(server.port());
         WireConnection connection = wires.up(wires.connection(proxy.port()));
-        proxy.toServer.mode(Mode.STALL);
+        proxy.toServer().mode(Mode.STALL);
         CompletableFuture<byte[]> large = connection.call(RecordingService.NUMBER, 1, new byte[15_000_000], LONG);
         Eventually.until("its bytes fill the buffers", () -> connection
                 .call(RecordingService.NUMBER, 1, new byte[1], LONG)
                 .isCompletedExceptionally());
 
-        proxy.cut();
+        proxy.resetAll();
 
         assertThat(failure(large).status()).isEqualTo(WireStatus.UNAVAILABLE);
         assertThat(service.handled).hasValue(0);
@@ -252,7 +252,7 @@ class WireFaultTest {
         WireLimits limits = IMPATIENT.withWriteBuffer(1_000_000, 64_000_000);
         RecordingService service = RecordingService.echo();
         WireServer server = wires.server(limits, service);
-        Proxy proxy = wires.proxy(server.port());
+        FaultProxy proxy = wires.proxy(server.port());
         AtomicInteger received = new AtomicInteger();
         WireConnection connection = wires.up(wires.client("", WireSecurity.none(), IMPATIENT)
                 .connect(
@@ -260,7 +260,7 @@ class WireFaultTest {
                         (s, method, payload) -> received.incrementAndGet(),
                         (up, why) -> {}));
         WirePeer peer = service.onlyPeer();
-        proxy.toClient.delay(10);
+        proxy.toClient().delay(10);
 
         int pushed = 0;
         while (peer.push(3, pushed, new byte[100_000])) {
@@ -281,16 +281,16 @@ class WireFaultTest {
         WireLimits limits = IMPATIENT.withWriteBuffer(1_000_000, 64_000_000);
         RecordingService service = RecordingService.echo();
         WireServer server = wires.server(limits, service);
-        Proxy proxy = wires.proxy(server.port());
+        FaultProxy proxy = wires.proxy(server.port());
         WireConnection connection = wires.up(wires.connection(proxy.port(), IMPATIENT));
         WirePeer peer = service.onlyPeer();
-        proxy.toClient.mode(Mode.STALL);
+        proxy.toClient().mode(Mode.STALL);
 
         Eventually.until("its buffers are full", () -> !peer.push(3, 1, new byte[100_000]));
 
         Eventually.until(connection::lastFailure, () -> connection.lastFailure().contains("silent for 1500 ms"));
         Eventually.until("the server knows", () -> service.closed.size() >= 1);
-        proxy.toClient.mode(Mode.PASS);
+        proxy.toClient().mode(Mode.PASS);
         wires.up(connection);
     }
 
@@ -299,10 +299,10 @@ class WireFaultTest {
     void callsToANodeThatDoesNotReadAreBusyByName() throws Exception {
         RecordingService service = RecordingService.echo();
         WireServer server = wires.server(service);
-        Proxy proxy = wires.proxy(server.port());
+        FaultProxy proxy = wires.proxy(server.port());
         WireConnection connection =
                 wires.up(wires.connection(proxy.port(), WireLimits.defaults().withWriteBuffer(1_000_000, 64_000_000)));
-        proxy.toServer.mode(Mode.STALL);
+        proxy.toServer().mode(Mode.STALL);
         List<CompletableFuture<byte[]>> calls = new ArrayList<>();
         CompletableFuture<byte[]> last;
         do {
@@ -315,7 +315,7 @@ class WireFaultTest {
         assertThat(busy.status()).isEqualTo(WireStatus.BUSY);
         assertThat(busy).hasMessageContaining("is full (writeBufferBytes = 1000000)");
 
-        proxy.toServer.mode(Mode.PASS);
+        proxy.toServer().mode(Mode.PASS);
         calls.remove(last);
         for (CompletableFuture<byte[]> call : calls) {
             assertThat(answer(call)).hasSize(100_000);
@@ -352,9 +352,9 @@ class WireFaultTest {
     @Test
     void aSlowNetworkOnlyDelays() throws Exception {
         WireServer server = wires.server(RecordingService.echo());
-        Proxy proxy = wires.proxy(server.port());
-        proxy.toServer.delay(20);
-        proxy.toClient.delay(20);
+        FaultProxy proxy = wires.proxy(server.port());
+        proxy.toServer().delay(20);
+        proxy.toClient().delay(20);
         WireConnection connection = wires.up(wires.connection(proxy.port()));
         List<CompletableFuture<byte[]>> calls = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
@@ -369,11 +369,11 @@ class WireFaultTest {
     @Test
     void aLineComesUpAgainAfterEachOfManyCuts() throws Exception {
         WireServer server = wires.server(RecordingService.echo());
-        Proxy proxy = wires.proxy(server.port());
+        FaultProxy proxy = wires.proxy(server.port());
         WireConnection connection = wires.up(wires.connection(proxy.port()));
         for (int i = 0; i < 10; i++) {
             int before = proxy.accepted();
-            proxy.cut();
+            proxy.resetAll();
             Eventually.until("it has connected anew", () -> proxy.accepted() > before && connection.isUp());
             int round = i;
             Eventually.until("a call gets through", () -> answered(connection, "round " + round));

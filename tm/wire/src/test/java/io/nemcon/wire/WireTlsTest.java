@@ -6,11 +6,11 @@ import static io.nemcon.wire.net.Wires.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.fixtures.proxy.FaultProxy;
 import io.nemcon.wire.client.WireClient;
 import io.nemcon.wire.client.WireClientConfig;
 import io.nemcon.wire.net.Certificates;
 import io.nemcon.wire.net.Eventually;
-import io.nemcon.wire.net.Proxy;
 import io.nemcon.wire.net.RecordingService;
 import io.nemcon.wire.net.Wires;
 import io.nemcon.wire.server.WireServer;
@@ -181,9 +181,9 @@ class WireTlsTest {
     @Test
     void aFlippedBitEndsATlsConnectionWithoutEffect() throws Exception {
         WireServer server = wires.server(ofNode(SECRET), service);
-        Proxy proxy = wires.proxy(server.port());
+        FaultProxy proxy = wires.proxy(server.port());
         WireConnection connection = wires.up(wires.connection(proxy.port(), trusting(node, SECRET)));
-        proxy.toServer.flipAfter(30);
+        proxy.toServer().flipAfter(30);
 
         WireException failure = failure(call(connection, "x".repeat(100)));
 
@@ -196,8 +196,8 @@ class WireTlsTest {
     @Test
     void aConnectionCutDuringItsTlsHandshakeIsNoRefusal() throws Exception {
         WireServer server = wires.server(ofNode(SECRET), service);
-        Proxy proxy = wires.proxy(server.port());
-        proxy.toClient.cutAfter(100);
+        FaultProxy proxy = wires.proxy(server.port());
+        proxy.toClient().cutAfter(100);
         WireConnection connection = wires.connection(proxy.port(), trusting(node, SECRET));
 
         Eventually.until(

@@ -2,12 +2,11 @@ package io.nemcon.xa;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.sql.SQLException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,10 +16,7 @@ class DatabaseAwayTest {
     @ParameterizedTest
     @EnumSource(Mode.class)
     void whoeverStartsBeforeItsDatabaseIsToldSo(Mode mode) throws IOException {
-        int closed;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            closed = socket.getLocalPort();
-        }
+        int closed = FreePorts.port();
 
         assertThatThrownBy(() -> NemconDataSource.builder(new FakeTransactions(), new FakeRegistrar(), "orders")
                         .url("jdbc:postgresql://127.0.0.1:" + closed + "/orders?password=secret")

@@ -2,8 +2,8 @@ package io.nemcon.frameworks.migrations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.database.PostgresServer;
 import io.nemcon.xa.undo.Undo;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,14 +26,14 @@ import org.postgresql.ds.PGSimpleDataSource;
 /** Tables with an undo log are migrated by Flyway and by Liquibase, as their owner, who is no superuser. */
 class UndoLogMigrationTest {
 
-    private static EmbeddedPostgres server;
+    private static PostgresServer server;
 
     private DataSource database;
 
     @BeforeAll
     static void start() throws IOException, SQLException {
-        server = EmbeddedPostgres.start();
-        execute(server.getPostgresDatabase(), "CREATE ROLE owner LOGIN");
+        server = PostgresServer.builder().start();
+        execute(server.admin(), "CREATE ROLE owner LOGIN");
     }
 
     @AfterAll
@@ -43,10 +43,10 @@ class UndoLogMigrationTest {
 
     @BeforeEach
     void install() throws SQLException {
-        execute(server.getPostgresDatabase(), "DROP DATABASE IF EXISTS shop");
-        execute(server.getPostgresDatabase(), "CREATE DATABASE shop OWNER owner");
+        execute(server.admin(), "DROP DATABASE IF EXISTS shop");
+        execute(server.admin(), "CREATE DATABASE shop OWNER owner");
         PGSimpleDataSource owner = new PGSimpleDataSource();
-        owner.setUrl(server.getJdbcUrl("owner", "shop"));
+        owner.setUrl(server.url("owner", "shop"));
         database = owner;
         execute(database, "CREATE TABLE accounts (id int PRIMARY KEY, balance int)");
         Undo.in(database).install("accounts");

@@ -3,8 +3,8 @@ package io.nemcon.frameworks.testkit;
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.fixtures.database.PostgresServer;
 import io.nemcon.xa.NemconDataSource;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,15 +32,15 @@ public final class TwoDatabases implements AutoCloseable {
     private static final String OWNER = "shop";
 
     private final Path folder;
-    private final EmbeddedPostgres server;
+    private final PostgresServer server;
     private final Nemcon nemcon;
     private final NemconDataSource orders;
     private final NemconDataSource stock;
 
-    private TwoDatabases(Path folder, EmbeddedPostgres server) throws SQLException {
+    private TwoDatabases(Path folder, PostgresServer server) throws SQLException {
         this.folder = folder;
         this.server = server;
-        try (Connection superuser = server.getPostgresDatabase().getConnection();
+        try (Connection superuser = server.admin().getConnection();
                 Statement statement = superuser.createStatement()) {
             statement.execute("create role " + OWNER + " login");
             statement.execute("create database orders owner " + OWNER);
@@ -68,11 +68,9 @@ public final class TwoDatabases implements AutoCloseable {
     }
 
     static TwoDatabases open() throws IOException, SQLException {
-        EmbeddedPostgres server = EmbeddedPostgres.builder()
-                .setServerConfig("max_connections", "64")
-                .setServerConfig("max_prepared_transactions", "64")
-                .setServerConfig("fsync", "on")
-                .setServerConfig("synchronous_commit", "on")
+        PostgresServer server = PostgresServer.builder()
+                .setting("max_connections", "64")
+                .setting("max_prepared_transactions", "64")
                 .start();
         return new TwoDatabases(Files.createTempDirectory("nemcon-frameworks"), server);
     }
@@ -90,7 +88,7 @@ public final class TwoDatabases implements AutoCloseable {
     }
 
     public String url(String database) {
-        return "jdbc:postgresql://localhost:" + server.getPort() + "/" + database + "?user=" + OWNER;
+        return "jdbc:postgresql://localhost:" + server.port() + "/" + database + "?user=" + OWNER;
     }
 
     /** No orders, and ten pieces in stock. */

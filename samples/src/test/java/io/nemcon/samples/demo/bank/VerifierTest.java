@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.harness.ObservedOutcome;
-import io.nemcon.harness.database.PlainSql;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;

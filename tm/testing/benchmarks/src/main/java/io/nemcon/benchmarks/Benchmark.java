@@ -3,7 +3,7 @@ package io.nemcon.benchmarks;
 import io.nemcon.benchmarks.result.BenchResult;
 import io.nemcon.benchmarks.result.Json;
 import io.nemcon.benchmarks.result.RecoveryRow;
-import io.nemcon.harness.RunFolder;
+import io.nemcon.fixtures.process.RunFolder;
 import io.nemcon.harness.Screen;
 import io.nemcon.harness.Teardown;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import io.nemcon.benchmarks.crash.CrashRun;
 import io.nemcon.benchmarks.result.BenchResult;
 import io.nemcon.benchmarks.result.CrashRow;
 import io.nemcon.benchmarks.system.SystemName;
-import io.nemcon.harness.RunFolder;
+import io.nemcon.fixtures.process.RunFolder;
 import io.nemcon.harness.Teardown;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.nemcon.benchmarks;
 
 import io.nemcon.benchmarks.idle.IdleClients;
 import io.nemcon.benchmarks.idle.IdleDataSources;
-import io.nemcon.harness.RunFolder;
+import io.nemcon.fixtures.process.RunFolder;
 import io.nemcon.harness.Screen;
 import io.nemcon.harness.Teardown;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.nemcon.benchmarks;
 
 import io.nemcon.benchmarks.metrics.MetricsCost;
-import io.nemcon.harness.RunFolder;
+import io.nemcon.fixtures.process.RunFolder;
 import io.nemcon.harness.Screen;
 import io.nemcon.harness.Teardown;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package io.nemcon.benchmarks;
 import io.nemcon.benchmarks.load.LoadOptions;
 import io.nemcon.benchmarks.load.MeasuringProcess;
 import io.nemcon.fixtures.process.JvmLaunch;
-import io.nemcon.harness.RunFolder;
+import io.nemcon.fixtures.process.RunFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

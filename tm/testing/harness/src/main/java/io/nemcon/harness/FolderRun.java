@@ -1,5 +1,6 @@
 package io.nemcon.harness;
 
+import io.nemcon.fixtures.process.RunFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

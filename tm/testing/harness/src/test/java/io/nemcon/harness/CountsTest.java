@@ -2,7 +2,6 @@ package io.nemcon.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nemcon.harness.CountedProcess;
 import org.junit.jupiter.api.Test;
 
 class CountsTest {

@@ -2,15 +2,15 @@ package io.nemcon.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.nemcon.fixtures.database.BaseBackup;
+import io.nemcon.fixtures.database.PgBouncer;
+import io.nemcon.fixtures.database.PlainSql;
+import io.nemcon.fixtures.database.Standby;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
-import io.nemcon.harness.database.BaseBackup;
 import io.nemcon.harness.database.DatabaseKind;
-import io.nemcon.harness.database.PgBouncer;
-import io.nemcon.harness.database.PlainSql;
-import io.nemcon.harness.database.Standby;
+import io.nemcon.harness.database.PostgresBankServer;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -56,7 +56,7 @@ class PostgresSetupsTest {
     @Test
     void aRestoreLosesLaterCommitsUntilTheNewestStateIsBroughtBack() throws Exception {
         insert(1);
-        BaseBackup backup = BaseBackup.take(server);
+        BaseBackup backup = BaseBackup.take(server.postgres());
         insert(2);
 
         BaseBackup newest = backup.restore();
@@ -68,13 +68,14 @@ class PostgresSetupsTest {
 
     @Test
     void anAsynchronousStandbyTakesOverWithoutWhatWasCommittedAfterItWasCutOff() throws Exception {
-        Standby standby = teardown.add(Standby.asynchronous(server));
+        Standby standby = teardown.add(Standby.asynchronous(server.postgres()));
         insert(1);
         standby.awaitCaughtUp();
         standby.cutOff();
         insert(2);
 
-        BankServer oldPrimary = teardown.add(standby.failOver().open());
+        BankServer oldPrimary =
+                teardown.add(PostgresBankServer.of(server).on(standby.failOver().open()));
         insert(3);
 
         assertThat(notes(server)).containsExactly("1", "3");
@@ -83,7 +84,7 @@ class PostgresSetupsTest {
 
     @Test
     void aCommitWaitsForASynchronousStandbyThatIsCutOff() throws Exception {
-        Standby standby = teardown.add(Standby.synchronous(server));
+        Standby standby = teardown.add(Standby.synchronous(server.postgres()));
         insert(1);
         standby.cutOff();
         FutureTask<Integer> commit = new FutureTask<>(() -> {
@@ -97,16 +98,17 @@ class PostgresSetupsTest {
         standby.failOver();
 
         assertThat(commit).failsWithin(Duration.ofMinutes(1));
-        teardown.add(Standby.synchronous(server));
+        teardown.add(Standby.synchronous(server.postgres()));
         insert(3);
         assertThat(notes(server)).containsExactly("1", "3");
     }
 
     @Test
     void anAppLogsInThroughPgBouncerAndIsNoSuperuser() throws Exception {
-        assumeTrue(PgBouncer.isInstalled(), PgBouncer.NOT_INSTALLED);
+        PostgresBankServer postgres = PostgresBankServer.of(server);
         for (PgBouncer.PoolMode mode : PgBouncer.PoolMode.values()) {
-            BankLogin login = teardown.add(PgBouncer.start(server, mode)).login("app");
+            PgBouncer pooler = teardown.add(postgres.startPooler(mode));
+            BankLogin login = postgres.loginThrough(pooler, "app", pooler.port());
             try (Connection connection = DriverManager.getConnection(login.url(), login.user(), login.password());
                     var statement = connection.createStatement();
                     var row = statement.executeQuery("SELECT rolsuper FROM pg_roles WHERE rolname = current_user")) {

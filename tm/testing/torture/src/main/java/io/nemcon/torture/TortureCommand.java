@@ -1,12 +1,12 @@
 package io.nemcon.torture;
 
 import io.nemcon.client.DecidedBy;
+import io.nemcon.fixtures.database.PgBouncer;
 import io.nemcon.harness.FolderRun;
 import io.nemcon.harness.ModeFlags;
 import io.nemcon.harness.QuietLogs;
 import io.nemcon.harness.Screen;
 import io.nemcon.harness.database.DatabaseKind;
-import io.nemcon.harness.database.PgBouncer;
 import io.nemcon.torture.beside.Beside;
 import io.nemcon.torture.beside.BesideCell;
 import io.nemcon.torture.matrix.Choice;

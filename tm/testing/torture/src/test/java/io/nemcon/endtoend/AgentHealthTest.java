@@ -3,9 +3,9 @@ package io.nemcon.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.harness.database.BankLogin;
-import io.nemcon.harness.database.PlainSql;
 import io.nemcon.harness.group.AgentProcess;
 import io.nemcon.torture.indoubt.Site;
 import java.net.ConnectException;

@@ -3,10 +3,10 @@ package io.nemcon.endtoend;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.jta.RolledBackException;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.process.ChildMain;
 import io.nemcon.fixtures.process.ParentPipe;
 import io.nemcon.harness.database.BankLogin;
-import io.nemcon.harness.database.PlainSql;
 import io.nemcon.xa.NemconDataSource;
 import java.sql.SQLException;
 

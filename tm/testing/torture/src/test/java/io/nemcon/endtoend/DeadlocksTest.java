@@ -15,16 +15,17 @@ import io.nemcon.client.lock.DistributedLock;
 import io.nemcon.client.lock.LockException;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Reason;
+import io.nemcon.fixtures.database.PgBouncer;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.fixtures.process.JvmLaunch;
-import io.nemcon.harness.RunFolder;
+import io.nemcon.fixtures.process.RunFolder;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
-import io.nemcon.harness.database.PgBouncer;
-import io.nemcon.harness.database.PlainSql;
+import io.nemcon.harness.database.PostgresBankServer;
 import io.nemcon.node.host.Host;
 import io.nemcon.server.TmServer;
 import io.nemcon.xa.diagnosis.Finding;
@@ -271,9 +272,10 @@ class DeadlocksTest {
     @Test
     void aDeadlockIsFoundBehindATransactionPooler() throws Exception {
         assumeTrue(PgBouncer.isInstalled(), PgBouncer.NOT_INSTALLED);
-        PgBouncer pooler = ofTest.add(PgBouncer.start(server("postgresql"), PgBouncer.PoolMode.TRANSACTION));
+        PostgresBankServer postgres = PostgresBankServer.of(server("postgresql"));
+PgBouncer pooler = ofTest.add(postgres.startPooler( PgBouncer.PoolMode.TRANSACTION));
 
-        transferInOppositeDirections(pooler.login("deadlocks"), login("mariadb"));
+        transferInOppositeDirections(postgres.loginThrough(pooler, "deadlocks", pooler.port()), login("mariadb"));
     }
 
     @Test

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.fixtures.database.BaseBackup;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
-import io.nemcon.harness.database.BaseBackup;
 import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.harness.group.AgentProcess;
 import io.nemcon.torture.indoubt.Balances;
@@ -68,7 +68,7 @@ class LateRecoveryTest extends EndToEnd {
         String group = startNode("group", "outcomes.retention=7d");
         InDoubtProcess app = prepare(group);
         BankServer first = databases.servers().get(0);
-        BaseBackup backup = BaseBackup.take(first);
+        BaseBackup backup = BaseBackup.take(first.postgres());
         app.decide();
         app.kill();
         teardown.add(AgentProcess.start("agent", group, databases.logins("agent"), folder));

@@ -1,7 +1,7 @@
 package io.nemcon.endtoend;
 
 import io.nemcon.client.Nemcon;
-import io.nemcon.harness.database.PlainSql;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.xa.NemconDataSource;
 import java.sql.SQLException;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.fixtures.database.BaseBackup;
 import io.nemcon.harness.database.BankServer;
-import io.nemcon.harness.database.BaseBackup;
 import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.torture.indoubt.Balances;
 import io.nemcon.xa.NemconDataSource;
@@ -56,7 +56,7 @@ class RestoredDatabaseTest extends EndToEnd {
     @Test
     void whatARestoredBackupLostIsSeenAndNothingNewIsDoneThereUntilAPersonSaysSo() throws Exception {
         banks.transfer(BEFORE);
-        BaseBackup backup = BaseBackup.take(first);
+        BaseBackup backup = BaseBackup.take(first.postgres());
         banks.transfer(AFTER);
         first.lives().crash();
         first.lives().startAgain();

@@ -2,6 +2,7 @@ package io.nemcon.wire.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.proxy.FaultProxy;
 import io.nemcon.wire.WireConnection;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
@@ -83,8 +84,8 @@ public final class Wires implements AutoCloseable {
         return connection;
     }
 
-    public Proxy proxy(int port) throws java.io.IOException {
-        return keep(new Proxy(port));
+    public FaultProxy proxy(int port) throws java.io.IOException {
+        return keep(FaultProxy.start(port));
     }
 
     public <T extends AutoCloseable> T keep(T closeable) {

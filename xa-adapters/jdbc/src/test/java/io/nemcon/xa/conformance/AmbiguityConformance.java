@@ -16,12 +16,12 @@ import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.protocol.Vote;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.FaultProxy.Fault;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
-import io.nemcon.xa.testkit.FaultyProxy;
-import io.nemcon.xa.testkit.FaultyProxy.Fault;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ public abstract class AmbiguityConformance extends Conformance {
     }
 
     /** The fault must have struck when the test is over, or it has shown nothing. */
-    private @Nullable FaultyProxy struck;
+    private @Nullable FaultProxy struck;
 
     @AfterEach
     void theFaultHasStruck() throws InterruptedException {
@@ -49,12 +49,12 @@ public abstract class AmbiguityConformance extends Conformance {
         }
     }
 
-    private void strike(FaultyProxy proxy, StruckCommand moment, Fault fault) {
+    private void strike(FaultProxy proxy, StruckCommand moment, Fault fault) {
         struck = proxy;
         proxy.strike(database.wireText(moment), database.messagesFromTextToDeed(moment), fault);
     }
 
-    private void strikeAndCutOff(FaultyProxy proxy, StruckCommand moment, Fault fault) {
+    private void strikeAndCutOff(FaultProxy proxy, StruckCommand moment, Fault fault) {
         struck = proxy;
         proxy.strikeAndCutOff(database.wireText(moment), database.messagesFromTextToDeed(moment), fault);
     }
@@ -84,7 +84,7 @@ public abstract class AmbiguityConformance extends Conformance {
 
     @Test
     void aConnectionThatDiesBeforePrepareArrivesMakesTheVoteNo() throws Exception {
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         NemconDataSource orders = open(throughProxy(proxy));
         Branch branch = ending(withdrawTen(orders));
         strike(proxy, PREPARE, Fault.CUT_BEFORE);
@@ -99,7 +99,7 @@ public abstract class AmbiguityConformance extends Conformance {
 
     @Test
     void aPrepareThatWasDoneButNotHeardIsRolledBackBeforeTheVoteIsNo() throws Exception {
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         NemconDataSource orders = open(throughProxy(proxy));
         Branch branch = ending(withdrawTen(orders));
         strike(proxy, PREPARE, Fault.CUT_BEFORE_ANSWER);
@@ -118,7 +118,7 @@ public abstract class AmbiguityConformance extends Conformance {
     void aPrepareThatIsStillOnItsWayCannotLandAfterTheVoteIsNo() throws Exception {
         // unless the server's side is ended, the branch appears later
         require(Trait.LOST_SESSIONS_END, KEEPS_LOCKS);
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         NemconDataSource orders = open(impatient(throughProxy(proxy)));
         Branch branch = ending(withdrawTen(orders));
         strike(proxy, PREPARE, Fault.HOLD);
@@ -136,7 +136,7 @@ public abstract class AmbiguityConformance extends Conformance {
     @Test
     void aPrepareThatCannotBeLookedIntoIsNoVoteAtAll() throws Exception {
         // it may be prepared, so NO would be wrong
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         NemconDataSource orders = open(throughProxy(proxy).verifyTimeout(database.shortly()));
         Transaction transaction = withdrawTen(orders);
         Branch branch = ending(transaction);
@@ -197,7 +197,7 @@ public abstract class AmbiguityConformance extends Conformance {
     @Test
     void aCommitThatWasDoneButNotHeardIsFoundByItsWitness() throws Exception {
         // a branch that is no longer in the prepared list may have been rolled back
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         Branch branch = preparedThrough(throughProxy(proxy));
         strike(proxy, COMMIT_PREPARED, Fault.CUT_BEFORE_ANSWER);
 
@@ -211,7 +211,7 @@ public abstract class AmbiguityConformance extends Conformance {
     @Test
     void aCommitThatDidNotArriveIsCarriedOutOnAnotherConnectionOrToldAsUnsettled() throws Exception {
         // an error of commit does not mean that the branch is finished
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         Branch branch = preparedThrough(throughProxy(proxy));
         strike(proxy, COMMIT_PREPARED, Fault.CUT_BEFORE);
 
@@ -241,7 +241,7 @@ public abstract class AmbiguityConformance extends Conformance {
 
     @Test
     void aCommitWithoutAnAnswerIsNotWaitedForForEver() throws Exception {
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         Branch branch = preparedThrough(impatient(throughProxy(proxy)));
         strike(proxy, COMMIT_PREPARED, Fault.SWALLOW_ANSWER);
 
@@ -253,7 +253,7 @@ public abstract class AmbiguityConformance extends Conformance {
 
     @Test
     void aCommitInAnUnreachableDatabaseStaysUnsettledUntilItIsBack() throws Exception {
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         Branch branch = preparedThrough(throughProxy(proxy).verifyTimeout(database.shortly()));
         strikeAndCutOff(proxy, COMMIT_PREPARED, Fault.CUT_BEFORE);
 
@@ -270,7 +270,7 @@ public abstract class AmbiguityConformance extends Conformance {
 
     @Test
     void aRollbackOfAPreparedBranchThatWasNotHeardIsFoundByItsWitness() throws Exception {
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         Branch branch = preparedThrough(throughProxy(proxy));
         strike(proxy, ROLLBACK_PREPARED, Fault.CUT_BEFORE_ANSWER);
 
@@ -289,7 +289,7 @@ public abstract class AmbiguityConformance extends Conformance {
     @Test
     void aRollbackThatDidNotArriveIsVerifiedByEndingTheServersSide() throws Exception {
         require(Trait.LOST_SESSIONS_END, KEEPS_LOCKS);
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         NemconDataSource orders = open(impatient(throughProxy(proxy)));
         Branch branch = ending(withdrawTen(orders));
         strike(proxy, ROLLBACK, Fault.HOLD);
@@ -303,7 +303,7 @@ public abstract class AmbiguityConformance extends Conformance {
 
     @Test
     void aRollbackInAnUnreachableDatabaseIsNotClaimed() throws Exception {
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         NemconDataSource orders = open(throughProxy(proxy).verifyTimeout(database.shortly()));
         Branch branch = ending(withdrawTen(orders));
         strikeAndCutOff(proxy, ROLLBACK, Fault.CUT_BEFORE);
@@ -316,7 +316,7 @@ public abstract class AmbiguityConformance extends Conformance {
 
     @Test
     void aOnePhaseCommitThatWasDoneButNotHeardIsFoundByItsWitness() throws Exception {
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         withdrawTen(open(throughProxy(proxy).onePhaseWitness(true)));
         strike(proxy, COMMIT_ONE_PHASE, Fault.CUT_BEFORE_ANSWER);
 
@@ -328,7 +328,7 @@ public abstract class AmbiguityConformance extends Conformance {
 
     @Test
     void aOnePhaseCommitThatDidNotArriveIsFoundToBeRolledBack() throws Exception {
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         NemconDataSource orders = open(throughProxy(proxy).onePhaseWitness(true));
         withdrawTen(orders);
         strike(proxy, COMMIT_ONE_PHASE, Fault.CUT_BEFORE);
@@ -344,7 +344,7 @@ public abstract class AmbiguityConformance extends Conformance {
     void aOnePhaseCommitThatIsStillOnItsWayIsNeverToldAsRolledBackAndThenLands() throws Exception {
         // the server's side is ended first, and only then the witness is believed
         require(Trait.LOST_SESSIONS_END, KEEPS_LOCKS);
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         NemconDataSource orders = open(impatient(throughProxy(proxy)).onePhaseWitness(true));
         withdrawTen(orders);
         strike(proxy, COMMIT_ONE_PHASE, Fault.HOLD);
@@ -365,7 +365,7 @@ public abstract class AmbiguityConformance extends Conformance {
     void aOnePhaseCommitWithoutAWitnessAndWithoutItsServersSideIsUnknownAndNeverGuessed() throws Exception {
         assumeTrue(database.mode() == Mode.TWO_PHASE, "in undo mode each commit has its row as a witness");
         assumeTrue(!database.alwaysLeavesWitness(), "each commit has its row as a witness");
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         NemconDataSource orders = open(throughProxy(proxy));
         withdrawTen(orders);
         strike(proxy, COMMIT_ONE_PHASE, Fault.CUT_BEFORE_ANSWER);
@@ -382,7 +382,7 @@ public abstract class AmbiguityConformance extends Conformance {
 
     @Test
     void aOnePhaseCommitInAnUnreachableDatabaseIsUnknown() throws Exception {
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         withdrawTen(open(throughProxy(proxy).onePhaseWitness(true).verifyTimeout(database.shortly())));
         strikeAndCutOff(proxy, COMMIT_ONE_PHASE, Fault.CUT_BEFORE);
 

@@ -13,10 +13,10 @@ import io.nemcon.client.jta.OutcomeUnknownException;
 import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.FaultProxy.Fault;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
-import io.nemcon.xa.testkit.FaultyProxy;
-import io.nemcon.xa.testkit.FaultyProxy.Fault;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
@@ -341,7 +341,7 @@ public abstract class ClientConformance extends Conformance {
         execute("create table tick (id int primary key, beat int)");
         execute("insert into tick values (1, 0)");
         execute("insert into tick values (2, 0)");
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         NemconDataSource orders = open(ofClient("orders", database.url(proxy.port())));
         NemconDataSource stock = open(ofClient("stock", database.url()));
         NemconDataSource audit = open(ofClient("audit", database.url()));
@@ -401,7 +401,7 @@ public abstract class ClientConformance extends Conformance {
 
     @Test
     void aDatabaseThatIsAwayAfterTheVoteIsFinishedByItsAgentWhenItIsBack() throws Exception {
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         NemconDataSource orders =
                 open(ofClient("orders", database.url(proxy.port())).verifyTimeout(database.shortly()));
         NemconDataSource stock = open(ofClient("stock", database.url()));

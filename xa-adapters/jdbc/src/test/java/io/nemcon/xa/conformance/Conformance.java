@@ -3,11 +3,11 @@ package io.nemcon.xa.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.nemcon.fixtures.proxy.FaultProxy;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
-import io.nemcon.xa.testkit.FaultyProxy;
 import io.nemcon.xa.testkit.TestBank;
 import java.io.IOException;
 import java.sql.Connection;
@@ -27,7 +27,7 @@ abstract class Conformance extends TestBank {
     private static ConformanceDatabase last;
 
     final ConformanceDatabase database;
-    private final List<FaultyProxy> proxies = new ArrayList<>();
+    private final List<FaultProxy> proxies = new ArrayList<>();
 
     Conformance(ConformanceDatabase database) {
         this.database = database;
@@ -45,7 +45,7 @@ abstract class Conformance extends TestBank {
     @AfterEach
     void closeAll() throws Exception {
         closeSources();
-        for (FaultyProxy proxy : proxies) {
+        for (FaultProxy proxy : proxies) {
             proxy.close();
         }
     }
@@ -75,7 +75,7 @@ abstract class Conformance extends TestBank {
     }
 
     /** With one connection in its pool, so that a broken one that comes back is noticed. */
-    final NemconDataSourceBuilder throughProxy(FaultyProxy proxy) {
+    final NemconDataSourceBuilder throughProxy(FaultProxy proxy) {
         return database.connectTo(
                         NemconDataSource.builder(transactions, registrar, "orders"), database.url(proxy.port()))
                 .examine(false) // the fault strikes the first of its kind, and that is to be the test's
@@ -83,9 +83,9 @@ abstract class Conformance extends TestBank {
                 .maximumPoolSize(1);
     }
 
-    final FaultyProxy proxy() throws IOException {
+    final FaultProxy proxy() throws IOException {
         require(Trait.SERVER, "there is no network to break");
-        FaultyProxy proxy = new FaultyProxy(database.port());
+        FaultProxy proxy = FaultProxy.start(database.port());
         proxies.add(proxy);
         return proxy;
     }

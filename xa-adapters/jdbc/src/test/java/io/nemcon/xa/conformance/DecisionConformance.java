@@ -17,14 +17,14 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Vote;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.FaultProxy.Fault;
 import io.nemcon.xa.DatabaseResourceAdapter;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
-import io.nemcon.xa.testkit.FaultyProxy;
-import io.nemcon.xa.testkit.FaultyProxy.Fault;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -63,7 +63,7 @@ public abstract class DecisionConformance extends Conformance {
         return branch;
     }
 
-    private void strike(FaultyProxy proxy, Fault fault) {
+    private void strike(FaultProxy proxy, Fault fault) {
         proxy.strike(database.decisionText(), database.messagesFromTextToDecision(), fault);
     }
 
@@ -179,7 +179,7 @@ public abstract class DecisionConformance extends Conformance {
 
     @Test
     void aDecisionThatWasMadeButNotHeardIsFound() throws Exception {
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         NemconDataSource orders = open(throughProxy(proxy));
         Branch branch = ready(orders);
         strike(proxy, Fault.CUT_BEFORE_ANSWER);
@@ -195,7 +195,7 @@ public abstract class DecisionConformance extends Conformance {
 
     @Test
     void aDecisionThatIsStillOnItsWayCannotLandAfterItWasToldAsRolledBack() throws Exception {
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         NemconDataSource orders = open(database.limitAnswers(throughProxy(proxy), SHORT));
         Branch branch = ready(orders);
         strike(proxy, Fault.HOLD);
@@ -217,7 +217,7 @@ public abstract class DecisionConformance extends Conformance {
 
     @Test
     void aDecisionThatCannotBeLookedIntoIsUnknownUntilItCan() throws Exception {
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         NemconDataSource orders = open(throughProxy(proxy).verifyTimeout(SHORT));
         Branch branch = ready(orders);
         proxy.strikeAndIsolate(database.decisionText(), database.messagesFromTextToDecision(), Fault.CUT_BEFORE_ANSWER);
@@ -236,7 +236,7 @@ public abstract class DecisionConformance extends Conformance {
     @Test
     @Tag("long")
     void whereTheRecordOfALostDecisionIsGoneTheGroupIsToBeAskedToo() throws Exception {
-        FaultyProxy proxy = proxy();
+        FaultProxy proxy = proxy();
         NemconDataSource orders = open(throughProxy(proxy).verifyTimeout(SHORT));
         Branch branch = ready(orders);
         proxy.strikeAndIsolate(database.decisionText(), database.messagesFromTextToDecision(), Fault.CUT_BEFORE_ANSWER);

@@ -2,6 +2,8 @@ package io.nemcon.xa.conformance;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Witness;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.spi.Mode;
@@ -9,9 +11,9 @@ import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.TestDerby;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -28,11 +30,11 @@ final class DoomedProcess {
 
     private static final String DONE = "prepared ";
 
-    private final Process process;
+    private final ChildProcess process;
     private final BranchId prepared;
     private final Witness witness;
 
-    private DoomedProcess(Process process, BranchId prepared, Witness witness) {
+    private DoomedProcess(ChildProcess process, BranchId prepared, Witness witness) {
         this.process = process;
         this.prepared = prepared;
         this.witness = witness;
@@ -40,30 +42,17 @@ final class DoomedProcess {
 
     static DoomedProcess start(ConformanceDatabase database) throws IOException, SQLException {
         database.install();
-        List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-XX:TieredStopAtLevel=1",
-                "-D" + TestDerby.LOG + "=" + TestDerby.log(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                DoomedProcess.class.getName(),
+        List<String> arguments = new ArrayList<>(List.of(
                 database.properties().isEmpty() ? database.url() : "", // or the driver's class has no such thing
                 orEmpty(database.user()),
                 orEmpty(database.password()),
                 database.mode().label()));
-        database.properties().forEach((key, value) -> command.add(key + "=" + value));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
-        StringBuilder said = new StringBuilder();
-        for (String line = out.readLine(); line != null; line = out.readLine()) {
-            if (line.startsWith(DONE)) {
-                String[] words = line.split(" ", -1);
-                return new DoomedProcess(
-                        process, Objects.requireNonNull(BranchId.parse(words[1])), new Witness(words[2]));
-            }
-            said.append(line).append('\n');
-        }
-        throw new AssertionError("the other process ended before it had prepared: " + said);
+        database.properties().forEach((key, value) -> arguments.add(key + "=" + value));
+        JvmLaunch launch = JvmLaunch.SMALL.with("-D" + TestDerby.LOG + "=" + TestDerby.log());
+        Path log = Files.createTempFile(Path.of("target"), "doomed-", ".log");
+        ChildProcess process = ChildProcess.start("doomed", log, launch, DoomedProcess.class.getName(), arguments);
+        String[] words = process.awaitRestOfLine(DONE).split(" ", -1);
+        return new DoomedProcess(process, Objects.requireNonNull(BranchId.parse(words[0])), new Witness(words[1]));
     }
 
     private static String orEmpty(@Nullable String text) {
@@ -80,7 +69,7 @@ final class DoomedProcess {
 
     /** As SIGKILL does. */
     void kill() throws InterruptedException {
-        process.destroyForcibly().waitFor();
+        process.kill();
     }
 
     public static void main(String[] args) throws SQLException, InterruptedException {

@@ -1,7 +1,7 @@
 package io.nemcon.xa.conformance;
 
 import io.nemcon.agent.ResourceAddress;
-import io.nemcon.xa.testkit.TestFirebird;
+import io.nemcon.fixtures.database.FirebirdServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ final class FirebirdConformance extends VendorConformance {
         FBXADataSource driver = new FBXADataSource();
         driver.setDatabaseName(placeIn(url));
         driver.setCharSet("utf-8");
-        driver.setAuthPlugins(TestFirebird.LOGIN);
+        driver.setAuthPlugins(FirebirdServer.LOGIN);
         driver.setUser(user());
         driver.setPassword(password());
         return driver;
@@ -100,7 +100,7 @@ final class FirebirdConformance extends VendorConformance {
                 "charSet",
                 "utf-8",
                 "authPlugins",
-                TestFirebird.LOGIN);
+                FirebirdServer.LOGIN);
     }
 
     /** A new file each time, for Firebird drops no table that another connection has seen. */
@@ -111,7 +111,7 @@ final class FirebirdConformance extends VendorConformance {
             keeper.close();
         }
         try {
-            file = TestFirebird.empty("conformance" + ++count);
+            file = Shared.SERVER.createDatabase("conformance" + ++count);
             keeper = connect();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -133,22 +133,22 @@ final class FirebirdConformance extends VendorConformance {
 
     @Override
     public int port() {
-        return TestFirebird.port();
+        return Shared.SERVER.port();
     }
 
     @Override
     public String url(int proxyPort) {
-        return TestFirebird.url(file, proxyPort);
+        return FirebirdServer.url(file, proxyPort);
     }
 
     @Override
     public String user() {
-        return TestFirebird.USER;
+        return FirebirdServer.USER;
     }
 
     @Override
     public String password() {
-        return TestFirebird.PASSWORD;
+        return FirebirdServer.PASSWORD;
     }
 
     /** Waits some seconds for a lock, where Firebird waits for ever. */
@@ -195,7 +195,7 @@ final class FirebirdConformance extends VendorConformance {
 
     @Override
     public void crash() throws IOException, InterruptedException, SQLException {
-        TestFirebird.crash(url());
+        Shared.SERVER.crashAndRestart(url());
         keeper = connect();
     }
 
@@ -258,5 +258,10 @@ final class FirebirdConformance extends VendorConformance {
     @Override
     public List<String> committing() {
         return List.of();
+    }
+
+    /** Starts the server when a test first needs it, and not in child processes that only load the driver. */
+    private static final class Shared {
+        static final FirebirdServer SERVER = FirebirdServer.start();
     }
 }

@@ -8,13 +8,9 @@ import io.nemcon.xa.spi.AdapterSettings;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /** A Firebird server, by the whole suite. */
 @Tag("long")
-@EnabledIf(
-        value = "io.nemcon.xa.conformance.FirebirdConformance#isInstalled",
-        disabledReason = "Firebird is not here: apt-get install firebird3.0-server firebird3.0-utils")
 class FirebirdConformanceTest {
 
     private static final ConformanceDatabase DATABASE = new FirebirdConformance();

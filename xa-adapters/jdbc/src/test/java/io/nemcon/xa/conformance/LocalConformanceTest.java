@@ -6,7 +6,6 @@ import io.nemcon.xa.testkit.StandIn;
 import java.sql.DriverManager;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Databases by their local transactions, by the part of the suite that they take part in. */
 @Tag("long")
@@ -64,7 +63,6 @@ class LocalConformanceTest {
     }
 
     @Nested
-    @EnabledIf(value = "io.nemcon.xa.testkit.MySqlServer#isInstalled", disabledReason = "NEMCON_MYSQL is not set")
     class MySqlByUrl extends DecisionConformance {
         MySqlByUrl() {
             super(new MySqlConformance() {

@@ -8,11 +8,9 @@ import io.nemcon.xa.spi.AdapterSettings;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Runs the whole conformance suite on a MySQL server. */
 @Tag("long")
-@EnabledIf(value = "io.nemcon.xa.testkit.MySqlServer#isInstalled", disabledReason = "NEMCON_MYSQL is not set")
 class MySqlConformanceTest {
 
     private static final ConformanceDatabase DATABASE = new MySqlConformance();

@@ -2,12 +2,11 @@ package io.nemcon.xa.conformance;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.nemcon.fixtures.database.PgBouncer.PoolMode;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.TestPgBouncer;
-import io.nemcon.xa.testkit.TestPgBouncer.PoolMode;
 import java.sql.SQLException;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -49,11 +48,6 @@ abstract class PgBouncerConformance {
                 return TestPgBouncer.shared(pooling).port();
             }
         };
-    }
-
-    @BeforeAll
-    static void needsPgBouncer() {
-        TestPgBouncer.assumeInstalled();
     }
 
     private void assumeBackendIsKept() {

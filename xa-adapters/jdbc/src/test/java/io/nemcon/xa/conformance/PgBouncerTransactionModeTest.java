@@ -1,6 +1,6 @@
 package io.nemcon.xa.conformance;
 
-import io.nemcon.xa.testkit.TestPgBouncer.PoolMode;
+import io.nemcon.fixtures.database.PgBouncer.PoolMode;
 import org.junit.jupiter.api.Tag;
 
 /** PostgreSQL behind PgBouncer in transaction mode, by the suite. */

@@ -9,10 +9,11 @@ import io.nemcon.client.NemconConfig;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.FaultProxy.Fault;
+import io.nemcon.fixtures.proxy.RequestCounter;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
-import io.nemcon.xa.testkit.FaultyProxy;
-import io.nemcon.xa.testkit.FaultyProxy.Fault;
 import io.nemcon.xa.testkit.TestPostgres;
 import io.nemcon.xa.undo.Undo;
 import jakarta.transaction.UserTransaction;
@@ -95,12 +96,16 @@ class DecidedByDatabasesTest {
     }
 
     private int messagesOf(DecidedBy who) throws Exception {
-        try (FaultyProxy toOrders = new FaultyProxy(TestPostgres.port());
-                FaultyProxy toStock = new FaultyProxy(TestPostgres.port());
-                Nemcon nemcon = Nemcon.open(
+        try (FaultProxy proxy = FaultProxy.start(TestPostgres.port())) {
+            return messagesOf(who, proxy.port(), RequestCounter.startingWith(UPDATE, proxy));
+        }
+    }
+
+    private int messagesOf(DecidedBy who, int port, RequestCounter requests) throws Exception {
+        try (Nemcon nemcon = Nemcon.open(
                         NemconConfig.embedded(folder.resolve(who.name())).decidedBy(who));
-                NemconDataSource orders = open(nemcon, "orders", toOrders.port());
-                NemconDataSource stock = open(nemcon, "stock", toStock.port())) {
+                NemconDataSource orders = open(nemcon, "orders", port);
+                NemconDataSource stock = open(nemcon, "stock", port)) {
             UserTransaction tx = nemcon.userTransaction();
             int first = 0;
             for (int i = 0; i <= TRANSACTIONS; i++) {
@@ -108,9 +113,9 @@ class DecidedByDatabasesTest {
                 take(orders);
                 take(stock);
                 tx.commit();
-                first = i == 0 ? toOrders.messagesAfter(UPDATE) + toStock.messagesAfter(UPDATE) : first;
+                first = i == 0 ? requests.count() : first;
             }
-            return toOrders.messagesAfter(UPDATE) + toStock.messagesAfter(UPDATE) - first;
+            return requests.count() - first;
         }
     }
 
@@ -120,7 +125,7 @@ class DecidedByDatabasesTest {
      */
     @Test
     void aDecisionWithoutAnswerAndRecordIsToldAsTheGroupKnowsIt() throws Exception {
-        try (FaultyProxy toOrders = new FaultyProxy(TestPostgres.port());
+        try (FaultProxy toOrders = FaultProxy.start(TestPostgres.port());
                 Nemcon nemcon = Nemcon.open(NemconConfig.embedded(folder));
                 NemconDataSource orders = open(nemcon, "orders", toOrders.port());
                 NemconDataSource stock = open(nemcon, "stock", TestPostgres.port())) {

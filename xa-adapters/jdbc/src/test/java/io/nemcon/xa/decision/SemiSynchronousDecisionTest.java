@@ -10,11 +10,11 @@ import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.commit.Ended;
+import io.nemcon.fixtures.database.InnoDbServer;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
-import io.nemcon.xa.testkit.MariaDbServer;
 import io.nemcon.xa.testkit.TestBank;
 import io.nemcon.xa.testkit.TestMariaDb;
 import java.sql.SQLException;
@@ -42,23 +42,15 @@ class SemiSynchronousDecisionTest extends TestBank {
     private static final String WAITING_SESSION =
             "select id from information_schema.processlist where state like 'Waiting for semi-sync ACK%'";
 
-    private static MariaDbServer primary;
-    private static MariaDbServer replica;
+    private static InnoDbServer primary;
+    private static InnoDbServer replica;
 
     @BeforeAll
     static void startServers() throws SQLException {
-        primary = MariaDbServer.start(
+        primary = InnoDbServer.startMariaDb(
                 "--rpl-semi-sync-master-wait-point=AFTER_COMMIT", "--rpl-semi-sync-master-timeout=3600000");
-        replica = MariaDbServer.start(
-                "--server-id=2", "--relay-log=relay", "--skip-log-bin", "--rpl-semi-sync-slave-enabled=ON");
-        TestMariaDb.execute(primary.url(""), "set global rpl_semi_sync_master_enabled = ON");
-        TestMariaDb.execute(
-                replica.url(""),
-                "change master to master_host = '127.0.0.1', master_port = " + primary.port()
-                        + ", master_user = 'root', master_ssl = 0, master_connect_retry = 1"
-                        // the primary notices by a failed heartbeat that the replica has gone
-                        + ", master_heartbeat_period = 0.2",
-                "start slave");
+        primary.execute("set global rpl_semi_sync_master_enabled = ON");
+        replica = primary.startReplica("--skip-log-bin", "--rpl-semi-sync-slave-enabled=ON");
     }
 
     @AfterAll

@@ -7,12 +7,12 @@ import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.protocol.Vote;
+import io.nemcon.fixtures.database.PostgresServer;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.TestBank;
 import io.nemcon.xa.testkit.TestPostgres;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,14 +31,14 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class UnpreparedDatabasesTest extends TestBank {
 
-    private static EmbeddedPostgres asInstalled;
+    private static PostgresServer asInstalled;
 
     private static String url;
 
     @BeforeAll
     static void start() throws IOException, SQLException {
-        asInstalled = EmbeddedPostgres.builder()
-                .setServerConfig("max_prepared_transactions", "0")
+        asInstalled = PostgresServer.builder()
+                .setting("max_prepared_transactions", "0")
                 .start();
         url = TestPostgres.handToOwner(asInstalled);
     }

@@ -8,6 +8,8 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.fixtures.database.PostgresServer;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.diagnosis.CommitMode;
@@ -20,8 +22,6 @@ import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.TestMariaDb;
 import io.nemcon.xa.testkit.TestPostgres;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.net.ServerSocket;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -84,8 +84,8 @@ class DoctorTest {
 
     @Test
     void aServerThatCannotPrepareIsToldTheStatementThatMendsItAndTheModeThatFits() throws Exception {
-        try (EmbeddedPostgres server = EmbeddedPostgres.builder()
-                .setServerConfig("max_prepared_transactions", "0")
+        try (PostgresServer server = PostgresServer.builder()
+                .setting("max_prepared_transactions", "0")
                 .start()) {
             Diagnosis diagnosis = Doctor.examine(settings(TestPostgres.handToOwner(server)));
             assertThat(diagnosis.fit()).isFalse();
@@ -99,8 +99,8 @@ class DoctorTest {
 
     @Test
     void aServerWithItsPreparedTransactionsUsedUpIsFoundOut() throws Exception {
-        try (EmbeddedPostgres server = EmbeddedPostgres.builder()
-                .setServerConfig("max_prepared_transactions", "1")
+        try (PostgresServer server = PostgresServer.builder()
+                .setting("max_prepared_transactions", "1")
                 .start()) {
             String full = TestPostgres.handToOwner(server);
             TestPostgres.execute(full, "begin; select pg_current_xact_id(); prepare transaction 'somebody'");
@@ -160,10 +160,7 @@ class DoctorTest {
 
     @Test
     void aDatabaseThatDoesNotAnswerIsAFindingAndNotAnException() throws Exception {
-        int nobody;
-        try (ServerSocket free = new ServerSocket(0)) {
-            nobody = free.getLocalPort();
-        }
+        int nobody = FreePorts.port();
         Diagnosis diagnosis = Doctor.examine(settings(TestPostgres.ownerUrl(DATABASE, nobody)));
         assertThat(diagnosis.facts().answered()).isFalse();
         assertThat(diagnosis.fit()).isFalse();
@@ -245,8 +242,8 @@ class DoctorTest {
 
     @Test
     void aDatabaseThatFailsItsTrialIsNotRegistered() throws Exception {
-        try (EmbeddedPostgres server = EmbeddedPostgres.builder()
-                .setServerConfig("max_prepared_transactions", "1")
+        try (PostgresServer server = PostgresServer.builder()
+                .setting("max_prepared_transactions", "1")
                 .start()) {
             String full = TestPostgres.handToOwner(server);
             TestPostgres.execute(full, "begin; select pg_current_xact_id(); prepare transaction 'somebody'");

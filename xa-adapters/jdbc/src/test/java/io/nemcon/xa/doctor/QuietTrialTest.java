@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.nemcon.fixtures.database.PostgresServer;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.testkit.FakeRegistrar;
@@ -15,7 +16,6 @@ import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.TestMariaDb;
 import io.nemcon.xa.testkit.TestPostgres;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -92,14 +92,13 @@ class QuietTrialTest {
 
     @Test
     void postgresWritesNothingIntoItsOwnLogForIt(@TempDir Path folder) throws Exception {
-        Path log = Files.createFile(folder.resolve("log"));
-        try (EmbeddedPostgres server = EmbeddedPostgres.builder()
-                .setServerConfig("max_prepared_transactions", "10")
-                .setOutputRedirector(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                .start()) {
+        Path log = folder.resolve("server.log");
+        try (PostgresServer server = PostgresServer.builder()
+                .setting("max_prepared_transactions", "10")
+                .start(folder, "server")) {
             String url = TestPostgres.handToOwner(server);
             await().until(() -> Files.readString(log)
-                    .endsWith("server started\n")); // it is told who started it, and that may be late
+                    .contains("server started\n")); // it is told who started it, and that may be late
             String before = Files.readString(log);
             builder(url).build().close();
             assertThat(Files.readString(log).substring(before.length())).isEmpty();

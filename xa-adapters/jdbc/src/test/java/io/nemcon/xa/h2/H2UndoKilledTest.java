@@ -6,18 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -34,7 +33,10 @@ class H2UndoKilledTest {
 
     private static final String VOTED = "voted";
 
-    private Process application;
+    private ChildProcess application;
+
+    @TempDir
+    private Path logs;
 
     /** The application: it moves money in two branches, both vote, and that is the last thing it does. */
     static final class Application extends UndoneH2 {
@@ -88,34 +90,20 @@ class H2UndoKilledTest {
     @AfterEach
     void end() throws InterruptedException {
         if (application != null) {
-            application.destroyForcibly().waitFor();
+            application.kill();
         }
     }
 
     private void runUntilItHasVoted(String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Application.class.getName()));
-        command.addAll(List.of(arguments));
-        application = new ProcessBuilder(command).redirectErrorStream(true).start();
-        BufferedReader out = application.inputReader(StandardCharsets.UTF_8);
-        StringBuilder said = new StringBuilder();
-        for (String line = out.readLine(); !VOTED.equals(line); line = out.readLine()) {
-            if (line == null) {
-                throw new AssertionError("it ended before: " + said);
-            }
-            said.append(line).append('\n');
-        }
+        application = ChildProcess.start("application", logs, JvmLaunch.SMALL, Application.class, arguments)
+                .awaitLine(VOTED);
     }
 
     @Test
     void whatHasVotedIsThereAgain(@TempDir Path folder) throws Exception {
         String url = "jdbc:h2:" + folder.resolve("bank") + ";LOCK_TIMEOUT=50";
         runUntilItHasVoted(url);
-        application.destroyForcibly().waitFor(); // as kill -9 does
+        application.kill();
 
         Next next = new Next(url);
         assertThat(next.rows("select id, balance from account order by id")).containsExactly("1,90", "3,300");
@@ -154,7 +142,7 @@ class H2UndoKilledTest {
     void whatItHasDecidedIsThereAgain(@TempDir Path folder) throws Exception {
         String url = "jdbc:h2:" + folder.resolve("bank");
         runUntilItHasVoted(url, "decides");
-        application.destroyForcibly().waitFor();
+        application.kill();
 
         Next next = new Next(url);
         assertThat(next.rows("select balance from account where id = 1")).containsExactly("90");
@@ -166,7 +154,7 @@ class H2UndoKilledTest {
     void aTableThatIsChangedBeforeAnybodyLooksIsGuardedOnceItIsTakenUp(@TempDir Path folder) throws Exception {
         String url = "jdbc:h2:" + folder.resolve("bank") + ";LOCK_TIMEOUT=50";
         runUntilItHasVoted(url);
-        application.destroyForcibly().waitFor();
+        application.kill();
 
         Next next = new Next(url);
         next.run("alter table account add column currency varchar(3) default 'EUR'"); // a migration at the start

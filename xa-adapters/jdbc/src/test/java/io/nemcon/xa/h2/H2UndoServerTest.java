@@ -2,14 +2,14 @@ package io.nemcon.xa.h2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.database.H2Server;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.RequestCounter;
 import io.nemcon.xa.NemconDataSource;
-import io.nemcon.xa.testkit.FaultyProxy;
 import io.nemcon.xa.testkit.TestH2Server;
 import io.nemcon.xa.undo.install.UndoSchema.Capture;
 import io.nemcon.xa.undo.install.UndoSchema.Choice;
 import io.nemcon.xa.undo.install.UndoSchema.Difference;
-import java.io.BufferedReader;
-import java.nio.charset.StandardCharsets;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
@@ -29,7 +29,8 @@ class H2UndoServerTest extends UndoneH2 {
             run(sql);
         }
         install();
-        try (FaultyProxy proxy = new FaultyProxy(TestH2Server.port())) {
+        try (FaultProxy proxy = FaultProxy.start(TestH2Server.port())) {
+            RequestCounter requests = RequestCounter.on(proxy);
             NemconDataSource shop = open(builder("shop")
                     .url(TestH2Server.url("undone", proxy.port()))
                     .maximumPoolSize(1)
@@ -37,11 +38,11 @@ class H2UndoServerTest extends UndoneH2 {
             withdrawTen(shop);
             transactions.commit();
 
-            int before = proxy.messages();
+            int before = requests.count();
             withdrawTen(shop);
-            int work = proxy.messages() - before;
+            int work = requests.count() - before;
             transactions.commit();
-            int all = proxy.messages() - before;
+            int all = requests.count() - before;
             assertThat(work).as("prepares the statement, and runs it").isEqualTo(2);
             assertThat(all - work).as("votes, and commits").isEqualTo(2);
         }
@@ -49,26 +50,9 @@ class H2UndoServerTest extends UndoneH2 {
 
     @Test
     void aServerWithoutTheTriggerIsToldWhatItLacks() throws Exception {
-        Process bare = new ProcessBuilder(List.of(
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        Server.class
-                                .getProtectionDomain()
-                                .getCodeSource()
-                                .getLocation()
-                                .getPath(),
-                        Server.class.getName(),
-                        "-tcp",
-                        "-ifNotExists",
-                        "-tcpPort",
-                        "0"))
-                .redirectErrorStream(true)
-                .start();
-        try (BufferedReader out = bare.inputReader(StandardCharsets.UTF_8)) {
-            String port = out.readLine().replaceAll(".*tcp://[^:]+:([0-9]+).*", "$1");
+        try (H2Server bare = H2Server.start(Server.class)) {
             try (var connection =
-                    DriverManager.getConnection("jdbc:h2:tcp://localhost:" + port + "/mem:bare", "sa", "")) {
+                    DriverManager.getConnection("jdbc:h2:tcp://localhost:" + bare.port() + "/mem:bare", "sa", "")) {
                 connection.createStatement().execute("create table account(id int primary key)");
                 assertThat(new H2UndoSchema()
                                 .install(connection, new Choice(List.of(), Capture.UNDO, List.of()))
@@ -80,8 +64,6 @@ class H2UndoServerTest extends UndoneH2 {
             } catch (SQLException e) {
                 throw new AssertionError(e);
             }
-        } finally {
-            bare.destroyForcibly().waitFor();
         }
     }
 }

@@ -18,6 +18,7 @@ import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.fixtures.database.InnoDbServer;
 import io.nemcon.node.host.Host;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
@@ -26,7 +27,6 @@ import io.nemcon.xa.engine.Doubt;
 import io.nemcon.xa.engine.InDoubtResolver;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
-import io.nemcon.xa.testkit.MariaDbServer;
 import io.nemcon.xa.testkit.TestBank;
 import io.nemcon.xa.testkit.TestMariaDb;
 import java.nio.file.Path;
@@ -60,21 +60,16 @@ class MariaDbBinaryLogTest extends TestBank {
     private static final String BALANCE = "select balance from bank.account where id = 1";
     private static final int CRASHES_MAX = 4;
 
-    private static MariaDbServer primary;
-    private static MariaDbServer replica;
+    private static InnoDbServer primary;
+    private static InnoDbServer replica;
 
     private String url;
 
     @BeforeAll
     static void startServers() throws SQLException {
         // InnoDB writes an acknowledged commit within a second by default, and the kill has to come before that
-        primary = MariaDbServer.start("--binlog-format=MIXED", "--innodb-flush-log-at-timeout=2700");
-        replica = MariaDbServer.start("--server-id=2", "--relay-log=relay", "--skip-log-bin");
-        TestMariaDb.execute(
-                replica.url(""),
-                "change master to master_host = '127.0.0.1', master_port = " + primary.port()
-                        + ", master_user = 'root', master_ssl = 0, master_connect_retry = 1",
-                "start slave");
+        primary = InnoDbServer.startMariaDb("--binlog-format=MIXED", "--innodb-flush-log-at-timeout=2700");
+        replica = primary.startReplica("--skip-log-bin");
     }
 
     @AfterAll
@@ -109,7 +104,7 @@ class MariaDbBinaryLogTest extends TestBank {
         withdrawTen(open(builder("orders").onePhaseWitness(witness)));
         assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
 
-        primary.crash();
+        primary.crashAndRestart();
 
         assertCommittedOnBothServers();
     }
@@ -126,7 +121,7 @@ class MariaDbBinaryLogTest extends TestBank {
             statement.execute(WITHDRAW_TEN);
             nemcon.transactionManager().commit();
 
-            primary.crash();
+            primary.crashAndRestart();
         } finally {
             connection.close();
         }
@@ -271,7 +266,7 @@ class MariaDbBinaryLogTest extends TestBank {
         Transaction transaction = withdrawTen(open("orders"));
         Branch branch = ending(transaction);
         branch.prepare();
-        primary.crash();
+        primary.crashAndRestart();
 
         try (RecoverableResource misled = new MariaDbRecovery(settings(url), new WitnessTable("mysql"))) {
             Listed listed = misled.prepared().get(0);
@@ -341,7 +336,7 @@ class MariaDbBinaryLogTest extends TestBank {
                 for (String sql : List.of("XA START " + xid, WITHDRAW_TEN, insertRow, "XA END " + xid, last)) {
                     statement.execute(sql);
                 }
-                primary.crash();
+                primary.crashAndRestart();
             }
             if (!TestMariaDb.prepared(url).isEmpty()) {
                 break;

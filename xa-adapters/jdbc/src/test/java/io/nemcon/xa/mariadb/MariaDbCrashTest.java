@@ -9,9 +9,9 @@ import io.nemcon.core.commit.Ended;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.FaultProxy.Fault;
 import io.nemcon.xa.NemconDataSource;
-import io.nemcon.xa.testkit.FaultyProxy;
-import io.nemcon.xa.testkit.FaultyProxy.Fault;
 import io.nemcon.xa.testkit.TestMariaDb;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -71,7 +71,7 @@ class MariaDbCrashTest extends MariaDbTest {
     @Test
     void aOnePhaseCommitThatNeverArrivedIsKnownToBeRolledBackAfterACrash() throws Exception {
         TestMariaDb.makeWitnessTable(DATABASE);
-        try (FaultyProxy proxy = new FaultyProxy(TestMariaDb.port())) {
+        try (FaultProxy proxy = FaultProxy.start(TestMariaDb.port())) {
             NemconDataSource orders = open(builder("orders")
                     .url(TestMariaDb.url(DATABASE, proxy.port()))
                     .onePhaseWitness(true)

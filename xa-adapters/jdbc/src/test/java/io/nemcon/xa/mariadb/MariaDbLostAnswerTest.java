@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.nemcon.client.branch.Branch;
 import io.nemcon.core.protocol.Vote;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.FaultProxy.Fault;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
-import io.nemcon.xa.testkit.FaultyProxy;
-import io.nemcon.xa.testkit.FaultyProxy.Fault;
 import io.nemcon.xa.testkit.TestMariaDb;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class MariaDbLostAnswerTest extends MariaDbTest {
 
     @Test
     void aConnectionThatDiesDuringTheWorkMakesTheVoteNo() throws Exception {
-        try (FaultyProxy proxy = new FaultyProxy(TestMariaDb.port())) {
+        try (FaultProxy proxy = FaultProxy.start(TestMariaDb.port())) {
             NemconDataSource orders = open(builder("orders")
                     .url(TestMariaDb.url(DATABASE, proxy.port()))
                     .pool(pool -> pool.setMinimumIdle(0))

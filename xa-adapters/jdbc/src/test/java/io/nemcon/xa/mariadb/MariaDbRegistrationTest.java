@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.testkit.TestMariaDb;
 import java.io.IOException;
@@ -49,10 +50,7 @@ class MariaDbRegistrationTest extends MariaDbTest {
 
     @Test
     void aServerThatDoesNotAnswerIsNamed() throws IOException {
-        int nobody;
-        try (ServerSocket free = new ServerSocket(0)) {
-            nobody = free.getLocalPort();
-        }
+        int nobody = FreePorts.port();
         assertRefused(TestMariaDb.url("bank", nobody), "does not answer");
     }
 

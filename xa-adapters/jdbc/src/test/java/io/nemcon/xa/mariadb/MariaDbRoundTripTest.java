@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.internal.Overlap;
 import io.nemcon.core.id.DeciderTag;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.RequestCounter;
 import io.nemcon.xa.NemconDataSource;
-import io.nemcon.xa.testkit.FaultyProxy;
 import io.nemcon.xa.testkit.TestMariaDb;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -38,7 +39,8 @@ class MariaDbRoundTripTest extends MariaDbTest {
 
     @Test
     void aBranchCostsItsStatementsItsStartAndOneRoundTripAPhase() throws Exception {
-        try (FaultyProxy proxy = new FaultyProxy(TestMariaDb.port())) {
+        try (FaultProxy proxy = FaultProxy.start(TestMariaDb.port())) {
+            RequestCounter requests = RequestCounter.on(proxy);
             NemconDataSource orders = open(builder("orders")
                     .url(TestMariaDb.url(DATABASE, proxy.port()))
                     .onePhaseWitness(true)
@@ -47,40 +49,40 @@ class MariaDbRoundTripTest extends MariaDbTest {
             withdrawTen(orders);
             transactions.commit(); // the connection is there and known
 
-            int before = proxy.messages();
+            int before = requests.count();
             withdrawTen(orders);
             transactions.commit();
-            assertThat(proxy.messages() - before)
+            assertThat(requests.count() - before)
                     .as("start, update, prepare, commit")
                     .isEqualTo(4);
 
-            before = proxy.messages();
+            before = requests.count();
             transactions.databasesDecide = true;
             Branch tagged = ending(withdrawTen(orders));
             tagged.prepare(DeciderTag.GROUP);
             tagged.commit();
             tagged.release();
-            assertThat(proxy.messages() - before)
+            assertThat(requests.count() - before)
                     .as("the same with a record of who decides")
                     .isEqualTo(4);
 
-            before = proxy.messages();
+            before = requests.count();
             withdrawTen(orders);
             transactions.commitOnePhase();
-            assertThat(proxy.messages() - before).as("start, update, commit").isEqualTo(3);
+            assertThat(requests.count() - before).as("start, update, commit").isEqualTo(3);
 
-            before = proxy.messages();
+            before = requests.count();
             withdrawTen(orders);
             transactions.rollback();
-            assertThat(proxy.messages() - before).as("start, update, rollback").isEqualTo(3);
+            assertThat(requests.count() - before).as("start, update, rollback").isEqualTo(3);
 
-            before = proxy.messages();
+            before = requests.count();
             var transaction = transactions.begin();
             query(orders, "select balance from account");
             Branch reader = ending(transaction);
             reader.endReadOnly();
             reader.release();
-            assertThat(proxy.messages() - before).as("start, select, commit").isEqualTo(3);
+            assertThat(requests.count() - before).as("start, select, commit").isEqualTo(3);
         }
     }
 }

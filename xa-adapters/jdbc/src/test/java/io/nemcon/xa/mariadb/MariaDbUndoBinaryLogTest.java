@@ -8,12 +8,12 @@ import static org.awaitility.Awaitility.await;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.fixtures.database.InnoDbServer;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
-import io.nemcon.xa.testkit.MariaDbServer;
 import io.nemcon.xa.testkit.TestBank;
 import io.nemcon.xa.testkit.TestMariaDb;
 import io.nemcon.xa.undo.Undo;
@@ -31,14 +31,14 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class MariaDbUndoBinaryLogTest extends TestBank {
 
-    private static MariaDbServer server;
+    private static InnoDbServer server;
 
     private String asRoot;
     private String asOwner;
 
     @BeforeAll
     static void start() {
-        server = MariaDbServer.start("--binlog-format=MIXED");
+        server = InnoDbServer.startMariaDb("--binlog-format=MIXED");
     }
 
     @AfterAll

@@ -10,9 +10,9 @@ import ch.qos.logback.core.read.ListAppender;
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.FaultProxy.Fault;
 import io.nemcon.xa.NemconDataSource;
-import io.nemcon.xa.testkit.FaultyProxy;
-import io.nemcon.xa.testkit.FaultyProxy.Fault;
 import io.nemcon.xa.testkit.TestMariaDb;
 import jakarta.transaction.UserTransaction;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class MariaDbWithClientTest extends MariaDbTest {
         all.setLevel(Level.INFO);
         adapters.setLevel(Level.INFO);
         all.addAppender(heard);
-        try (FaultyProxy proxy = new FaultyProxy(TestMariaDb.port());
+        try (FaultProxy proxy = FaultProxy.start(TestMariaDb.port());
                 Nemcon nemcon = open(folder);
                 NemconDataSource orders = NemconDataSource.builder(nemcon, "orders")
                         .url(TestMariaDb.url(DATABASE, proxy.port()))

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.commit.Ended;
+import io.nemcon.fixtures.database.InnoDbServer;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.FaultProxy.Fault;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
-import io.nemcon.xa.testkit.FaultyProxy;
-import io.nemcon.xa.testkit.FaultyProxy.Fault;
-import io.nemcon.xa.testkit.MariaDbServer;
 import io.nemcon.xa.testkit.TestBank;
 import io.nemcon.xa.testkit.TestMariaDb;
 import java.sql.SQLException;
@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class MariaDbWithoutBinaryLogTest extends TestBank {
 
-    private static MariaDbServer server;
+    private static InnoDbServer server;
 
     private String url;
 
     @BeforeAll
     static void start() {
-        server = MariaDbServer.start("--skip-log-bin");
+        server = InnoDbServer.startMariaDb("--skip-log-bin");
     }
 
     @AfterAll
@@ -59,7 +59,7 @@ class MariaDbWithoutBinaryLogTest extends TestBank {
         withdrawTen(open("orders"));
         assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
 
-        server.crash();
+        server.crashAndRestart();
 
         assertThat(TestMariaDb.ask(url, "show tables like 'nemcon%'")).isNull();
         assertThat(TestMariaDb.ask(url, "select balance from account where id = 1"))
@@ -82,7 +82,7 @@ class MariaDbWithoutBinaryLogTest extends TestBank {
     }
 
     private OnePhaseEnd commitWithoutAnswer(boolean witness) throws Exception {
-        try (FaultyProxy proxy = new FaultyProxy(server.port())) {
+        try (FaultProxy proxy = FaultProxy.start(server.port())) {
             withdrawTen(open(
                     builder("orders").url(TestMariaDb.url("bank", proxy.port())).onePhaseWitness(witness)));
             proxy.strike("ONE PHASE", Fault.CUT_BEFORE_ANSWER);

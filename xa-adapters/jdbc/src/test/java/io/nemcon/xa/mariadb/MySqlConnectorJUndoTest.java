@@ -7,18 +7,16 @@ import com.mysql.cj.jdbc.JdbcConnection;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.mysql.MySqlAdapter;
-import io.nemcon.xa.testkit.MySqlLike;
+import io.nemcon.xa.testkit.TestMySql;
 import io.nemcon.xa.undo.Undo;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Properties;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /** {@link MySqlUndoTest} over Connector/J. */
 @Tag("long")
-@EnabledIf(value = "io.nemcon.xa.testkit.MySqlServer#isInstalled", disabledReason = "NEMCON_MYSQL is not set")
 class MySqlConnectorJUndoTest extends MySqlUndoTest {
 
     @Override
@@ -28,7 +26,7 @@ class MySqlConnectorJUndoTest extends MySqlUndoTest {
 
     @Test
     void neverReconnectsEvenIfAPropertyAsksForIt() throws SQLException {
-        Undo.in(MySqlLike.url(address(DATABASE)), new Properties()).installAll();
+        Undo.in(TestMySql.withMySqlScheme(address(DATABASE)), new Properties()).installAll();
         try (NemconDataSource orders = builder("reconnecting")
                         .property("autoReconnect", "true")
                         .build();

@@ -1,7 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.NemconDataSourceBuilder;
-import io.nemcon.xa.testkit.MySqlLike;
+import io.nemcon.xa.testkit.TestMySql;
 import org.junit.jupiter.api.Tag;
 
 /** {@link MariaDbUndoCheckTest} with the SQL for MySQL. */
@@ -10,11 +10,11 @@ class MySqlUndoCheckTest extends MariaDbUndoCheckTest {
 
     @Override
     int port() {
-        return MySqlLike.port();
+        return TestMySql.port();
     }
 
     @Override
     protected NemconDataSourceBuilder builder(String name) {
-        return super.builder(name).url(MySqlLike.url(url));
+        return super.builder(name).url(TestMySql.withMySqlScheme(url));
     }
 }

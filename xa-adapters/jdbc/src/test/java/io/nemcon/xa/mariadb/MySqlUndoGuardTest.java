@@ -2,7 +2,7 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
-import io.nemcon.xa.testkit.MySqlLike;
+import io.nemcon.xa.testkit.TestMySql;
 import org.junit.jupiter.api.Tag;
 
 /** {@link MariaDbUndoGuardTest} with the SQL for MySQL. */
@@ -11,7 +11,7 @@ class MySqlUndoGuardTest extends MariaDbUndoGuardTest {
 
     @Override
     int port() {
-        return MySqlLike.port();
+        return TestMySql.port();
     }
 
     @Override
@@ -21,6 +21,6 @@ class MySqlUndoGuardTest extends MariaDbUndoGuardTest {
 
     @Override
     protected NemconDataSourceBuilder builder(String name) {
-        return super.builder(name).url(MySqlLike.url(url));
+        return super.builder(name).url(TestMySql.withMySqlScheme(url));
     }
 }

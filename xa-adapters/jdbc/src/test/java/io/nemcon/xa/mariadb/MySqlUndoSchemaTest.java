@@ -1,11 +1,9 @@
 package io.nemcon.xa.mariadb;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nemcon.xa.NemconDataSourceBuilder;
-import io.nemcon.xa.testkit.MySqlLike;
-import org.junit.jupiter.api.BeforeAll;
+import io.nemcon.xa.testkit.TestMySql;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -13,19 +11,14 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class MySqlUndoSchemaTest extends MariaDbUndoSchemaTest {
 
-    @BeforeAll
-    static void needsTheCatalogOfMySql() {
-        assumeTrue(MySqlLike.isReal(), "there is no MySQL, and MariaDB's catalog is another one");
-    }
-
     @Override
     int port() {
-        return MySqlLike.port();
+        return TestMySql.port();
     }
 
     @Override
     protected NemconDataSourceBuilder builder(String name) {
-        return super.builder(name).url(MySqlLike.url(url));
+        return super.builder(name).url(TestMySql.withMySqlScheme(url));
     }
 
     @Override

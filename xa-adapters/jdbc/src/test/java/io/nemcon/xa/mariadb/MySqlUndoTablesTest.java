@@ -1,7 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.NemconDataSourceBuilder;
-import io.nemcon.xa.testkit.MySqlLike;
+import io.nemcon.xa.testkit.TestMySql;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
@@ -11,12 +11,12 @@ class MySqlUndoTablesTest extends MariaDbUndoTablesTest {
 
     @Override
     int port() {
-        return MySqlLike.port();
+        return TestMySql.port();
     }
 
     @Override
     protected NemconDataSourceBuilder builder(String name) {
-        return super.builder(name).url(MySqlLike.url(url));
+        return super.builder(name).url(TestMySql.withMySqlScheme(url));
     }
 
     @Override

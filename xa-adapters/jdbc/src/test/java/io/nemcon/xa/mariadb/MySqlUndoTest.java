@@ -3,7 +3,6 @@ package io.nemcon.xa.mariadb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.NemconDataSource;
@@ -14,7 +13,7 @@ import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
-import io.nemcon.xa.testkit.MySqlLike;
+import io.nemcon.xa.testkit.TestMySql;
 import io.nemcon.xa.undo.Undo;
 import io.nemcon.xa.undo.UndoLog.State;
 import io.nemcon.xa.undo.install.UndoSchema.Step;
@@ -35,17 +34,17 @@ class MySqlUndoTest extends MariaDbUndoTest {
 
     @Override
     int port() {
-        return MySqlLike.port();
+        return TestMySql.port();
     }
 
     @Override
     protected NemconDataSourceBuilder builder(String name) {
-        return super.builder(name).url(MySqlLike.url(url));
+        return super.builder(name).url(TestMySql.withMySqlScheme(url));
     }
 
     @Test
     void itIsInstalledAndExaminedByMySqlsUrl() throws Exception {
-        Undo.in(MySqlLike.url(address(DATABASE)), new Properties()).installAll();
+        Undo.in(TestMySql.withMySqlScheme(address(DATABASE)), new Properties()).installAll();
 
         NemconDataSource orders = open(builder("orders").examine(true));
 
@@ -65,7 +64,7 @@ class MySqlUndoTest extends MariaDbUndoTest {
         Transaction second = voted(orders, "update item set n = 2");
         closeSources();
 
-        MySqlLike.crash();
+        TestMySql.crash();
 
         commit(first);
         execute("update account set balance = balance - 1 where id = 1");
@@ -81,7 +80,6 @@ class MySqlUndoTest extends MariaDbUndoTest {
     /** MySQL sets the timestamp of a row in which NULL is assigned to a null column that has a default value. */
     @Test
     void anUpdateOfSeveralTablesLeavesNoTimestampThatCannotBeUndone() throws Exception {
-        assumeTrue(MySqlLike.isReal(), "MariaDB sets no such timestamp");
         NemconDataSource orders = watched(
                 "create table item (id int primary key, n int default 5, changed timestamp(6) not null"
                         + " default current_timestamp(6) on update current_timestamp(6))",
@@ -116,7 +114,6 @@ class MySqlUndoTest extends MariaDbUndoTest {
 
     @Test
     void aLoginThatTheServerWillForgetIsFound() throws Exception {
-        assumeTrue(MySqlLike.isReal(), "MariaDB has no such logins");
         execute(
                 "drop user if exists shop",
                 "create user shop identified by 'secret'",

@@ -3,10 +3,8 @@ package io.nemcon.xa.outbox;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.testkit.TestMySql;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 @Tag("long")
-@EnabledIf(value = "io.nemcon.xa.testkit.MySqlServer#isInstalled", disabledReason = "NEMCON_MYSQL is not set")
 class MySqlOutboxTest extends OutboxConformance {
     @Override
     protected String emptyDatabase() throws Exception {

@@ -9,13 +9,14 @@ import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.fixtures.database.PgBouncer;
+import io.nemcon.fixtures.database.PgBouncer.PoolMode;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.FaultProxy.Fault;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.spi.Mode;
-import io.nemcon.xa.testkit.FaultyProxy;
-import io.nemcon.xa.testkit.FaultyProxy.Fault;
 import io.nemcon.xa.testkit.TestPgBouncer;
-import io.nemcon.xa.testkit.TestPgBouncer.PoolMode;
 import io.nemcon.xa.testkit.TestPostgres;
 import io.nemcon.xa.undo.Undo;
 import java.nio.file.Path;
@@ -48,10 +49,10 @@ class BehindPgBouncerTest extends PostgresTest {
             + " (select string_agg(statement, ',') from pg_prepared_statements),"
             + " (select string_agg(objid::text, ',') from pg_locks where locktype = 'advisory' and pid = pg_backend_pid()))";
 
-    private TestPgBouncer pooler;
+    private PgBouncer pooler;
 
     private void startPooler(String... settings) throws Exception {
-        pooler = new TestPgBouncer(TestPostgres.port(), PoolMode.TRANSACTION, settings);
+        pooler = TestPgBouncer.start(TestPostgres.server(), PoolMode.TRANSACTION, settings);
     }
 
     @AfterEach
@@ -122,7 +123,7 @@ class BehindPgBouncerTest extends PostgresTest {
             names = {"TWO_PHASE", "UNDO"})
     void aBackendThatServesAnotherClientByNowIsNotTerminated(Mode mode) throws Exception {
         startPooler();
-        try (FaultyProxy proxy = new FaultyProxy(pooler.port());
+        try (FaultProxy proxy = FaultProxy.start(pooler.port());
                 Connection other = DriverManager.getConnection(pooled() + "&prepareThreshold=0");
                 Statement statement = other.createStatement()) {
             NemconDataSource orders = open(behindPooler(mode)

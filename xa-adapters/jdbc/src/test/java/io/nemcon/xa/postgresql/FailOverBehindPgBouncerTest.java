@@ -8,6 +8,8 @@ import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.fixtures.database.PgBouncer;
+import io.nemcon.fixtures.database.PgBouncer.PoolMode;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.RecoveryRegistrar;
@@ -15,7 +17,6 @@ import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.PostgresPair;
 import io.nemcon.xa.testkit.TestBank;
 import io.nemcon.xa.testkit.TestPgBouncer;
-import io.nemcon.xa.testkit.TestPgBouncer.PoolMode;
 import io.nemcon.xa.testkit.TestPostgres;
 import java.net.URI;
 import java.nio.file.Path;
@@ -79,9 +80,8 @@ class FailOverBehindPgBouncerTest extends TestBank {
 
     @Test
     void dataSourcesAndAgentsNoticeItBeforeNewWork(@TempDir Path folder) throws Exception {
-        TestPgBouncer.assumeInstalled();
         try (PostgresPair servers = PostgresPair.startPrimary(folder);
-                TestPgBouncer pooler = new TestPgBouncer(portOf(servers.primaryUrl()), PoolMode.TRANSACTION)) {
+                PgBouncer pooler = TestPgBouncer.start(servers.primary(), PoolMode.TRANSACTION)) {
             servers.onPrimary(ACCOUNTS.toArray(String[]::new));
             new UndoInstallation(servers.primaryUrl()).install("account");
             servers.startStandby();

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.commit.Ended;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.FaultProxy.Fault;
 import io.nemcon.xa.NemconDataSource;
-import io.nemcon.xa.testkit.FaultyProxy;
-import io.nemcon.xa.testkit.FaultyProxy.Fault;
 import io.nemcon.xa.testkit.TestPostgres;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +19,7 @@ class PostgresCrashTest extends PostgresTest {
 
     @Test
     void aTransactionIdThatACrashGaveToSomebodyElseProvesNothing() throws Exception {
-        try (FaultyProxy proxy = new FaultyProxy(TestPostgres.port())) {
+        try (FaultProxy proxy = FaultProxy.start(TestPostgres.port())) {
             NemconDataSource orders = open(builder("orders")
                     .examine(false)
                     .url(TestPostgres.ownerUrl(DATABASE, proxy.port()))

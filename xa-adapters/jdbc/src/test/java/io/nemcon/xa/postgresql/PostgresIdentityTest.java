@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.fixtures.database.PostgresServer;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.testkit.TestPostgres;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -27,8 +27,8 @@ class PostgresIdentityTest extends PostgresTest {
     @Test
     void anotherServerIsRefusedByNameAndTheRightOneGoesOn() throws Exception {
         transferOnce(url);
-        try (EmbeddedPostgres other = EmbeddedPostgres.builder()
-                .setServerConfig("max_prepared_transactions", "8")
+        try (PostgresServer other = PostgresServer.builder()
+                .setting("max_prepared_transactions", "8")
                 .start()) {
             assertThatThrownBy(() -> transferOnce(TestPostgres.handToOwner(other)))
                     .isInstanceOf(SQLException.class)

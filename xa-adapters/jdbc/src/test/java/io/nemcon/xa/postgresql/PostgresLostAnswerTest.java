@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.commit.Ended;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.FaultProxy.Fault;
 import io.nemcon.xa.NemconDataSource;
-import io.nemcon.xa.testkit.FaultyProxy;
-import io.nemcon.xa.testkit.FaultyProxy.Fault;
 import io.nemcon.xa.testkit.TestPostgres;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class PostgresLostAnswerTest extends PostgresTest {
     @Test
     void aOnePhaseCommitThatIsStillOnItsWayIsEndedAndCannotLand() throws Exception {
         // the backend is ended first, and only then the witness is believed
-        try (FaultyProxy proxy = new FaultyProxy(TestPostgres.port())) {
+        try (FaultProxy proxy = FaultProxy.start(TestPostgres.port())) {
             NemconDataSource orders = open(builder("orders")
                     .examine(false) // the fault strikes the first of its kind, and that is to be the test's
                     .url(TestPostgres.ownerUrl(DATABASE, proxy.port()))

@@ -3,11 +3,11 @@ package io.nemcon.xa.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.fixtures.database.PostgresServer;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.testkit.TestPostgres;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,8 +18,8 @@ class PostgresRegistrationTest extends PostgresTest {
 
     @Test
     void aServerThatCannotPrepareIsRefusedWithTheStatementThatMendsIt() throws Exception {
-        try (EmbeddedPostgres server = EmbeddedPostgres.builder()
-                .setServerConfig("max_prepared_transactions", "0")
+        try (PostgresServer server = PostgresServer.builder()
+                .setting("max_prepared_transactions", "0")
                 .start()) {
             assertThatThrownBy(() -> builder("orders")
                             .url(TestPostgres.handToOwner(server))
@@ -36,10 +36,7 @@ class PostgresRegistrationTest extends PostgresTest {
 
     @Test
     void aServerThatDoesNotAnswerIsNamed() throws IOException {
-        int nobody;
-        try (ServerSocket free = new ServerSocket(0)) {
-            nobody = free.getLocalPort();
-        }
+        int nobody = FreePorts.port();
         assertThatThrownBy(() -> builder("orders")
                         .url("jdbc:postgresql://localhost:" + nobody + "/orders")
                         .user(TestPostgres.OWNER)

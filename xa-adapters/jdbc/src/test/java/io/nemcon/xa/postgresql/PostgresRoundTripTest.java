@@ -3,8 +3,9 @@ package io.nemcon.xa.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.branch.Branch;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.RequestCounter;
 import io.nemcon.xa.NemconDataSource;
-import io.nemcon.xa.testkit.FaultyProxy;
 import io.nemcon.xa.testkit.TestPostgres;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,8 @@ class PostgresRoundTripTest extends PostgresTest {
 
     @Test
     void aBranchCostsItsStatementsAndOneRoundTripAPhase() throws Exception {
-        try (FaultyProxy proxy = new FaultyProxy(TestPostgres.port())) {
+        try (FaultProxy proxy = FaultProxy.start(TestPostgres.port())) {
+            RequestCounter requests = RequestCounter.on(proxy);
             NemconDataSource orders = open(builder("orders")
                     .url(TestPostgres.ownerUrl(DATABASE, proxy.port()))
                     .maximumPoolSize(1)
@@ -21,23 +23,23 @@ class PostgresRoundTripTest extends PostgresTest {
             withdrawTen(orders);
             transactions.commit(); // the connection is there and knows its way
 
-            int before = proxy.messages();
+            int before = requests.count();
             withdrawTen(orders);
             transactions.commit();
-            assertThat(proxy.messages() - before).as("update, prepare, commit").isEqualTo(3);
+            assertThat(requests.count() - before).as("update, prepare, commit").isEqualTo(3);
 
-            before = proxy.messages();
+            before = requests.count();
             withdrawTen(orders);
             transactions.commitOnePhase();
-            assertThat(proxy.messages() - before).as("update, commit").isEqualTo(2);
+            assertThat(requests.count() - before).as("update, commit").isEqualTo(2);
 
-            before = proxy.messages();
+            before = requests.count();
             var transaction = transactions.begin();
             query(orders, "select balance from account");
             Branch reader = ending(transaction);
             reader.endReadOnly();
             reader.release();
-            assertThat(proxy.messages() - before).as("select, witness, commit").isEqualTo(3);
+            assertThat(requests.count() - before).as("select, witness, commit").isEqualTo(3);
         }
     }
 }

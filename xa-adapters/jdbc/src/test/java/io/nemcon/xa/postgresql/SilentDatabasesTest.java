@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.FaultProxy.Fault;
 import io.nemcon.xa.NemconDataSource;
-import io.nemcon.xa.testkit.FaultyProxy;
-import io.nemcon.xa.testkit.FaultyProxy.Fault;
 import io.nemcon.xa.testkit.TestPostgres;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.UserTransaction;
@@ -32,16 +32,16 @@ class SilentDatabasesTest extends PostgresTest {
     @TempDir
     private Path folder;
 
-    private FaultyProxy toOrders;
-    private FaultyProxy toStock;
+    private FaultProxy toOrders;
+    private FaultProxy toStock;
     private Nemcon nemcon;
     private NemconDataSource orders;
     private NemconDataSource stock;
 
     @BeforeEach
     void connect() throws Exception {
-        toOrders = new FaultyProxy(TestPostgres.port());
-        toStock = new FaultyProxy(TestPostgres.port());
+        toOrders = FaultProxy.start(TestPostgres.port());
+        toStock = FaultProxy.start(TestPostgres.port());
         nemcon = Nemcon.open(NemconConfig.embedded(folder).decidedBy(DecidedBy.GROUP));
         orders = source("orders", toOrders);
         stock = source("stock", toStock);
@@ -59,7 +59,7 @@ class SilentDatabasesTest extends PostgresTest {
         toOrders.close();
     }
 
-    private NemconDataSource source(String name, FaultyProxy proxy) throws SQLException {
+    private NemconDataSource source(String name, FaultProxy proxy) throws SQLException {
         return NemconDataSource.builder(nemcon, name)
                 .url(TestPostgres.ownerUrl(DATABASE, proxy.port()))
                 .answerTimeout(Duration.ofMillis(300))

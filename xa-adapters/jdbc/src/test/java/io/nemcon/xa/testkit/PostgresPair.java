@@ -2,52 +2,40 @@ package io.nemcon.xa.testkit;
 
 import static org.awaitility.Awaitility.await;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import io.nemcon.fixtures.database.PostgresServer;
+import io.nemcon.fixtures.database.Standby;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 /** A PostgreSQL server, and a standby that follows it once that is started. */
 public final class PostgresPair implements AutoCloseable {
 
-    private static final String STANDBY = "standby";
     private static final int COMMIT_TIMEOUT_MS = 500;
     private static final Duration LONG = Duration.ofMinutes(1);
 
-    private final Path folder;
-    private EmbeddedPostgres primary;
-    private EmbeddedPostgres standby;
+    private final PostgresServer primary;
+    private PostgresServer standby;
 
-    private PostgresPair(Path folder) {
-        this.folder = folder;
+    private PostgresPair(PostgresServer primary) {
+        this.primary = primary;
     }
 
     public static PostgresPair startPrimary(Path folder) throws IOException, SQLException {
-        PostgresPair pair = new PostgresPair(folder);
-        pair.primary = server(folder.resolve("primary"));
-        TestPostgres.handToOwner(pair.primary);
-        return pair;
+        PostgresServer primary = PostgresServer.builder()
+                .setting("max_prepared_transactions", "16")
+                .start(folder, "primary");
+        TestPostgres.handToOwner(primary);
+        return new PostgresPair(primary);
     }
 
-    private static EmbeddedPostgres server(Path data) throws IOException {
-        return EmbeddedPostgres.builder()
-                .setDataDirectory(data)
-                .setCleanDataDirectory(false)
-                .setServerConfig("max_prepared_transactions", "16")
-                .setServerConfig("fsync", "on")
-                .setServerConfig("synchronous_commit", "on")
-                .start();
+    public PostgresServer primary() {
+        return primary;
     }
 
     /** The URL for data sources and agents, whose role owns the database and is no superuser. */
@@ -59,8 +47,8 @@ public final class PostgresPair implements AutoCloseable {
         return TestPostgres.asOwner(adminUrl(standby));
     }
 
-    private static String adminUrl(EmbeddedPostgres server) {
-        return TestPostgres.adminUrl("postgres", server.getPort());
+    private static String adminUrl(PostgresServer server) {
+        return TestPostgres.adminUrl("postgres", server.port());
     }
 
     /** Runs statements as the database's owner. */
@@ -83,8 +71,9 @@ public final class PostgresPair implements AutoCloseable {
 
     /** From now on the server answers to no commit before the standby has it, be there one or not. */
     public void waitForStandby() throws SQLException {
-        administerPrimary("alter system set synchronous_standby_names = '" + STANDBY + "'", "select pg_reload_conf()");
-        soon(() -> STANDBY.equals(askPrimary("show synchronous_standby_names")));
+        administerPrimary(
+                "alter system set synchronous_standby_names = '" + Standby.NAME + "'", "select pg_reload_conf()");
+        soon(() -> Standby.NAME.equals(askPrimary("show synchronous_standby_names")));
         awaitThatCommitsWait();
         soon(() ->
                 standby == null || askPrimary("select 1 from pg_stat_replication where sync_state = 'sync'") != null);
@@ -129,48 +118,7 @@ public final class PostgresPair implements AutoCloseable {
 
     /** From a copy of the server's files, taken while it runs. */
     public void startStandby() throws IOException, SQLException {
-        Path data = folder.resolve(STANDBY);
-        try (Connection connection = DriverManager.getConnection(adminUrl(primary));
-                Statement statement = connection.createStatement()) {
-            statement.execute("select pg_backup_start('" + STANDBY + "', true)");
-            copy(folder.resolve("primary"), data);
-            try (ResultSet label = statement.executeQuery("select labelfile from pg_backup_stop()")) {
-                label.next();
-                Files.writeString(data.resolve("backup_label"), label.getString(1));
-            }
-        }
-        Files.writeString(
-                data.resolve("postgresql.auto.conf"),
-                "primary_conninfo = 'host=localhost port=" + primary.getPort() + " user=postgres application_name="
-                        + STANDBY + "'\n",
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING);
-        Files.createFile(data.resolve("standby.signal"));
-        standby = server(data);
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        List<Path> files;
-        try (Stream<Path> walk = Files.walk(from)) {
-            files = walk.toList();
-        }
-        for (Path file : files) {
-            Path relative = from.relativize(file);
-            String name = relative.toString();
-            boolean leftOut = name.startsWith("pg_wal/") && Files.isRegularFile(file)
-                    || name.startsWith("postmaster.")
-                    || name.startsWith("epg-lock");
-            if (leftOut || !Files.exists(file)) {
-                continue; // it streams the log, and the rest is the running server's
-            }
-            Path target = to.resolve(relative);
-            if (Files.isDirectory(file)) {
-                Files.createDirectories(target);
-            } else {
-                Files.copy(file, target);
-            }
-        }
-        Files.setPosixFilePermissions(to, PosixFilePermissions.fromString("rwx------"));
+        standby = Standby.asSuperuser(primary).server();
     }
 
     public void stopPrimary() throws IOException {

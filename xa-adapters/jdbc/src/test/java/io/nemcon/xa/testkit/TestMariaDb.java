@@ -1,5 +1,6 @@
 package io.nemcon.xa.testkit;
 
+import io.nemcon.fixtures.database.InnoDbServer;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -17,7 +18,7 @@ public final class TestMariaDb {
      */
     private static final long INNODB_LETS_GO_NANOS = 100_000_000;
 
-    private static final MariaDbServer SERVER = MariaDbServer.start();
+    private static final InnoDbServer SERVER = InnoDbServer.startMariaDb();
 
     private TestMariaDb() {}
 
@@ -125,11 +126,11 @@ public final class TestMariaDb {
 
     /** What the server has written into its log up to now. */
     public static String log() {
-        return SERVER.log();
+        return SERVER.process().log();
     }
 
     /** Crashes the server, which then recovers from its log. */
     public static void crash() {
-        SERVER.crash();
+        SERVER.crashAndRestart();
     }
 }

@@ -2,6 +2,7 @@ package io.nemcon.xa.testkit;
 
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.fixtures.database.InnoDbServer;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -15,13 +16,14 @@ public final class TestMySql {
     public static final String USER = "app";
     public static final String PASSWORD = "s3cret";
 
-    private static MySqlServer server;
+    private static InnoDbServer server;
 
     private TestMySql() {}
 
-    private static synchronized MySqlServer server() {
+    private static synchronized InnoDbServer server() {
         if (server == null) {
-            server = MySqlServer.start("--log-bin=binlog", "--server-id=1").orElseThrow();
+            // Tests kill the server and not the machine, so their many DDL statements need not wait for the disk.
+            server = InnoDbServer.startMySql("--innodb-flush-method=nosync");
         }
         return server;
     }
@@ -33,6 +35,11 @@ public final class TestMySql {
     /** Returns a URL without TLS, so that a proxy can read the commands. */
     public static String url(String database, int port) {
         return "jdbc:mysql://127.0.0.1:" + port + "/" + database + "?sslMode=DISABLED&allowPublicKeyRetrieval=true";
+    }
+
+    /** Returns a URL of MariaDB's driver with the scheme of Connector/J. */
+    public static String withMySqlScheme(String url) {
+        return url.replace("jdbc:mariadb:", "jdbc:mysql:");
     }
 
     /** Creates the database anew, and a user who has all privileges in it, and {@code XA_RECOVER_ADMIN}. */
@@ -65,17 +72,12 @@ public final class TestMySql {
 
     /** Kills the server with SIGKILL, and starts it again. */
     public static void crash() {
-        server().crash();
+        server().crashAndRestart();
     }
 
     /** Runs statements as the administrator. */
     public static void execute(String... statements) throws SQLException {
-        try (Connection connection = asAdministrator();
-                Statement statement = connection.createStatement()) {
-            for (String one : statements) {
-                statement.execute(one);
-            }
-        }
+        server().execute(statements);
     }
 
     /** Returns the first value of a query as the administrator; null if there is none. */

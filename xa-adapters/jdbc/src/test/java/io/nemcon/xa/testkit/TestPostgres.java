@@ -1,8 +1,6 @@
 package io.nemcon.xa.testkit;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.nemcon.fixtures.database.PostgresServer;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -26,35 +24,35 @@ public final class TestPostgres {
     private static final String SUPERUSER = "postgres";
     private static final Set<String> DATABASES = ConcurrentHashMap.newKeySet();
     private static final Map<String, String> BACKENDS = new ConcurrentHashMap<>();
-    private static final EmbeddedPostgres SERVER = start();
+    private static final PostgresServer SERVER = start();
 
     private TestPostgres() {}
 
-    private static EmbeddedPostgres start() {
+    private static PostgresServer start() {
         try {
-            EmbeddedPostgres server = EmbeddedPostgres.builder()
-                    .setServerConfig("max_prepared_transactions", "64")
-                    .setServerConfig("fsync", "on")
-                    .setServerConfig("synchronous_commit", "on")
+            PostgresServer server = PostgresServer.builder()
+                    .setting("max_prepared_transactions", "64")
                     .start();
             handToOwner(server);
             return server;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         } catch (SQLException e) {
             throw new IllegalStateException("the owner's role was not created", e);
         }
     }
 
     /** Creates the owner in a new server, gives it the database {@code postgres}, and returns its URL for that. */
-    public static String handToOwner(EmbeddedPostgres server) throws SQLException {
-        String url = ownerUrl("postgres", server.getPort());
+    public static String handToOwner(PostgresServer server) throws SQLException {
+        String url = ownerUrl("postgres", server.port());
         administer(url, "create role " + OWNER + " login", "alter database postgres owner to " + OWNER);
         return url;
     }
 
+    public static PostgresServer server() {
+        return SERVER;
+    }
+
     public static int port() {
-        return SERVER.getPort();
+        return SERVER.port();
     }
 
     /** Makes a database empty, and makes it if there is none. */

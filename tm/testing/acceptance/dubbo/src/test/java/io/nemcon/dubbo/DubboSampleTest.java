@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.example.consumer.Consumer;
 import com.example.provider.Provider;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
-import io.nemcon.harness.database.PlainSql;
 import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;

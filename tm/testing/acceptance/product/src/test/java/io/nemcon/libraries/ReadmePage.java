@@ -2,8 +2,8 @@ package io.nemcon.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nemcon.harness.database.PlainSql;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import io.nemcon.fixtures.database.PlainSql;
+import io.nemcon.fixtures.database.PostgresServer;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,11 +18,11 @@ final class ReadmePage implements AutoCloseable {
 
     static final Path CHECKOUT = Path.of("../../../..").toAbsolutePath().normalize();
 
-    private final EmbeddedPostgres server;
+    private final PostgresServer server;
 
     ReadmePage() throws IOException, SQLException {
-        server = EmbeddedPostgres.builder()
-                .setServerConfig("max_prepared_transactions", "20")
+        server = PostgresServer.builder()
+                .setting("max_prepared_transactions", "20")
                 .start();
         execute("postgres", "CREATE ROLE app LOGIN", "CREATE DATABASE orders", "CREATE DATABASE stock");
         execute("orders", "CREATE TABLE item_ordered(item int)", "GRANT ALL ON item_ordered TO app");
@@ -44,7 +44,7 @@ final class ReadmePage implements AutoCloseable {
         String code = block("java");
         assertThat(code).contains("jdbc:postgresql://localhost/");
         Files.writeString(
-                sources.resolve("Order.java"), code.replace("//localhost/", "//localhost:" + server.getPort() + "/"));
+                sources.resolve("Order.java"), code.replace("//localhost/", "//localhost:" + server.port() + "/"));
     }
 
     /** Runs it with this class path, and looks whether both databases have what it did. */
@@ -60,11 +60,11 @@ final class ReadmePage implements AutoCloseable {
     }
 
     private void execute(String database, String... all) throws SQLException {
-        PlainSql.execute(server.getDatabase("postgres", database), all);
+        PlainSql.execute(server.dataSource("postgres", database), all);
     }
 
     private int number(String database, String sql) throws SQLException {
-        return PlainSql.number(server.getDatabase("postgres", database), sql);
+        return PlainSql.number(server.dataSource("postgres", database), sql);
     }
 
     @Override

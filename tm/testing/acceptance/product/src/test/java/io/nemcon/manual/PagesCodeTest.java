@@ -1,7 +1,7 @@
 package io.nemcon.manual;
 
-import static io.nemcon.harness.database.PlainSql.execute;
-import static io.nemcon.harness.database.PlainSql.number;
+import static io.nemcon.fixtures.database.PlainSql.execute;
+import static io.nemcon.fixtures.database.PlainSql.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;

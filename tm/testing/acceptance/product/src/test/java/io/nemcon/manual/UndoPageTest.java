@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.fixtures.database.PlainSql;
+import io.nemcon.fixtures.database.PostgresServer;
 import io.nemcon.harness.CommandRun;
-import io.nemcon.harness.database.PlainSql;
 import io.nemcon.samples.NemconCommand;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.Undo;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,21 +39,21 @@ class UndoPageTest {
     @TempDir
     private static Path folder;
 
-    private static EmbeddedPostgres server;
+    private static PostgresServer server;
     private static DataSource migrations;
     private static String url;
 
     @BeforeAll
     static void startAsThePageSays() throws Exception {
-        server = EmbeddedPostgres.builder()
-                .setServerConfig("max_prepared_transactions", "0")
+        server = PostgresServer.builder()
+                .setting("max_prepared_transactions", "0")
                 .start();
         PlainSql.execute(
-                server.getPostgresDatabase(),
+                server.admin(),
                 "CREATE ROLE owner LOGIN",
                 "CREATE ROLE app LOGIN",
                 "CREATE DATABASE orders OWNER owner");
-        url = "jdbc:postgresql://localhost:" + server.getPort() + "/orders";
+        url = "jdbc:postgresql://localhost:" + server.port() + "/orders";
         PGSimpleDataSource owner = new PGSimpleDataSource();
         owner.setUrl(url);
         owner.setUser("owner");

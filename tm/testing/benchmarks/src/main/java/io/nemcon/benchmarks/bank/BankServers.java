@@ -1,16 +1,16 @@
 package io.nemcon.benchmarks.bank;
 
 import io.nemcon.benchmarks.system.Bank;
+import io.nemcon.fixtures.database.PlainSql;
+import io.nemcon.fixtures.database.Standby;
+import io.nemcon.fixtures.proxy.FaultProxy;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankDatabase;
 import io.nemcon.harness.database.BankDatabases;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
-import io.nemcon.harness.database.PlainSql;
 import io.nemcon.harness.database.ServerDatabases;
-import io.nemcon.harness.database.Standby;
-import io.nemcon.torture.proxy.FaultProxy;
 import io.nemcon.xa.undo.Undo;
 import java.io.IOException;
 import java.net.URI;
@@ -70,7 +70,7 @@ public final class BankServers {
     /** Gives each PostgreSQL server a standby that every commit waits for. The standbys end with the teardown. */
     public void addSynchronousStandbys(Teardown teardown) throws IOException, SQLException {
         for (BankServer server : databases.servers()) {
-            teardown.add(Standby.synchronous(server));
+            teardown.add(Standby.synchronous(server.postgres()));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.nemcon.benchmarks.bank;
 
-import io.nemcon.torture.proxy.ProxyLink;
+import io.nemcon.fixtures.proxy.ProxyLink;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 

@@ -2,12 +2,12 @@ package io.nemcon.benchmarks.idle;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.process.Parallel;
 import io.nemcon.harness.Screen;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
-import io.nemcon.harness.database.PlainSql;
 import io.nemcon.harness.group.TmGroup;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

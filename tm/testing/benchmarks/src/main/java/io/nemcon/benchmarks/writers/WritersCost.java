@@ -2,11 +2,11 @@ package io.nemcon.benchmarks.writers;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.harness.Screen;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
-import io.nemcon.harness.database.PlainSql;
 import io.nemcon.xa.NemconDataSource;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -2,7 +2,7 @@ package io.nemcon.benchmarks.bank;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nemcon.torture.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.FaultProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,11 +1,7 @@
 package io.nemcon.benchmarks.cost;
 
+import io.nemcon.fixtures.proxy.FaultProxy;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -17,26 +13,21 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class RoundTrips implements AutoCloseable {
 
-    private static final int BUFFER_BYTES = 64 * 1024;
-
-    private final ServerSocket listening;
-    private final int target;
+    private final FaultProxy proxy;
     private final AtomicLong count = new AtomicLong();
     private final AtomicLong parsed = new AtomicLong();
 
-    private RoundTrips(ServerSocket listening, int target) {
-        this.listening = listening;
-        this.target = target;
+    private RoundTrips(FaultProxy proxy) {
+        this.proxy = proxy;
+        proxy.observe(this::newCounter);
     }
 
     static RoundTrips before(int target) throws IOException {
-        RoundTrips trips = new RoundTrips(new ServerSocket(0, 0, InetAddress.getLoopbackAddress()), target);
-        start(trips::accept);
-        return trips;
+        return new RoundTrips(FaultProxy.start(target));
     }
 
     int port() {
-        return listening.getLocalPort();
+        return proxy.port();
     }
 
     long count() {
@@ -72,52 +63,19 @@ final class RoundTrips implements AutoCloseable {
         return texts;
     }
 
-    private static void start(Runnable work) {
-        Thread thread = new Thread(work, "round-trips");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    private void accept() {
-        while (!listening.isClosed()) {
-            try {
-                Socket client = listening.accept();
-                Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
-                client.setTcpNoDelay(true);
-                server.setTcpNoDelay(true);
-                AtomicBoolean answered = new AtomicBoolean(true);
-                start(() -> pump(client, server, (sent, length) -> {
-                    count.addAndGet(answered.getAndSet(false) ? 1 : 0);
-                    parsed.addAndGet(textsIn(sent, length));
-                }));
-                start(() -> pump(server, client, (sent, length) -> answered.set(true)));
-            } catch (IOException e) {
-                // Closed, which the loop sees, or a server that has gone.
+    private FaultProxy.Observer newCounter() {
+        AtomicBoolean answered = new AtomicBoolean(true);
+        return (toClient, data) -> {
+            boolean followsAnswer = answered.getAndSet(toClient);
+            if (!toClient) {
+                count.addAndGet(followsAnswer ? 1 : 0);
+                parsed.addAndGet(textsIn(data, data.length));
             }
-        }
-    }
-
-    private interface Listener {
-        void heard(byte[] sent, int length);
-    }
-
-    private static void pump(Socket from, Socket to, Listener listener) {
-        try (from;
-                to) {
-            InputStream in = from.getInputStream();
-            OutputStream out = to.getOutputStream();
-            byte[] buffer = new byte[BUFFER_BYTES];
-            for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
-                listener.heard(buffer, length);
-                out.write(buffer, 0, length);
-            }
-        } catch (IOException e) {
-            // One side has gone; closing both tells the other.
-        }
+        };
     }
 
     @Override
     public void close() throws IOException {
-        listening.close();
+        proxy.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.nemcon.harness.database;
 
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.fixtures.database.PlainSql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

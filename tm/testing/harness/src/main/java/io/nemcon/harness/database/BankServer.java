@@ -1,5 +1,7 @@
 package io.nemcon.harness.database;
 
+import io.nemcon.fixtures.database.PostgresServer;
+import io.nemcon.fixtures.database.RestartableServer;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -19,6 +21,11 @@ public interface BankServer extends AutoCloseable {
 
     /** Starts it if it is not running, and waits until it accepts connections. */
     void startAgain() throws IOException;
+
+    /** Returns the PostgreSQL server, for standbys and backups. Fails for other databases. */
+    default PostgresServer postgres() {
+        throw new UnsupportedOperationException(bank().name() + " is not a PostgreSQL server");
+    }
 
     /** Returns its processes. */
     RestartableServer lives();

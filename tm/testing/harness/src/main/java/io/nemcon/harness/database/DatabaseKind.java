@@ -14,13 +14,13 @@ public enum DatabaseKind {
     MARIADB("MariaDB") {
         @Override
         public BankServer start(String name, Path folder, int clients, int branches) throws IOException {
-            return InnoDbBankServer.start(MariaDbBinaries.unpacked(), name, folder, clients);
+            return InnoDbBankServer.startMariaDb(name, folder, clients);
         }
     },
     MYSQL("MySQL") {
         @Override
         public BankServer start(String name, Path folder, int clients, int branches) throws IOException {
-            return InnoDbBankServer.start(MySqlProgram.find(), name, folder, clients);
+            return InnoDbBankServer.startMySql(name, folder, clients);
         }
     };
 
@@ -47,7 +47,7 @@ public enum DatabaseKind {
     }
 
     /**
-     * Starts a server; tries again if another process has taken its port.
+     * Starts a server.
      *
      * @param folder for its data and its log
      * @param clients connections that apps may open

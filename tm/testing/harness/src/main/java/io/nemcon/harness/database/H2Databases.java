@@ -1,5 +1,7 @@
 package io.nemcon.harness.database;
 
+import io.nemcon.fixtures.database.DatabaseStartException;
+import io.nemcon.fixtures.database.PlainSql;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.sql.SQLException;

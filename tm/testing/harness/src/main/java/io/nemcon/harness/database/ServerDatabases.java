@@ -1,5 +1,6 @@
 package io.nemcon.harness.database;
 
+import io.nemcon.fixtures.database.DatabaseStartException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -2,8 +2,8 @@ package io.nemcon.harness.database;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.fixtures.database.RestartableServer;
 import java.io.IOException;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,9 +53,6 @@ abstract class StartedServer implements BankServer {
 
     abstract String user();
 
-    /** Opens a connection without the pool, which would wait for a server that is down. */
-    abstract Connection connect() throws SQLException;
-
     @Override
     public final BankDatabase bank() {
         return bank;
@@ -66,12 +63,8 @@ abstract class StartedServer implements BankServer {
         return lives;
     }
 
-    @Override
-    public final void startAgain() throws IOException {
-        lives.startUntil(() -> {
-            connect().close();
-            return true;
-        });
+    /** Drops the pooled connections, which a restart has broken. */
+    final void evictConnections() {
         ((HikariDataSource) bank.plain()).getHikariPoolMXBean().softEvictConnections();
     }
 

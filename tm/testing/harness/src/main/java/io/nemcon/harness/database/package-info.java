@@ -1,7 +1,7 @@
 /**
  * Database servers with a bank in each: starts, crashes and stops them, and looks for prepared branches. A
- * PostgreSQL server can have a {@link io.nemcon.harness.database.Standby}, a
- * {@link io.nemcon.harness.database.BaseBackup} and a {@link io.nemcon.harness.database.PgBouncer}.
+ * PostgreSQL server can have a {@link io.nemcon.fixtures.database.Standby}, a
+ * {@link io.nemcon.fixtures.database.BaseBackup} and a {@link io.nemcon.fixtures.database.PgBouncer}.
  *
  * <p>May import {@code fixtures.process}. Start reading at {@link io.nemcon.harness.database.BankServer}.
  */

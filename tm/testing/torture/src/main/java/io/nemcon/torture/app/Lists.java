@@ -1,6 +1,6 @@
 package io.nemcon.torture.app;
 
-import io.nemcon.harness.database.PlainSql;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.torture.history.ListOp;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

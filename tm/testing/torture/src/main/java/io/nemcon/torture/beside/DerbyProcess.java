@@ -1,11 +1,11 @@
 package io.nemcon.torture.beside;
 
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.fixtures.process.ParentPipe;
 import io.nemcon.harness.database.BankDatabase;
-import io.nemcon.harness.database.PlainSql;
 import io.nemcon.torture.point.Parent;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -2,12 +2,12 @@ package io.nemcon.torture.beside;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.fixtures.process.ParentPipe;
 import io.nemcon.harness.database.BankDatabase;
-import io.nemcon.harness.database.PlainSql;
 import io.nemcon.torture.point.Parent;
 import java.io.IOException;
 import java.net.InetAddress;

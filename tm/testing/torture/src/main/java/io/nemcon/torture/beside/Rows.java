@@ -1,6 +1,6 @@
 package io.nemcon.torture.beside;
 
-import io.nemcon.harness.database.PlainSql;
+import io.nemcon.fixtures.database.PlainSql;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;

@@ -1,8 +1,8 @@
 package io.nemcon.torture.indoubt;
 
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.harness.database.BankDatabase;
 import io.nemcon.harness.database.BankDatabases;
-import io.nemcon.harness.database.PlainSql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

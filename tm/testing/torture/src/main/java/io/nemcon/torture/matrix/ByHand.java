@@ -1,9 +1,9 @@
 package io.nemcon.torture.matrix;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.harness.database.BankDatabase;
 import io.nemcon.harness.database.DatabaseKind;
-import io.nemcon.harness.database.PlainSql;
 import java.sql.SQLException;
 import java.util.HexFormat;
 

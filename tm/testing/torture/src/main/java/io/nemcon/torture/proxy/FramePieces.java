@@ -1,5 +1,6 @@
 package io.nemcon.torture.proxy;
 
+import io.nemcon.fixtures.proxy.Pieces;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;

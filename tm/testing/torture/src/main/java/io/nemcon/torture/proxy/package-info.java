@@ -1,8 +1,7 @@
 /**
- * Proxies on the loopback address that cause network faults between two processes. Frames of Nemcon's protocol are
- * dropped, duplicated and delayed as a whole; a database's stream is delayed, left half-open, or cut.
+ * Teaches the fault-injecting proxy Nemcon's protocol, so that it drops, duplicates and delays whole frames.
  *
- * <p>May import {@code io.nemcon.wire}'s messages. Start reading at {@link io.nemcon.torture.proxy.FaultProxy}.
+ * <p>May import {@code io.nemcon.wire}'s messages. Start reading at {@link io.nemcon.torture.proxy.NemconFraming}.
  */
 @NullMarked
 package io.nemcon.torture.proxy;

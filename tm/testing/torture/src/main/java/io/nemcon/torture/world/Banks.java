@@ -1,13 +1,14 @@
 package io.nemcon.torture.world;
 
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.fixtures.database.PgBouncer;
+import io.nemcon.fixtures.database.PgBouncer.PoolMode;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankDatabase;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
-import io.nemcon.harness.database.PgBouncer;
-import io.nemcon.harness.database.PgBouncer.PoolMode;
-import io.nemcon.harness.database.PlainSql;
+import io.nemcon.harness.database.PostgresBankServer;
 import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.torture.app.FencedStore;
 import io.nemcon.torture.app.Lists;
@@ -79,10 +80,10 @@ public final class Banks {
         Setup setup = setting.round().setup();
         if (setup.hasPooler()) {
             PoolMode mode = setup == Setup.PGBOUNCER_SESSION ? PoolMode.SESSION : PoolMode.TRANSACTION;
-            PgBouncer pooler = teardown.add(PgBouncer.start(banks.subject(), mode));
+            PgBouncer pooler = teardown.add(PostgresBankServer.of(banks.subject()).startPooler(mode));
             banks.pooler = pooler;
             banks.seats.put(
-                    ProcessNames.POOLER, new ServerSeat(ProcessNames.POOLER, pooler.lives(), pooler::startAgain));
+                    ProcessNames.POOLER, new ServerSeat(ProcessNames.POOLER, pooler.process(), pooler::startAgain));
         }
         return banks;
     }
@@ -115,7 +116,7 @@ public final class Banks {
 
     BankLogin login(BankServer server, String incarnation, int proxyPort) {
         return poolerOf(server)
-                .map(one -> one.login(incarnation, proxyPort))
+                .map(one -> PostgresBankServer.of(server).loginThrough(one, incarnation, proxyPort))
                 .orElse(server.login(incarnation, proxyPort));
     }
 

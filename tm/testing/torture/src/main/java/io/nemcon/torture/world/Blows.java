@@ -1,12 +1,12 @@
 package io.nemcon.torture.world;
 
 import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.proxy.LinkState;
+import io.nemcon.fixtures.proxy.ProxyLink;
 import io.nemcon.torture.clock.JumpingHost;
 import io.nemcon.torture.plan.FaultAction;
 import io.nemcon.torture.plan.PlannedFault;
 import io.nemcon.torture.plan.PlannedFaultKind;
-import io.nemcon.torture.proxy.LinkState;
-import io.nemcon.torture.proxy.ProxyLink;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,9 +1,10 @@
 package io.nemcon.torture.world;
 
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.fixtures.database.BaseBackup;
+import io.nemcon.fixtures.database.Standby;
 import io.nemcon.harness.database.BankServer;
-import io.nemcon.harness.database.BaseBackup;
-import io.nemcon.harness.database.Standby;
+import io.nemcon.harness.database.PostgresBankServer;
 import io.nemcon.torture.check.Contents;
 import io.nemcon.torture.check.Loss;
 import io.nemcon.torture.plan.PlannedFault;
@@ -48,9 +49,9 @@ final class Failovers implements AutoCloseable {
     /** Starts the standby, if the set-up has one. */
     void prepare(Setup setup) throws IOException, SQLException {
         if (setup == Setup.SYNC_STANDBY) {
-            standby = Standby.synchronous(server);
+            standby = Standby.synchronous(server.postgres());
         } else if (setup == Setup.ASYNC_STANDBY) {
-            standby = Standby.asynchronous(server);
+            standby = Standby.asynchronous(server.postgres());
         }
     }
 
@@ -66,7 +67,7 @@ final class Failovers implements AutoCloseable {
             case STANDBY_AWAY_PROMOTED -> new Blow(victim, this::cutOff, () -> promoteSynchronous(apps));
             case STANDBY_AWAY_CRASH_PROMOTED -> new Blow(victim, this::cutOffAndCrash, () -> promoteSynchronous(apps));
             case LAGGING_STANDBY_PROMOTED -> new Blow(victim, this::cutOff, () -> promoteLagging(apps));
-            case BACKUP_RESTORED -> new Blow(victim, () -> backup = BaseBackup.take(server), () -> restore(apps));
+            case BACKUP_RESTORED -> new Blow(victim, () -> backup = BaseBackup.take(server.postgres()), () -> restore(apps));
             default -> throw new IllegalArgumentException(fault.kind() + " is no failover");
         };
     }
@@ -89,7 +90,7 @@ final class Failovers implements AutoCloseable {
         kill(apps);
         standby().failOver();
         startAgain(apps);
-        standby = Standby.synchronous(server);
+        standby = Standby.synchronous(server.postgres());
     }
 
     private void promoteLagging(List<AppSeat> apps) throws IOException, SQLException, InterruptedException {
@@ -99,12 +100,16 @@ final class Failovers implements AutoCloseable {
         }
         long atMs = kill(apps);
         standby().promote();
-        Set<Gtrid> preparedOnNew = prepared(standby().server());
-        BaseBackup oldFiles = standby().failOver();
+        Set<Gtrid> preparedOnNew;
+        BaseBackup oldFiles;
+        try (BankServer promoted = PostgresBankServer.of(server).on(standby().server())) {
+            preparedOnNew = prepared(promoted);
+            oldFiles = standby().failOver();
+        }
         startAgain(apps);
         boolean reported = awaitReport();
         Contents suspended = Banks.contents(server);
-        try (BankServer old = oldFiles.open()) {
+        try (BankServer old = PostgresBankServer.of(server).on(oldFiles.open())) {
             loss = new Loss(atMs, reported, suspended, Banks.contents(old), prepared(old), preparedOnNew);
         }
         await(TIMEOUT, this::closeIncidents);

@@ -1,8 +1,8 @@
 package io.nemcon.torture.world;
 
+import io.nemcon.fixtures.database.RestartableServer;
 import io.nemcon.fixtures.process.Leash;
 import io.nemcon.fixtures.process.Signals;
-import io.nemcon.harness.database.RestartableServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;

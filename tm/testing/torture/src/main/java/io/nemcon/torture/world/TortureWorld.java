@@ -1,5 +1,7 @@
 package io.nemcon.torture.world;
 
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.ProxyLink;
 import io.nemcon.harness.Counts;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankLogin;
@@ -13,8 +15,7 @@ import io.nemcon.torture.check.Loss;
 import io.nemcon.torture.history.History;
 import io.nemcon.torture.plan.ProcessNames;
 import io.nemcon.torture.plan.Setup;
-import io.nemcon.torture.proxy.FaultProxy;
-import io.nemcon.torture.proxy.ProxyLink;
+import io.nemcon.torture.proxy.NemconFraming;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -86,7 +87,7 @@ public final class TortureWorld {
         for (int i = 0; i < own.size(); i++) {
             proxies.put(
                     cast.nodes().get(i),
-                    teardown.add(FaultProxy.ofFrames(own.get(i).port())));
+                    teardown.add(FaultProxy.ofFrames(new NemconFraming(), own.get(i).port())));
         }
         List<WireEndpoint> group = cast.nodes().stream().map(this::proxyOfNode).toList();
         for (int i = 0; i < own.size(); i++) {

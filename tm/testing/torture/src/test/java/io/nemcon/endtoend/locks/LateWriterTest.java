@@ -3,11 +3,11 @@ package io.nemcon.endtoend.locks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.endtoend.EndToEnd;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.process.Signals;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
-import io.nemcon.harness.database.PlainSql;
 import io.nemcon.harness.group.TmGroup;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

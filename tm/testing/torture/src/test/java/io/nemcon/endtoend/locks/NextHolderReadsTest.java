@@ -5,15 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.nemcon.endtoend.EndToEnd;
 import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.LinkState;
+import io.nemcon.fixtures.proxy.ProxyLink;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.harness.group.AgentProcess;
 import io.nemcon.harness.group.TmGroup;
 import io.nemcon.torture.planted.WovenBug;
-import io.nemcon.torture.proxy.FaultProxy;
-import io.nemcon.torture.proxy.LinkState;
-import io.nemcon.torture.proxy.ProxyLink;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;

@@ -7,7 +7,7 @@ import io.nemcon.client.group.RemoteGroupConfig;
 import io.nemcon.client.group.WireLines;
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.fixtures.process.FreePorts;
-import io.nemcon.harness.RunFolder;
+import io.nemcon.fixtures.process.RunFolder;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.Role;
 import io.nemcon.server.TmServer;

@@ -1,9 +1,9 @@
 package io.nemcon.endtoend.production;
 
+import io.nemcon.fixtures.database.PlainSql;
+import io.nemcon.fixtures.database.Standby;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
-import io.nemcon.harness.database.PlainSql;
-import io.nemcon.harness.database.Standby;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -22,7 +22,7 @@ record Database(String name, DatabaseKind kind, BankServer server) implements Au
     static Database create(String name, DatabaseKind kind, BankServer server) throws SQLException {
         Database database = new Database(name, kind, server);
         if (database.isPostgres()) {
-            Standby.dropRole(server); // scenarios share their servers
+            Standby.dropRole(server.postgres()); // scenarios share their servers
         }
         String owner = database.isPostgres() ? " OWNER " + DatabaseKind.POSTGRESQL_USER : "";
         PlainSql.execute(server.admin(), "CREATE DATABASE " + name + owner);

@@ -4,9 +4,9 @@ import static io.nemcon.endtoend.production.Run.SET_BACK;
 import static io.nemcon.endtoend.production.Run.eventually;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.fixtures.database.BaseBackup;
+import io.nemcon.fixtures.database.Standby;
 import io.nemcon.fixtures.process.Signals;
-import io.nemcon.harness.database.BaseBackup;
-import io.nemcon.harness.database.Standby;
 import io.nemcon.torture.point.CrashPoint;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +27,7 @@ class FailoverAndRestoreTest extends Comparison {
         compare(NOT_ORDERS, run -> {
             Database orders = run.postgres("orders");
             Database stock = run.postgres("stock");
-            Standby standby = run.closeLater(Standby.synchronous(orders.server()));
+            Standby standby = run.closeLater(Standby.synchronous(orders.server().postgres()));
             Application app = run.application().open(orders, stock);
             run.survivor().open(orders, stock);
             app.begin().insert(1, orders, stock).commitUntilVoted();
@@ -46,7 +46,7 @@ class FailoverAndRestoreTest extends Comparison {
         runUnderAuto(run -> {
             Database orders = run.postgres("orders");
             Database stock = run.postgres("stock");
-            Standby standby = run.closeLater(Standby.synchronous(orders.server()));
+            Standby standby = run.closeLater(Standby.synchronous(orders.server().postgres()));
             Application app = run.application().openOwnPool(orders, "").open(stock);
             run.survivor().openOwnPool(orders).open(stock);
             app.begin().insert(1, orders, stock).commitUntilVoted();
@@ -69,7 +69,7 @@ class FailoverAndRestoreTest extends Comparison {
         compare(NOT_ORDERS, run -> {
             Database orders = run.postgres("orders");
             Database stock = run.postgres("stock");
-            Standby standby = run.closeLater(Standby.asynchronous(orders.server()));
+            Standby standby = run.closeLater(Standby.asynchronous(orders.server().postgres()));
             Application app = run.application().open(orders, stock);
             app.transfer(1, orders, stock);
             run.expect(FIRST_COMMITTED);
@@ -90,7 +90,7 @@ class FailoverAndRestoreTest extends Comparison {
         compare(List.of(Application.GROUP), run -> {
             Database orders = run.postgres("orders");
             Database stock = run.postgres("stock");
-            Standby standby = run.closeLater(Standby.asynchronous(stock.server()));
+            Standby standby = run.closeLater(Standby.asynchronous(stock.server().postgres()));
             Application app = run.application().open(orders, stock);
             standby.awaitCaughtUp();
             standby.cutOff();
@@ -116,7 +116,7 @@ class FailoverAndRestoreTest extends Comparison {
             Database stock = run.postgres("stock");
             Instance survivor = run.survivor().open(orders);
             Application app = run.application().open(orders, stock);
-            BaseBackup backup = BaseBackup.take(stock.server());
+            BaseBackup backup = BaseBackup.take(stock.server().postgres());
             app.begin().insert(1, orders, stock).commitUntilDecided();
             app.signal(Signals.STOP);
             backup.restore();
@@ -135,7 +135,7 @@ class FailoverAndRestoreTest extends Comparison {
         runUnderAuto(run -> {
             Database orders = run.postgres("orders");
             Database stock = run.postgres("stock");
-            Standby standby = run.closeLater(Standby.asynchronous(orders.server()));
+            Standby standby = run.closeLater(Standby.asynchronous(orders.server().postgres()));
             Application app = run.application().openOwnPool(orders, "").open(stock);
             app.dieAt(CrashPoint.CLIENT_COMMITTED);
             app.begin().insert(1, orders, stock).commitUntilVoted();
@@ -156,7 +156,7 @@ class FailoverAndRestoreTest extends Comparison {
         runUnderAuto(run -> {
             Database orders = run.postgres("orders");
             Database stock = run.postgres("stock");
-            Standby standby = run.closeLater(Standby.asynchronous(orders.server()));
+            Standby standby = run.closeLater(Standby.asynchronous(orders.server().postgres()));
             Application app = run.application().openOwnPool(orders, "").open(stock);
             standby.awaitCaughtUp();
             standby.cutOff();
@@ -176,7 +176,7 @@ class FailoverAndRestoreTest extends Comparison {
         compare(run -> {
             Database orders = run.postgres("orders");
             Database stock = run.postgres("stock");
-            BaseBackup backup = BaseBackup.take(orders.server());
+            BaseBackup backup = BaseBackup.take(orders.server().postgres());
             Application app = run.application().open(orders, stock);
             app.transfer(1, orders, stock);
             run.expect(FIRST_COMMITTED);
@@ -202,7 +202,7 @@ class FailoverAndRestoreTest extends Comparison {
             Database stock = run.postgres("stock");
             Application app = run.application().open(orders, stock);
             app.transfer(1, orders, stock);
-            BaseBackup backup = BaseBackup.take(orders.server());
+            BaseBackup backup = BaseBackup.take(orders.server().postgres());
             app.transfer(2, orders, stock);
             run.expect(Observation.of("orders[1, 2] stock[1, 2]", COMMITTED).withTold(COMMITTED));
             app.begin().insert(3, orders, stock).commitUntilDecided();

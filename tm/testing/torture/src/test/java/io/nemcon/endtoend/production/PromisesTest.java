@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.lock.DistributedLock;
+import io.nemcon.fixtures.database.BaseBackup;
 import io.nemcon.fixtures.process.Signals;
-import io.nemcon.harness.database.BaseBackup;
 import io.nemcon.torture.point.CrashPoint;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -98,7 +98,7 @@ class PromisesTest extends Comparison {
             Application app = run.application().open(orders, stock);
             app.transfer(1, orders, stock);
             run.expect(Observation.of("orders[1] stock[1]", COMMITTED).withTold(COMMITTED));
-            BaseBackup backup = BaseBackup.take(stock.server());
+            BaseBackup backup = BaseBackup.take(stock.server().postgres());
             app.begin().insert(2, orders, stock).commitUntilDecided();
             app.kill();
             backup.restore();
@@ -120,7 +120,7 @@ class PromisesTest extends Comparison {
             Application app = run.application().open(orders, stock);
             app.transfer(1, orders, stock);
             run.expect(Observation.of("orders[1] stock[1]", COMMITTED).withTold(COMMITTED));
-            BaseBackup backup = BaseBackup.take(stock.server());
+            BaseBackup backup = BaseBackup.take(stock.server().postgres());
             app.begin().insert(2, orders, stock).commitUntilVoted();
             stock.crash();
             app.finishCommit();
@@ -155,7 +155,7 @@ class PromisesTest extends Comparison {
             Database stock = run.postgres("stock");
             Application app = run.application().open(orders, stock);
             app.begin().insert(1, orders, stock).commitUntilVoted();
-            BaseBackup backup = BaseBackup.take(stock.server());
+            BaseBackup backup = BaseBackup.take(stock.server().postgres());
             app.finishCommit();
             eventually().until(() -> !hasDecision(orders, app.gtrid()));
             app.kill();

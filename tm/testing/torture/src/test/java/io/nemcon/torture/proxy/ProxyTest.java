@@ -2,6 +2,8 @@ package io.nemcon.torture.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.LinkState;
 import io.nemcon.wire.message.Beat;
 import io.nemcon.wire.message.Envelope;
 import io.nemcon.wire.message.Hello;
@@ -41,7 +43,7 @@ class ProxyTest {
     @BeforeEach
     void aNodeCallsAnother() throws IOException {
         called = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        proxy = FaultProxy.ofFrames(called.getLocalPort());
+        proxy = FaultProxy.ofFrames(new NemconFraming(), called.getLocalPort());
         caller = new Socket(InetAddress.getLoopbackAddress(), proxy.port());
         out = new DataOutputStream(caller.getOutputStream());
         out.writeInt(PREAMBLE);

@@ -1,7 +1,7 @@
 package io.nemcon.xa.undo.proof;
 
+import io.nemcon.fixtures.database.InnoDbServer;
 import io.nemcon.xa.NemconDataSourceBuilder;
-import io.nemcon.xa.testkit.MariaDbServer;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -14,7 +14,7 @@ import java.util.Properties;
  */
 final class MariaDbEngine implements TestServer {
 
-    private static final MariaDbServer SERVER = MariaDbServer.start(
+    private static final InnoDbServer SERVER = InnoDbServer.startMariaDb(
             "--innodb-flush-log-at-trx-commit=0",
             "--sync-binlog=0",
             "--innodb-flush-method=nosync",

@@ -1,10 +1,8 @@
 package io.nemcon.xa.undo.proof;
 
+import io.nemcon.fixtures.database.PostgresServer;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.testkit.TestPostgres;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -19,7 +17,7 @@ import java.util.Properties;
 final class PostgresEngine implements TestServer {
 
     private static final String SILENCING_OWNER = "silencing_owner";
-    private static final EmbeddedPostgres SERVER = start();
+    private static final PostgresServer SERVER = start();
 
     private final String owner;
     private final boolean superuserInstalls;
@@ -44,21 +42,19 @@ final class PostgresEngine implements TestServer {
         return new PostgresEngine(TestPostgres.OWNER, true);
     }
 
-    private static EmbeddedPostgres start() {
+    private static PostgresServer start() {
         try {
-            EmbeddedPostgres server = EmbeddedPostgres.builder()
-                    .setServerConfig("fsync", "off")
-                    .setServerConfig("synchronous_commit", "off")
-                    .setServerConfig("full_page_writes", "off")
-                    .setServerConfig("max_prepared_transactions", "8")
+            PostgresServer server = PostgresServer.builder()
+                    .setting("fsync", "off")
+                    .setting("synchronous_commit", "off")
+                    .setting("full_page_writes", "off")
+                    .setting("max_prepared_transactions", "8")
                     .start();
             TestPostgres.administer(
                     TestPostgres.handToOwner(server),
                     "create role " + SILENCING_OWNER + " login",
                     "grant set on parameter session_replication_role to " + SILENCING_OWNER);
             return server;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         } catch (SQLException e) {
             throw new IllegalStateException("the owner's role was not created", e);
         }
@@ -79,7 +75,7 @@ final class PostgresEngine implements TestServer {
 
     @Override
     public String url(String database) {
-        return TestPostgres.as(owner, TestPostgres.ownerUrl(database, SERVER.getPort()));
+        return TestPostgres.as(owner, TestPostgres.ownerUrl(database, SERVER.port()));
     }
 
     @Override

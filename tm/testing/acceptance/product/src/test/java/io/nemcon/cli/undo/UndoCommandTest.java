@@ -2,8 +2,8 @@ package io.nemcon.cli.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.harness.CommandRun;
-import io.nemcon.harness.database.PlainSql;
 import java.io.StringReader;
 import java.net.ServerSocket;
 import java.sql.Connection;

@@ -1,7 +1,7 @@
 package io.nemcon.seata.load;
 
+import io.nemcon.fixtures.process.RunFolder;
 import io.nemcon.harness.QuietLogs;
-import io.nemcon.harness.RunFolder;
 import io.nemcon.harness.Teardown;
 import io.nemcon.seata.systems.Deployment;
 import io.nemcon.seata.systems.SystemName;

@@ -2,11 +2,11 @@ package io.nemcon.seata.systems;
 
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
-import io.nemcon.harness.database.PlainSql;
 import io.nemcon.seata.service.Accounts;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,6 @@
 package io.nemcon.boot.comparison;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.nemcon.fixtures.database.PostgresServer;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.boot.Banner;
@@ -25,27 +23,21 @@ final class Applications {
     private static final String BROKERS = "org.springframework.boot.autoconfigure.jms.artemis.ArtemisAutoConfiguration,"
             + "org.springframework.boot.artemis.autoconfigure.ArtemisAutoConfiguration";
 
-    private static final EmbeddedPostgres SERVER = startServer();
+    private static final PostgresServer SERVER = startServer();
 
     private Applications() {}
 
-    private static EmbeddedPostgres startServer() {
-        try {
-            EmbeddedPostgres server = EmbeddedPostgres.builder()
-                    .setServerConfig("max_connections", "100")
-                    .setServerConfig("max_prepared_transactions", "100")
-                    .setServerConfig("synchronous_commit", "on")
-                    .setServerConfig("fsync", "on")
+    private static PostgresServer startServer() {
+        PostgresServer server = PostgresServer.builder()
+                    .setting("max_connections", "100")
+                    .setting("max_prepared_transactions", "100")
                     .start();
-            JdbcTemplate admin = new JdbcTemplate(server.getPostgresDatabase());
+            JdbcTemplate admin = new JdbcTemplate(server.admin());
             admin.execute("create role shop login");
             for (String name : List.of("first_true", "first_false", "second_true", "second_false")) {
                 admin.execute("create database " + name + " owner shop");
             }
             return server;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
     }
 
     static ConfigurableApplicationContext start(Class<?> application, boolean nemcon, String... properties) {
@@ -69,12 +61,12 @@ final class Applications {
 
     /** Creates a further database without tables, which outlives each start, and returns its URL. */
     static String newDatabase(String name) {
-        new JdbcTemplate(SERVER.getPostgresDatabase()).execute("create database " + name + " owner shop");
-        return SERVER.getJdbcUrl("shop", name);
+        new JdbcTemplate(SERVER.admin()).execute("create database " + name + " owner shop");
+        return SERVER.url("shop", name);
     }
 
     private static String emptyDatabase(String name) {
-        String url = SERVER.getJdbcUrl("shop", name);
+        String url = SERVER.url("shop", name);
         JdbcTemplate owner = new JdbcTemplate(new DriverManagerDataSource(url));
         owner.execute("drop table if exists sale");
         owner.execute("create table sale (id int primary key, version int not null default 0, price int not null"

@@ -3,7 +3,7 @@ package io.nemcon.boot.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import io.nemcon.fixtures.database.PostgresServer;
 import jakarta.jms.Connection;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -45,20 +45,20 @@ class KilledWhileOrderingTest {
 
     private final List<Process> applications = new ArrayList<>();
     private final List<Integer> told = new ArrayList<>();
-    private EmbeddedPostgres server;
+    private PostgresServer server;
     private JdbcTemplate database;
     private EmbeddedActiveMQ broker;
     private String brokerUrl;
 
     @BeforeEach
     void start() throws Exception {
-        server = EmbeddedPostgres.builder()
-                .setServerConfig("max_prepared_transactions", "20")
+        server = PostgresServer.builder()
+                .setting("max_prepared_transactions", "20")
                 .start();
-        JdbcTemplate admin = new JdbcTemplate(server.getPostgresDatabase());
+        JdbcTemplate admin = new JdbcTemplate(server.admin());
         admin.execute("CREATE ROLE app LOGIN");
         admin.execute("CREATE DATABASE orders OWNER app");
-        database = new JdbcTemplate(server.getDatabase("app", "orders"));
+        database = new JdbcTemplate(server.dataSource("app", "orders"));
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             brokerUrl = "tcp://127.0.0.1:" + free.getLocalPort();
         }
@@ -87,7 +87,7 @@ class KilledWhileOrderingTest {
                 System.getProperty("java.class.path"),
                 OrderingProgram.class.getName(),
                 "--spring.profiles.active=queue",
-                "--spring.datasource.url=jdbc:postgresql://localhost:" + server.getPort() + "/orders?user=app",
+                "--spring.datasource.url=jdbc:postgresql://localhost:" + server.port() + "/orders?user=app",
                 "--spring.artemis.mode=native",
                 "--spring.artemis.broker-url=" + brokerUrl));
         command.addAll(List.of(more));

@@ -2,7 +2,7 @@ package io.nemcon.boot.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import io.nemcon.fixtures.database.PostgresServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
@@ -21,16 +21,16 @@ class ReadmeTest {
 
     @Test
     void itsPropertiesAreAllThatTwoDatabasesNeed() throws Exception {
-        try (EmbeddedPostgres server = EmbeddedPostgres.builder()
-                .setServerConfig("max_prepared_transactions", "20")
+        try (PostgresServer server = PostgresServer.builder()
+                .setting("max_prepared_transactions", "20")
                 .start()) {
-            JdbcTemplate admin = new JdbcTemplate(server.getPostgresDatabase());
+            JdbcTemplate admin = new JdbcTemplate(server.admin());
             admin.execute("CREATE ROLE app LOGIN");
             admin.execute("CREATE DATABASE orders OWNER app");
             admin.execute("CREATE DATABASE stock OWNER app");
 
             try (ConfigurableApplicationContext application =
-                    SpringApplication.run(ShopApplication.class, arguments(server.getPort()))) {
+                    SpringApplication.run(ShopApplication.class, arguments(server.port()))) {
                 JdbcTemplate stock = new JdbcTemplate(application.getBean("stock", DataSource.class));
                 stock.update("INSERT INTO item VALUES (42, 1)");
 
