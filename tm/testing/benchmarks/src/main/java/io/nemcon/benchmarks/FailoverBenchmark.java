@@ -53,8 +53,7 @@ final class FailoverBenchmark extends Benchmark {
         BankServers servers =
                 BankServers.start(DatabaseKind.POSTGRESQL, scratch, CONNECTIONS, Duration.ZERO, false, teardown);
         GroupLaunch launch = GroupLaunch.of(NODES)
-                .with(isShort() ? JvmLaunch.SMALL : JvmLaunch.NODE)
-                .withDefaultTimeouts();
+                .with(isShort() ? JvmLaunch.SMALL : JvmLaunch.NODE);
         TmGroup group = teardown.add(TmGroup.start(scratch, launch));
         FailoverRun run = new FailoverRun(servers, group, THREADS, CALM, scratch, this::say);
         List<FailoverRow> rows = new ArrayList<>();

@@ -66,7 +66,7 @@ class CredentialsEndToEndTest extends EndToEnd {
     private void awaitReload() {
         reloads++;
         for (TmNodeProcess node : group.nodes()) {
-            Path log = folder.resolve("group-1").resolve(node.name() + ".log");
+            Path log = node.log();
             eventually().untilAsserted(() -> assertThat(Files.readAllLines(log))
                     .filteredOn(line -> line.contains("reloaded the credentials"))
                     .hasSize(reloads));
@@ -174,7 +174,7 @@ class CredentialsEndToEndTest extends EndToEnd {
                         secret("watcher", "secret of watcher").toString())
                 .expect(0, "incident", "list", "--check");
         for (TmNodeProcess node : group.nodes()) {
-            assertThat(folder.resolve("group-1").resolve(node.name() + ".log"))
+            assertThat(node.log())
                     .content()
                     .doesNotContain("credential 'shop'", "credential 'bank-", "secret of");
         }

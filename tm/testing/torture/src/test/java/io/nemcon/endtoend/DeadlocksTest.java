@@ -25,6 +25,7 @@ import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.database.PgBouncer;
 import io.nemcon.harness.database.PlainSql;
+import io.nemcon.harness.group.InProcessNode;
 import io.nemcon.node.host.Host;
 import io.nemcon.server.TmServer;
 import io.nemcon.xa.diagnosis.Finding;
@@ -97,7 +98,7 @@ class DeadlocksTest {
     static void startGroup() throws Exception {
         folder = TEARDOWN.add(RunFolder.create("deadlocks", kept -> {})).path();
         address = "127.0.0.1:" + FreePorts.find(1).get(0);
-        node = TEARDOWN.add(OwnNode.start(Host.real(), address, folder.resolve("node")));
+        node = TEARDOWN.add(InProcessNode.start(Host.real(), address, folder.resolve("node")));
     }
 
     @BeforeEach

@@ -12,6 +12,7 @@ import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.harness.group.GroupLogin;
+import io.nemcon.harness.group.InProcessNode;
 import io.nemcon.harness.group.TmGroup;
 import io.nemcon.node.host.Host;
 import io.nemcon.samples.demo.TransferProcess;
@@ -49,7 +50,7 @@ public abstract class EndToEnd {
     /** Starts a group of one node in this process, with its data in a folder of this name. Returns its address. */
     protected final String startNode(String name, String... settings) throws Exception {
         String address = FreePorts.address();
-        teardown.add(OwnNode.start(Host.real(), address, folder.resolve(name), settings));
+        teardown.add(InProcessNode.start(Host.real(), address, folder.resolve(name), settings));
         return address;
     }
 

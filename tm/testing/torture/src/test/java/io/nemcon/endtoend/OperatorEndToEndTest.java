@@ -23,6 +23,7 @@ import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.database.PlainSql;
 import io.nemcon.harness.database.ServerDatabases;
+import io.nemcon.harness.group.InProcessNode;
 import io.nemcon.node.host.Host;
 import io.nemcon.server.TmServer;
 import io.nemcon.xa.NemconDataSource;
@@ -72,7 +73,7 @@ class OperatorEndToEndTest {
         database = databases.both().get(0);
         PlainSql.execute(database.plain(), "CREATE TABLE booking (id INT PRIMARY KEY)");
         node = FreePorts.address();
-        server = OwnNode.start(Host.real(), node, folder.resolve("node"));
+        server = InProcessNode.start(Host.real(), node, folder.resolve("node"));
         shell = NemconShell.json(node);
         nemcon = Nemcon.open(NemconConfig.group(node).name("shop").requestTimeout(Duration.ofSeconds(60)));
         BankLogin login = databases.login(database, "shop");

@@ -16,7 +16,6 @@ import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.fixtures.process.ChildProcess;
-import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.RunFolder;
 import io.nemcon.harness.TransactionCalls;
 import io.nemcon.harness.database.BankLogin;
@@ -24,8 +23,8 @@ import io.nemcon.harness.database.PlainSql;
 import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.harness.group.AgentProcess;
 import io.nemcon.harness.group.NodeFile;
+import io.nemcon.harness.group.TmNodeProcess;
 import io.nemcon.harness.group.WireEndpoints;
-import io.nemcon.samples.NemconCommand;
 import io.nemcon.torture.indoubt.Balances;
 import io.nemcon.torture.indoubt.InDoubtConfig;
 import io.nemcon.torture.indoubt.InDoubtProcess;
@@ -63,7 +62,8 @@ class RestoredGroupTest extends EndToEnd {
         databases.create(BRANCHES, Balances.EACH);
         WireEndpoint node = WireEndpoints.free(1).get(0);
         lost = node.toString();
-        old = start("lost", NodeFile.write(folder, "lost", node, List.of(node), "group.name=shop"));
+        NodeFile.write(folder, "lost", node, List.of(node), "group.name=shop");
+        old = start("lost", node);
         app = teardown.add(
                 InDoubtProcess.start(new InDoubtConfig("app", lost, databases.logins("app"), BRANCHES), folder));
         app.decide();
@@ -186,15 +186,12 @@ class RestoredGroupTest extends EndToEnd {
                     .contains("incarnation 2, " + BRANCHES / 4 + " decided transactions to finish");
         }
         for (int i = 0; i < count; i++) {
-            start("restored-" + i, configs.get(i));
+            start("restored-" + i, nodes.get(i));
         }
         return WireEndpoints.join(nodes);
     }
 
-    private ChildProcess start(String name, Path config) throws IOException {
-        ChildProcess node = teardown.add(ChildProcess.start(
-                name, folder, JvmLaunch.SMALL, NemconCommand.class, "server", "--config", config.toString()));
-        node.ignoreOutput();
-        return node;
+    private ChildProcess start(String name, WireEndpoint endpoint) throws IOException {
+        return teardown.add(TmNodeProcess.start(folder, name, endpoint).process());
     }
 }

@@ -50,7 +50,7 @@ public record CrashRun(
         String endpoints = null;
         if (crash.system().needsGroup()) {
             group = teardown.add(TmGroup.start(
-                    folder, GroupLaunch.of(NODES).with(JvmLaunch.NODE).withDefaultTimeouts()));
+                    folder, GroupLaunch.of(NODES).with(JvmLaunch.NODE)));
             term = group.term();
             endpoints = group.endpoints();
             // Before the kill: somebody else is there already.

@@ -1,12 +1,10 @@
 package io.nemcon.harness.group;
 
 import io.nemcon.fixtures.process.JvmLaunch;
-import io.nemcon.server.raft.RaftTimings;
 import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.credentials.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.IntFunction;
 
@@ -45,23 +43,15 @@ public record GroupLaunch(
     }
 
     public GroupLaunch withMain(Class<?> other) {
-        return new GroupLaunch(voters, observers, jvm, other.getName(), settings, zooKeeperPorts);
+        return withMain(other.getName());
+    }
+
+    public GroupLaunch withMain(String other) {
+        return new GroupLaunch(voters, observers, jvm, other, settings, zooKeeperPorts);
     }
 
     public GroupLaunch withSettings(IntFunction<Map<String, String>> ofNode) {
         return new GroupLaunch(voters, observers, jvm, main, ofNode, zooKeeperPorts);
-    }
-
-    /** Replaces the short election timeouts of tests with those that nodes have by default. */
-    public GroupLaunch withDefaultTimeouts() {
-        RaftTimings usual = RaftTimings.standard();
-        return withSettings(node -> {
-            Map<String, String> all = new LinkedHashMap<>();
-            all.put("raft.electionTimeout", usual.electionTimeout().toMillis() + "ms");
-            all.put("raft.maxElectionDelay", usual.maxElectionDelay().toMillis() + "ms");
-            all.putAll(settings.apply(node));
-            return all;
-        });
     }
 
     public GroupLaunch withZooKeeperPorts() {

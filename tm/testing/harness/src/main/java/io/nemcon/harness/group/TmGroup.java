@@ -4,36 +4,34 @@ import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.wire.WireEndpoint;
-import io.nemcon.wire.WireSecurity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** The coordinator nodes of the demo. Thread-safe. */
+/** A group of coordinator nodes, each a process with the product's default timeouts. Thread-safe. */
 public final class TmGroup implements AutoCloseable {
 
-    private static final int STARTS_MAX = 3;
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration ASK_AGAIN = Duration.ofMillis(50);
 
-    private final List<TmNodeProcess> nodes;
-    private final int voters;
+    private final List<TmNodeProcess> nodes = new CopyOnWriteArrayList<>();
+    private final Path folder;
+    private final GroupLaunch launch;
     private final Leaders leaders;
 
-    private TmGroup(List<TmNodeProcess> nodes, int voters, WireSecurity security) {
-        this.leaders = new Leaders(security);
-        this.nodes = List.copyOf(nodes);
-        this.voters = voters;
+    private TmGroup(Path folder, GroupLaunch launch) throws IOException {
+        this.folder = Files.createDirectories(folder);
+        this.launch = launch;
+        this.leaders = new Leaders(launch.security());
     }
 
-    /**
-     * Starts the nodes and waits until one leads. If another process has taken a port, starts all of them again with
-     * other ports.
-     */
+    /** Starts the nodes and waits until one leads. */
     public static TmGroup start(Path folder, int size) throws IOException, InterruptedException {
         return start(folder, GroupLaunch.of(size));
     }
@@ -44,40 +42,63 @@ public final class TmGroup implements AutoCloseable {
     }
 
     public static TmGroup start(Path folder, GroupLaunch launch) throws IOException, InterruptedException {
-        for (int attempt = 1; ; attempt++) {
-            WireSecurity security = launch.security();
-            TmGroup group =
-                    new TmGroup(processes(folder.resolve("group-" + attempt), launch), launch.voters(), security);
-            try {
-                group.awaitLeader();
-                return group;
-            } catch (IOException | InterruptedException e) {
-                boolean portWasTaken = group.nodes.stream()
-                        .anyMatch(node -> node.process().tail().contains("already in use"));
-                group.close();
-                if (e instanceof InterruptedException interrupt) {
-                    throw interrupt;
-                }
-                if (attempt == STARTS_MAX || !portWasTaken) {
-                    throw e;
-                }
+        TmGroup group = new TmGroup(folder.resolve("coordinators"), launch);
+        try {
+            List<WireEndpoint> endpoints = WireEndpoints.free(launch.nodes());
+            for (int i = 0; i < endpoints.size(); i++) {
+                group.nodes.add(TmNodeProcess.start(i, endpoints, group.folder, launch));
             }
+            group.awaitLeader();
+            return group;
+        } catch (IOException | InterruptedException e) {
+            group.close();
+            throw e;
         }
     }
 
-    private static List<TmNodeProcess> processes(Path folder, GroupLaunch launch) throws IOException {
-        Files.createDirectories(folder);
-        List<WireEndpoint> endpoints = WireEndpoints.free(launch.nodes());
-        List<TmNodeProcess> started = new ArrayList<>();
-        try {
-            for (int i = 0; i < endpoints.size(); i++) {
-                started.add(TmNodeProcess.start(i, endpoints, folder, launch));
+    /** Starts one more node, and waits until it answers. It is not a member until {@code nemcon member add}. */
+    public synchronized TmNodeProcess startJoiningNode() throws IOException, InterruptedException {
+        List<WireEndpoint> endpoints = Stream.concat(
+                        nodes.stream().map(TmNodeProcess::endpoint), WireEndpoints.free(1).stream())
+                .toList();
+        TmNodeProcess node = TmNodeProcess.start(nodes.size(), endpoints, folder, launch);
+        nodes.add(node);
+        awaitStatus(node);
+        return node;
+    }
+
+    /** Waits until the node answers, and returns its status. */
+    public NodeStatus awaitStatus(TmNodeProcess node) throws IOException, InterruptedException {
+        return awaitStatus(node, any -> true);
+    }
+
+    /**
+     * Waits until the node reports such a status, and returns it.
+     *
+     * @throws IOException if the node ends before that, or has not reported it after some minutes
+     */
+    public NodeStatus awaitStatus(TmNodeProcess node, Predicate<NodeStatus> wanted)
+            throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+        while (true) {
+            NodeStatus status = leaders.statuses(List.of(node.endpoint())).get(node.endpoint());
+            if (status != null && wanted.test(status)) {
+                return status;
             }
-            return started;
-        } catch (IOException e) {
-            started.forEach(node -> node.process().close());
-            throw e;
+            if (!node.process().isAlive() || System.nanoTime() > deadline) {
+                throw new IOException("a coordinator node did not reach the expected status; it reported "
+                        + (status == null ? "nothing" : status) + "; " + node.process().obituary());
+            }
+            Thread.sleep(ASK_AGAIN.toMillis());
         }
+    }
+
+    /** Waits until every node knows a leader. {@link #start} waits only for a quorum. */
+    public TmGroup awaitAllNodes() throws IOException, InterruptedException {
+        for (TmNodeProcess node : nodes) {
+            awaitStatus(node, status -> !status.leader().isEmpty());
+        }
+        return this;
     }
 
     /**
@@ -107,7 +128,7 @@ public final class TmGroup implements AutoCloseable {
     }
 
     public List<TmNodeProcess> nodes() {
-        return nodes;
+        return List.copyOf(nodes);
     }
 
     /** Returns a node that is not this one. */
@@ -117,12 +138,12 @@ public final class TmGroup implements AutoCloseable {
 
     /** Returns the addresses of the voters, for clients. */
     public String endpoints() {
-        return join(nodes.subList(0, voters));
+        return join(nodes().subList(0, launch.voters()));
     }
 
     /** Returns the addresses of the observers; empty if there are none. */
     public String observers() {
-        return join(nodes.subList(voters, nodes.size()));
+        return join(nodes().subList(launch.voters(), launch.nodes()));
     }
 
     /** Returns the connect string for ZooKeeper's clients, see {@link GroupLaunch#withZooKeeperPorts}. */

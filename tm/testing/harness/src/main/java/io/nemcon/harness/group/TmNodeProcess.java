@@ -14,10 +14,6 @@ import org.jspecify.annotations.Nullable;
 /** A coordinator node, started as an operator would: {@code nemcon server --config FILE}. Thread-safe. */
 public final class TmNodeProcess {
 
-    /** Shorter than the defaults, which are meant for a network: here all nodes are on one machine. */
-    private static final String ELECTION_TIMEOUT = "300ms";
-
-    private static final String MAX_ELECTION_DELAY = "150ms";
     private static final String ZOOKEEPER_LISTEN = "zookeeper.listen";
 
     private final String name;
@@ -35,18 +31,25 @@ public final class TmNodeProcess {
         this.zooKeeperEndpoint = zooKeeperEndpoint;
         this.config = config;
         this.launch = launch;
-        this.process = start(launch.main());
+        this.process = start(launch);
     }
 
+    /** Starts a node for which the caller has written a {@link NodeFile} with this folder, name and address. */
+    public static TmNodeProcess start(Path folder, String name, WireEndpoint endpoint) throws IOException {
+        return new TmNodeProcess(name, endpoint, null, folder.resolve(name + ".properties"), GroupLaunch.of(1));
+    }
+
+    /** @param group addresses of the voters, then of the observers, and then of nodes that join later */
     static TmNodeProcess start(int number, List<WireEndpoint> group, Path folder, GroupLaunch launch)
             throws IOException {
         String name = "tm-" + (number + 1);
         WireEndpoint endpoint = group.get(number);
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("group.name", "demo");
-        settings.put("group.observers", WireEndpoints.join(group.subList(launch.voters(), group.size())));
-        settings.put("raft.electionTimeout", ELECTION_TIMEOUT);
-        settings.put("raft.maxElectionDelay", MAX_ELECTION_DELAY);
+        settings.put("group.observers", WireEndpoints.join(group.subList(launch.voters(), launch.nodes())));
+        if (number >= launch.nodes()) {
+            settings.put("group.join", "true");
+        }
         if (launch.zooKeeperPorts()) {
             settings.put(ZOOKEEPER_LISTEN, FreePorts.address());
         }
@@ -56,27 +59,42 @@ public final class TmNodeProcess {
         return new TmNodeProcess(name, endpoint, settings.get(ZOOKEEPER_LISTEN), config, launch);
     }
 
-    private ChildProcess start(String main) throws IOException {
+    private ChildProcess start(GroupLaunch how) throws IOException {
         ChildProcess started = ChildProcess.start(
-                name,
-                config.resolveSibling(name + ".log"),
-                launch.jvm(),
-                main,
-                List.of("server", "--config", config.toString()));
+                name, log(), how.jvm(), how.main(), List.of("server", "--config", config.toString()));
         started.ignoreOutput();
         return started;
     }
 
     /** Starts it on its data if it does not run. */
     public void startAgain() throws IOException {
-        startAgain(launch.main());
+        startAgain(launch);
     }
 
     /** Like {@link #startAgain()}, with another main class for this one start, as after an upgrade. */
     public void startAgain(String main) throws IOException {
+        startAgain(launch.withMain(main));
+    }
+
+    /** Like {@link #startAgain()}, with the JVM and the main class of another launch. The settings stay the same. */
+    public void startAgain(GroupLaunch other) throws IOException {
         if (!process.isAlive()) {
-            process = start(main);
+            process = start(other);
         }
+    }
+
+    /** Returns the file to which all its processes log. */
+    public Path log() {
+        return config.resolveSibling(name + ".log");
+    }
+
+    public Path dataFolder() {
+        return config.resolveSibling(name);
+    }
+
+    /** Returns its endpoint as {@code host:port}. */
+    public String address() {
+        return endpoint.toString();
     }
 
     /** Returns its name, for people. */

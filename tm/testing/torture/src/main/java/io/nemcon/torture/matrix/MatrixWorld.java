@@ -124,9 +124,7 @@ final class MatrixWorld {
                     name,
                     endpoint,
                     group,
-                    "group.name=matrix",
-                    "raft.electionTimeout=500ms",
-                    "raft.maxElectionDelay=250ms");
+                    "group.name=matrix");
             MatrixProcess.Launch launch = (incarnation, armed) -> {
                 List<String> arguments = new ArrayList<>(List.of(config.toString()));
                 arguments.addAll(armed);

@@ -51,9 +51,7 @@ final class NodeSeat extends ProcessSeat {
                 group,
                 "node.address=" + proxy,
                 "group.name=torture",
-                "http.listen=" + (httpPort == 0 ? "off" : "127.0.0.1:" + httpPort),
-                "raft.electionTimeout=500ms",
-                "raft.maxElectionDelay=250ms");
+                "http.listen=" + (httpPort == 0 ? "off" : "127.0.0.1:" + httpPort));
         return new NodeSeat(name, endpoint, config, jvmOptions);
     }
 

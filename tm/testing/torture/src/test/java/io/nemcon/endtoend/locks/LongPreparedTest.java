@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.endtoend.EndToEnd;
 import io.nemcon.endtoend.NemconShell;
-import io.nemcon.endtoend.OwnNode;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.PlainSql;
 import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.harness.group.AgentProcess;
+import io.nemcon.harness.group.InProcessNode;
 import io.nemcon.node.host.Host;
 import io.nemcon.server.TmServer;
 import io.nemcon.torture.clock.JumpingHost;
@@ -56,7 +56,7 @@ class LongPreparedTest extends EndToEnd {
     }
 
     private TmServer node(Host machine) throws Exception {
-        return teardown.add(OwnNode.start(machine, node, folder.resolve("node")));
+        return teardown.add(InProcessNode.start(machine, node, folder.resolve("node")));
     }
 
     private List<BankLogin> logins(String user) {

@@ -1,37 +1,31 @@
 package io.nemcon.endtoend.members;
 
-import static io.nemcon.endtoend.members.OwnNodes.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.core.protocol.LedgerVersions;
+import io.nemcon.endtoend.EndToEnd;
 import io.nemcon.endtoend.NemconShell;
-import java.nio.file.Path;
+import io.nemcon.harness.group.GroupLaunch;
+import io.nemcon.harness.group.TmGroup;
+import io.nemcon.harness.group.TmNodeProcess;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The nodes of a group are upgraded one by one to the release that keeps an audit. */
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
 @Tag("long")
-class AuditUpgradeTest {
-
-    private static final LedgerVersions BEFORE =
-            new LedgerVersions(LedgerVersions.WITH_AUDIT - 1, LedgerVersions.OURS.neededBy());
-
-    @TempDir
-    Path folder;
+class AuditUpgradeTest extends EndToEnd {
 
     @Test
     void whatOperatorsDoIsKeptOnceTheLastNodeIsUpgraded() throws Exception {
-        try (OwnNodes group = new OwnNodes(folder, 3, 0, BEFORE)) {
-            group.awaitLeader();
-            NemconShell shell = new NemconShell("--nodes", String.join(",", group.founders()), "--timeout", "60000");
-            CommittingClient shop = new CommittingClient(group.client());
-            group.upgrade();
-            for (String node : group.founders()) {
+        try (TmGroup group = TmGroup.start(folder, VersionedNode.launch(LedgerVersions.WITH_AUDIT - 1))) {
+            group.awaitAllNodes();
+            NemconShell shell = new NemconShell("--nodes", group.endpoints(), "--timeout", "60000");
+            CommittingClient shop = new CommittingClient(teardown.add(GroupClients.connect(group.nodes())));
+            for (TmNodeProcess node : group.nodes()) {
                 shell.expect(1, "incident", "close", "7", "--who", "ann", "--reason", "before");
                 assertThat(shell.expect(0, "audit", "list"))
                         .contains("records nothing until all nodes support ledger version 5");
@@ -39,11 +33,12 @@ class AuditUpgradeTest {
                                 0,
                                 "backup",
                                 "save",
-                                folder.resolve(node + ".backup").toString()))
+                                folder.resolve(node.name() + ".backup").toString()))
                         .contains("not recorded in the audit log", "version 4 is in force");
-                group.stop(node);
+                node.process().close();
                 shop.commit();
-                group.start(node);
+                node.startAgain(GroupLaunch.COMMAND_LINE);
+                group.awaitStatus(node);
             }
             await().atMost(TIMEOUT).untilAsserted(() -> assertThat(shell.expect(0, "audit", "list"))
                     .doesNotContain("records nothing"));

@@ -11,12 +11,10 @@ import io.nemcon.harness.group.TmGroup;
 import io.nemcon.harness.group.TmNodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -62,7 +60,7 @@ class AwayNodeLogTest extends EndToEnd {
                 assertThat(lines(one)).anyMatch(line -> line.contains("ServerSession - status ("));
             }
         });
-        try (var client = OwnNodes.connect(
+        try (var client = GroupClients.connect(
                 TIMEOUT, others.stream().map(TmNodeProcess::endpoint).toList())) {
             CommittingClient shop = new CommittingClient(client);
             shop.commit();
@@ -129,10 +127,6 @@ class AwayNodeLogTest extends EndToEnd {
     }
 
     private List<String> lines(TmNodeProcess node) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return Files.readAllLines(files.filter(file -> file.endsWith(node.name() + ".log"))
-                    .findFirst()
-                    .orElseThrow());
-        }
+        return Files.readAllLines(node.log());
     }
 }

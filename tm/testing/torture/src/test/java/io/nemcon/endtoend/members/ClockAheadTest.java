@@ -6,12 +6,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.group.RemoteGroup;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.endtoend.EndToEnd;
 import io.nemcon.endtoend.NemconShell;
+import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.harness.group.GroupLaunch;
+import io.nemcon.harness.group.TmGroup;
+import io.nemcon.harness.group.TmNodeProcess;
 import io.nemcon.node.ReadLevel;
-import io.nemcon.node.host.Host;
 import io.nemcon.node.log.Role;
-import io.nemcon.torture.clock.JumpingHost;
-import java.nio.file.Path;
+import io.nemcon.torture.node.TortureNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -20,12 +23,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes start with a clock that is a month ahead, and one of them leads. */
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
 @Tag("long")
-class ClockAheadTest {
+class ClockAheadTest extends EndToEnd {
 
     private static final Duration MONTH = Duration.ofDays(30);
 
@@ -34,33 +36,33 @@ class ClockAheadTest {
 
     private static final Pattern AT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z");
 
-    @TempDir
-    Path folder;
-
     @Test
     void itGoesOnFromTheGroupsTimeThoughThereWasNoWork() throws Exception {
-        try (OwnNodes group = new OwnNodes(folder, 3, 0)) {
-            String leader = group.awaitLeader();
-            RemoteGroup client = group.client();
+        try (TmGroup group = TmGroup.start(folder, 3)) {
+            group.awaitAllNodes();
+            TmNodeProcess leader = group.awaitLeader();
+            RemoteGroup client = teardown.add(GroupClients.connect(group.nodes()));
             new CommittingClient(client).commit();
-            JumpingHost machine = new JumpingHost(Host.real());
-            machine.hear(JumpingHost.command(MONTH.toMillis()));
-            for (String follower : group.founders()) {
+            GroupLaunch wrongClock = GroupLaunch.of(3)
+                    .withMain(TortureNode.class)
+                    .with(JvmLaunch.SMALL.with(TortureNode.clockAhead(MONTH)));
+            for (TmNodeProcess follower : group.nodes()) {
                 if (!follower.equals(leader)) {
-                    group.stop(follower);
-                    group.start(follower, machine);
-                    group.awaitRole(follower, Role.FOLLOWER);
+                    follower.process().close();
+                    follower.startAgain(wrongClock);
+                    group.awaitStatus(follower, status -> status.role() == Role.FOLLOWER);
+
                     long before = index(client);
-                    await().atMost(OwnNodes.TIMEOUT).until(() -> index(client) >= before + ENTRIES);
+                    await().atMost(GroupClients.TIMEOUT).until(() -> index(client) >= before + ENTRIES);
                 }
             }
 
-            group.stop(leader);
-            String ahead = group.awaitLeader();
-            group.start(leader);
-            group.awaitRole(leader, Role.FOLLOWER);
-            NemconShell shell = new NemconShell("--nodes", ahead, "--timeout", "60000");
-            shell.expect(0, "transfer-leader", "--to", leader);
+            leader.process().close();
+            TmNodeProcess ahead = group.awaitLeader();
+            leader.startAgain();
+            group.awaitStatus(leader, status -> status.role() == Role.FOLLOWER);
+            NemconShell shell = new NemconShell("--nodes", ahead.address(), "--timeout", "60000");
+            shell.expect(0, "transfer-leader", "--to", leader.address());
 
             String audit = shell.expect(0, "audit", "list");
             Matcher at = AT.matcher(audit);

@@ -108,7 +108,7 @@ final class CommittingClient {
     }
 
     static <T> T get(CompletableFuture<T> future) {
-        return future.orTimeout(OwnNodes.TIMEOUT.toSeconds() * 2, TimeUnit.SECONDS)
+        return future.orTimeout(GroupClients.TIMEOUT.toSeconds() * 2, TimeUnit.SECONDS)
                 .join();
     }
 }

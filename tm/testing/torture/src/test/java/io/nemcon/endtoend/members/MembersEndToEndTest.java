@@ -1,7 +1,6 @@
 package io.nemcon.endtoend.members;
 
 import static io.nemcon.endtoend.members.CommittingClient.get;
-import static io.nemcon.endtoend.members.OwnNodes.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,27 +8,26 @@ import io.nemcon.client.group.RemoteGroup;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.endtoend.EndToEnd;
 import io.nemcon.endtoend.NemconShell;
+import io.nemcon.harness.RunFolder;
+import io.nemcon.harness.group.TmGroup;
+import io.nemcon.harness.group.TmNodeProcess;
 import io.nemcon.node.ReadAnswer;
 import io.nemcon.node.ReadLevel;
 import io.nemcon.node.log.Role;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Nodes come, are read from, lead and go while the group runs: by the command line, and with transactions under way.
  */
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
 @Tag("long")
-class MembersEndToEndTest {
-
-    @TempDir
-    Path folder;
+class MembersEndToEndTest extends EndToEnd {
 
     /** Runs a command that asks this node, and returns what it said. */
     private static String done(String node, String... arguments) {
@@ -43,18 +41,17 @@ class MembersEndToEndTest {
     /** A client that knows only an observer can write, and reads from it at every level. */
     @Test
     void anObserverAloneIsEnoughToFindTheGroupAndToReadFrom() throws Exception {
-        try (OwnNodes group = new OwnNodes(folder, 1, 1)) {
-            String voter = group.awaitLeader();
-            CommittingClient before = new CommittingClient(group.client(voter));
+        try (TmGroup group = TmGroup.start(folder, 1)) {
+            TmNodeProcess voter = group.awaitLeader();
+            CommittingClient before = new CommittingClient(teardown.add(GroupClients.connect(List.of(voter))));
             before.commit();
-            String observer = group.later(0);
-            group.start(observer);
-            assertThat(refused(voter, "member", "promote", observer)).contains("add it with 'nemcon member add'");
-            assertThat(done(voter, "member", "add", observer))
+            TmNodeProcess observer = group.startJoiningNode();
+            assertThat(refused(voter.address(), "member", "promote", observer.address())).contains("add it with 'nemcon member add'");
+            assertThat(done(voter.address(), "member", "add", observer.address()))
                     .contains("observer")
                     .contains("Voters that can fail without losing the majority: 0");
 
-            RemoteGroup client = group.client(observer);
+            RemoteGroup client = teardown.add(GroupClients.connect(List.of(observer)));
             CommittingClient shop = new CommittingClient(client);
             for (int i = 0; i < 20; i++) {
                 Gtrid gtrid = shop.commit();
@@ -70,69 +67,71 @@ class MembersEndToEndTest {
             assertThat(bounded.ageMs(System.nanoTime())).isLessThan(60_000);
             assertThat(get(client.read(new Query.Status(), ReadLevel.any())).index())
                     .isGreaterThanOrEqualTo(bounded.index());
-            assertThat(group.role(observer)).isEqualTo(Role.OBSERVER);
+            assertThat(group.awaitStatus(observer).role()).isEqualTo(Role.OBSERVER);
         }
     }
 
     /** The old leader is replaced by a new machine, and no decision waits longer than an election. */
     @Test
     void aLeaderIsReplacedWithTransactionsUnderWay() throws Exception {
-        try (OwnNodes group = new OwnNodes(folder, 3, 1)) {
-            String old = group.awaitLeader();
-            String next = group.later(0);
-            String any = String.join(",", group.founders());
-            CommittingClient shop = new CommittingClient(group.client());
+        try (TmGroup group = TmGroup.start(folder, 3)) {
+            group.awaitAllNodes();
+            TmNodeProcess old = group.awaitLeader();
+            String any = group.endpoints();
+            CommittingClient shop = new CommittingClient(teardown.add(GroupClients.connect(group.nodes())));
+            TmNodeProcess next = group.startJoiningNode();
             try (AutoCloseable work = shop.commitAllTheTime()) {
-                group.start(next);
-                done(any, "member", "add", next, "--who", "ann", "--reason", "one more");
-                done(any, "member", "promote", next);
-                assertThat(done(any, "member", "remove", old, "--dry-run")).contains("nothing was changed");
-                assertThat(done(any, "member", "remove", old)).contains(next).doesNotContain(old);
-                group.stop(old);
-                assertThat(done(any, "transfer-leader", "--to", next)).contains(next + " is the leader");
-                group.awaitRole(next, Role.LEADER);
+                done(any, "member", "add", next.address(), "--who", "ann", "--reason", "one more");
+                done(any, "member", "promote", next.address());
+                assertThat(done(any, "member", "remove", old.address(), "--dry-run")).contains("nothing was changed");
+                assertThat(done(any, "member", "remove", old.address())).contains(next.address()).doesNotContain(old.address());
+                old.process().close();
+                assertThat(done(any, "transfer-leader", "--to", next.address())).contains(next.address() + " is the leader");
+                group.awaitStatus(next, status -> status.role() == Role.LEADER);
             }
             shop.commit();
 
-            assertThat(refused(any, "member", "remove", old)).contains(old + " is not a member of this group");
-            assertThat(CommittingClient.outcomes(get(group.client(next).query(shop.latest()))))
+            assertThat(refused(any, "member", "remove", old.address())).contains(old.address() + " is not a member of this group");
+            assertThat(CommittingClient.outcomes(get(teardown.add(GroupClients.connect(List.of(next))).query(shop.latest()))))
                     .containsOnly(Outcome.COMMITTED);
-            assertThat(done(next, "audit", "list").lines().skip(1).map(row -> row.replaceAll(" +", " ")))
+            assertThat(done(next.address(), "audit", "list").lines().skip(1).map(row -> row.replaceAll(" +", " ")))
                     .satisfiesExactly(
-                            transfer -> assertThat(transfer).contains("transfer-leader " + next + " yes"),
-                            remove -> assertThat(remove).contains("member remove " + old + " yes"),
-                            promote -> assertThat(promote).contains("member promote " + next + " yes"),
-                            add -> assertThat(add).contains("ann member add " + next + " yes one more"));
+                            transfer -> assertThat(transfer).contains("transfer-leader " + next.address() + " yes"),
+                            remove -> assertThat(remove).contains("member remove " + old.address() + " yes"),
+                            promote -> assertThat(promote).contains("member promote " + next.address() + " yes"),
+                            add -> assertThat(add).contains("ann member add " + next.address() + " yes one more"));
         }
     }
 
     @Test
     void aVoterThatLostItsDiskCountsOnlyAfterItWasRemovedAndAddedAgain() throws Exception {
-        try (OwnNodes group = new OwnNodes(folder, 3, 0)) {
-            String leader = group.awaitLeader();
-            CommittingClient shop = new CommittingClient(group.client(leader));
+        try (TmGroup group = TmGroup.start(folder, 3)) {
+            group.awaitAllNodes();
+            TmNodeProcess leader = group.awaitLeader();
+            CommittingClient shop = new CommittingClient(teardown.add(GroupClients.connect(List.of(leader))));
             shop.commit();
-            List<String> others = group.founders().stream()
+            List<TmNodeProcess> others = group.nodes().stream()
                     .filter(node -> !node.equals(leader))
                     .toList();
-            String wiped = others.get(0);
-            group.stop(wiped);
-            group.wipe(wiped);
-            group.start(wiped);
+            TmNodeProcess wiped = others.get(0);
+            wiped.process().close();
+            RunFolder.delete(wiped.dataFolder());
+            wiped.startAgain();
+            group.awaitStatus(wiped);
 
             await().atMost(TIMEOUT).untilAsserted(() -> {
-                assertThat(refused(leader, "member", "remove", others.get(1)))
+                assertThat(refused(leader.address(), "member", "remove", others.get(1).address()))
                         .contains("2 voters, of which 1 answer")
-                        .contains("restart or remove " + wiped);
+                        .contains("restart or remove " + wiped.address());
             });
-            assertThat(done(leader, "member", "add", wiped)).contains("is a voter already. If it lost its disk");
-            done(leader, "member", "remove", wiped);
-            done(leader, "member", "add", wiped);
-            assertThat(done(leader, "member", "promote", wiped))
+            assertThat(done(leader.address(), "member", "add", wiped.address())).contains("is a voter already. If it lost its disk");
+            done(leader.address(), "member", "remove", wiped.address());
+            done(leader.address(), "member", "add", wiped.address());
+            assertThat(done(leader.address(), "member", "promote", wiped.address()))
                     .contains("Voters that can fail without losing the majority: 1");
-            assertThat(done(leader, "audit", "list", "--what", "member remove", "--long"))
-                    .contains("refused: without " + others.get(1), "member remove " + wiped);
-            group.stop(others.get(1));
+            assertThat(done(leader.address(), "audit", "list", "--what", "member remove", "--long"))
+                    .contains("refused: without " + others.get(1).address(), "member remove " + wiped.address());
+            others.get(1).process().close();
 
             shop.commit(); // by the leader and the one with the new disk
         }

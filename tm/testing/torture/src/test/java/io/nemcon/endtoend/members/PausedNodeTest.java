@@ -9,7 +9,6 @@ import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.endtoend.EndToEnd;
 import io.nemcon.fixtures.process.Signals;
-import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;
 import io.nemcon.harness.group.TmNodeProcess;
 import io.nemcon.node.GroupException;
@@ -20,7 +19,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -39,24 +37,20 @@ class PausedNodeTest extends EndToEnd {
 
     private TmGroup group;
 
-    /** Its timings suit a machine that does much else. */
     @BeforeEach
     void start() throws Exception {
-        group = teardown.add(TmGroup.start(
-                folder,
-                GroupLaunch.of(3)
-                        .withSettings(node -> Map.of("raft.electionTimeout", "2s", "raft.maxElectionDelay", "1s"))));
+        group = teardown.add(TmGroup.start(folder, 3)).awaitAllNodes();
     }
 
     /** Returns a client that was told of all nodes. */
     private RemoteGroup client(WireEndpoint... readFrom) {
         List<WireEndpoint> all =
                 group.nodes().stream().map(TmNodeProcess::endpoint).toList();
-        return teardown.add(OwnNodes.connect(OwnNodes.TIMEOUT, all, readFrom));
+        return teardown.add(GroupClients.connect(GroupClients.TIMEOUT, all, readFrom));
     }
 
     private RemoteGroup clientOf(TmNodeProcess node, Duration timeout) {
-        return teardown.add(OwnNodes.connect(timeout, List.of(node.endpoint())));
+        return teardown.add(GroupClients.connect(timeout, List.of(node.endpoint())));
     }
 
     private static void send(Signals signal, TmNodeProcess node) throws IOException {
@@ -93,7 +87,7 @@ class PausedNodeTest extends EndToEnd {
             }
         }
         ReadAnswer later =
-                get(clientOf(old, OwnNodes.TIMEOUT).read(question, ReadLevel.linearizable())); // it follows again
+                get(clientOf(old, GroupClients.TIMEOUT).read(question, ReadLevel.linearizable())); // it follows again
         assertThat(CommittingClient.outcomes(later.answer())).containsExactly(Outcome.COMMITTED);
     }
 

@@ -1,7 +1,6 @@
 package io.nemcon.endtoend.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
@@ -15,43 +14,34 @@ import io.nemcon.core.protocol.EndReason;
 import io.nemcon.core.protocol.InstanceKey;
 import io.nemcon.core.protocol.RegisteredInstance;
 import io.nemcon.core.protocol.Removal;
-import java.nio.file.Path;
+import io.nemcon.endtoend.EndToEnd;
+import io.nemcon.harness.group.TmGroup;
+import io.nemcon.harness.group.TmNodeProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The registry of a group of three nodes, over real connections, while each node dies in turn. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @Tag("long")
-class ServicesOfAGroupTest {
+class ServicesOfAGroupTest extends EndToEnd {
 
-    @TempDir
-    Path folder;
-
-    @AutoClose
-    private OwnNodes group;
+    private TmGroup group;
 
     @BeforeEach
     void start() throws Exception {
-        group = new OwnNodes(folder, 3, 0);
+        group = teardown.add(TmGroup.start(folder, 3)).awaitAllNodes();
     }
 
     private Nemcon client(String name) {
-        return Nemcon.open(NemconConfig.group(String.join(",", group.founders()))
+        return Nemcon.open(NemconConfig.group(group.endpoints())
                 .name(name)
-                .requestTimeout(OwnNodes.TIMEOUT));
-    }
-
-    private static ConditionFactory eventually() {
-        return await().atMost(OwnNodes.TIMEOUT);
+                .requestTimeout(GroupClients.TIMEOUT));
     }
 
     /** Every change that was told, and the state again if anything may have been missed. */
@@ -84,13 +74,14 @@ class ServicesOfAGroupTest {
             try (AutoCloseable watch = shop.registry().watch("stock", diary)) {
                 eventually().until(() -> !diary.lines.isEmpty());
                 for (int i = 0; i < 3; i++) {
-                    String node = group.founders().get(i);
-                    group.stop(node);
+                    TmNodeProcess node = group.nodes().get(i);
+                    node.process().close();
                     stock.registry()
                             .register(Registration.of("stock", "host:" + i))
                             .close();
                     expected.addAll(List.of("+host:" + i, "-host:" + i));
-                    group.start(node);
+                    node.startAgain();
+                    group.awaitStatus(node);
                     eventually().untilAsserted(() -> assertThat(diary.lines).isEqualTo(expected));
                 }
             }
@@ -119,7 +110,7 @@ class ServicesOfAGroupTest {
 
     /** As if its lease had run out, but at once. */
     private void end(SessionId session) throws Exception {
-        group.client()
+        teardown.add(GroupClients.connect(group.nodes()))
                 .propose(new Command.EndSession(session, EndReason.CLOSED, 0))
                 .get(60, TimeUnit.SECONDS);
     }

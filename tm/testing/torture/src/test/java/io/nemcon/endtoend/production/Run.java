@@ -6,13 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.DecidedBy;
 import io.nemcon.endtoend.NemconShell;
-import io.nemcon.endtoend.OwnNode;
 import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
+import io.nemcon.harness.group.InProcessNode;
 import io.nemcon.node.host.Host;
 import io.nemcon.torture.clock.JumpingHost;
 import java.io.IOException;
@@ -103,7 +103,7 @@ final class Run implements AutoCloseable {
 
     /** Starts the group's only node. A scenario calls this only if it needs other settings than the defaults. */
     void startNode(String... settings) throws Exception {
-        processes.add(OwnNode.start(clock, node, folder.resolve("node"), settings));
+        processes.add(InProcessNode.start(clock, node, folder.resolve("node"), settings));
         nodeStarted = true;
     }
 
