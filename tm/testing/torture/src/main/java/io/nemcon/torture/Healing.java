@@ -1,7 +1,7 @@
 package io.nemcon.torture;
 
 import io.nemcon.harness.Screen;
-import io.nemcon.node.NodeStatus;
+import io.nemcon.torture.ledger.Backlog;
 import io.nemcon.torture.world.TortureWorld;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -109,9 +109,9 @@ final class Healing {
             hidden = Aftermath.count(await(HIDDEN_TIMEOUT, world.banks()::prepared, any -> true));
             prepared = quiet();
         }
-        NodeStatus ledger = await(LEADER_TIMEOUT, world::ledger, Optional::isPresent)
+        Backlog ledger = await(LEADER_TIMEOUT, world::ledger, Optional::isPresent)
                 .orElseThrow(() -> new IOException(
-                        "no node leads " + LEADER_TIMEOUT.toSeconds() + " s after everything was healed and quiet"));
+                        "the ledger does not answer " + LEADER_TIMEOUT.toSeconds() + " s after everything was healed and quiet"));
         List<String> locks = await(LOCKS_TIMEOUT, world::locks, List::isEmpty); // those of ended sessions become free
         return new Aftermath(idle, prepared, hidden, ledger.unfinished(), ledger.incidentsOpen(), locks);
     }
@@ -129,8 +129,8 @@ final class Healing {
                         return world.banks().prepared();
                     },
                     any -> true);
-            Optional<NodeStatus> ledger = world.ledger();
-            Optional<Integer> unfinished = ledger.map(NodeStatus::unfinished);
+            Optional<Backlog> ledger = world.ledger();
+            Optional<Integer> unfinished = ledger.map(Backlog::unfinished);
             // incidents don't go away by waiting, and fail the run anyway
             boolean isQuiet = Aftermath.count(prepared) == 0
                     && ledger.filter(of -> of.unfinished() <= of.incidentsOpen())
@@ -143,7 +143,7 @@ final class Healing {
                 progress.say(Aftermath.count(prepared) + " branches are still prepared, "
                         + unfinished
                                 .map(count -> count + " transactions unfinished ...")
-                                .orElse("no node leads ..."));
+                                .orElse("the ledger does not answer ..."));
                 toldNs = System.nanoTime();
             }
             Thread.sleep(LOOK_EVERY.toMillis());

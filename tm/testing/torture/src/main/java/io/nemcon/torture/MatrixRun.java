@@ -8,8 +8,10 @@ import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.torture.matrix.Cell;
 import io.nemcon.torture.matrix.CellReport;
 import io.nemcon.torture.matrix.Choice;
+import io.nemcon.torture.matrix.EmbeddedCells;
 import io.nemcon.torture.matrix.Matrix;
 import io.nemcon.torture.matrix.Ways;
+import io.nemcon.torture.plan.Setup;
 import io.nemcon.torture.point.CrashPoint;
 import io.nemcon.xa.spi.Mode;
 import java.io.IOException;
@@ -18,7 +20,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@code nemcon torture --matrix}: runs the chosen cells, and prints the results. */
@@ -29,14 +30,17 @@ final class MatrixRun {
     private final Choice choice;
     private final Screen progress;
     private final Db db;
+    private final boolean embedded;
     private final Mode mode;
     private final Set<DecidedBy> decidedBy;
 
     /**
      * @param mode how the databases take part
      * @param decidedBy who may decide the apps' transactions
+     * @param embedded whether one app with an embedded ledger takes the place of all processes
      */
-    MatrixRun(Choice choice, Screen progress, Mode mode, Set<DecidedBy> decidedBy, Db db) {
+    MatrixRun(Choice choice, Screen progress, Mode mode, Set<DecidedBy> decidedBy, Db db, boolean embedded) {
+        this.embedded = embedded;
         this.db = db;
         this.decidedBy = decidedBy;
         this.mode = mode;
@@ -44,11 +48,21 @@ final class MatrixRun {
         this.progress = progress;
     }
 
-    /** Prints the cells, and the combinations that are none, with the reason. */
-    static void list(PrintWriter out, Mode mode, Set<DecidedBy> decidedBy) {
-        List<Cell> cells = Ways.cells(mode, decidedBy);
+    private List<Cell> allCells() {
+        return embedded ? EmbeddedCells.cells(mode, decidedBy) : Ways.cells(mode, decidedBy);
+    }
+
+    boolean choosesNoCell() {
+        return choice.among(allCells()).isEmpty();
+    }
+
+    /** Prints the cells. For a group it also prints the combinations that are none, with the reason. */
+    void list(PrintWriter out) {
+        List<Cell> cells = allCells();
         cells.forEach(out::println);
-        Ways.unreachable().forEach((what, why) -> out.println("no cell: " + what + ": " + why));
+        if (!embedded) {
+            Ways.unreachable().forEach((what, why) -> out.println("no cell: " + what + ": " + why));
+        }
         out.printf(Locale.ROOT, "%d points, %d cells%n", CrashPoint.values().length, cells.size());
         out.flush();
     }
@@ -56,13 +70,13 @@ final class MatrixRun {
     /** Whether every cell that was run has passed. */
     boolean run(boolean json, boolean keep, PrintWriter out) throws InterruptedException {
         long beganNs = System.nanoTime();
-        List<Cell> cells = choice.cells(mode, decidedBy).stream()
+        List<Cell> cells = choice.among(allCells()).stream()
                 // only PostgreSQL has transaction numbers that an agent asks for
                 .filter(cell ->
                         db.first() == DatabaseKind.POSTGRESQL || cell.point() != CrashPoint.AGENT_BEFORE_POSITION_ASKED)
                 .toList();
         progress.say("Seed " + choice.seed() + ": " + cells.size() + " of "
-                + Ways.cells(mode, decidedBy).size() + " cells.");
+                + allCells().size() + " cells.");
         CellReport report = report(cells, keep);
         if (report == null) {
             return false;
@@ -77,10 +91,9 @@ final class MatrixRun {
         try (Teardown teardown = new Teardown()) {
             RunFolder folder = teardown.add(RunFolder.create("nemcon-torture-", path -> {}));
             CellReport report = null;
-            BooleanSupplier goOn = choice.untilTimeIsOver();
             try {
                 report = new Matrix(progress::say, again(), mode, db.first(), db.second())
-                        .run(cells, folder.path(), goOn);
+                        .run(cells, folder.path(), embedded);
             } catch (IOException | SQLException | RuntimeException e) {
                 if (teardown.interrupted()) {
                     return null;
@@ -99,7 +112,7 @@ final class MatrixRun {
     }
 
     private String again() {
-        return AGAIN + (mode == Mode.UNDO ? " --mode undo" : "") + (db == Db.postgres ? "" : " --db " + db)
+        return AGAIN + (embedded ? " --setup " + Setup.EMBEDDED : "") + (mode == Mode.UNDO ? " --mode undo" : "") + (db == Db.postgres ? "" : " --db " + db)
                 + " --cells";
     }
 }

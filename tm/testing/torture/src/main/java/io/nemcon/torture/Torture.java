@@ -76,7 +76,7 @@ final class Torture {
         Setup setup = setting.round().setup();
         return DatabaseKind.describe(setting.firstDatabase(), setting.secondDatabase())
                 + switch (setup) {
-                    case PLAIN -> "";
+                    case PLAIN, EMBEDDED -> "";
                     case THREE_DATABASES -> ", a third one";
                     default ->
                         " (" + setting.subject() + ": " + setup
@@ -91,7 +91,10 @@ final class Torture {
      */
     TortureResult run() throws IOException, SQLException, InterruptedException {
         progress.say("Starting " + describeDatabases()
-                + ", three coordinator nodes, two apps, an agent, and proxies between them ...");
+                + (setting.hasEmbeddedLedger()
+                        ? ", an app with an embedded ledger"
+                        : ", three coordinator nodes, two apps, an agent")
+                + ", and proxies between them ...");
         TortureWorld world = TortureWorld.start(teardown, setting, folder);
         progress.say("Seed " + plan.seed() + ": " + plan.faults().size() + " faults in "
                 + setting.length().toSeconds() + " s.");

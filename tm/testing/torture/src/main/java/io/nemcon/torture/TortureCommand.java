@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
             "",
             "A run consists of rounds of at most two minutes, and ends with the first one that fails. Each has new"
                     + " processes and databases in one set-up, and takes about 30 seconds to start and to check."
-                    + " Sixteen minutes cover all set-ups, and twice as long each with both ways of deciding. With"
+                    + " Eighteen minutes cover all set-ups, and twice as long each with both ways of deciding. With"
                     + " --stay or --http-port there is only one round."
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -61,9 +61,11 @@ import picocli.CommandLine.Spec;
         footer = {
             "  nemcon torture --matrix --cells CLIENT_PREPARED/crash",
             "  nemcon torture --matrix --mode undo --sample 10",
+            "  nemcon torture --matrix --setup embedded",
             "  nemcon torture",
             "  nemcon torture --seconds 600 --seed 17",
             "  nemcon torture --setup sync-standby",
+            "  nemcon torture --setup embedded",
             "  nemcon torture --db mixed",
             "  nemcon torture --mode undo",
             "  nemcon torture --decided-by auto",
@@ -109,7 +111,8 @@ public final class TortureCommand implements Callable<Integer> {
             names = "--setup",
             paramLabel = "NAME",
             description = "Set-up of all rounds: ${COMPLETION-CANDIDATES} (default: all in turn, in an order that the"
-                    + " seed determines).")
+                    + " seed determines). With embedded, a single application keeps the ledger in a folder and"
+                    + " restarts on it; this set-up also works with --matrix.")
     private @Nullable Setup setup;
 
     @Mixin
@@ -189,8 +192,8 @@ public final class TortureCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         CommandLine command = Objects.requireNonNull(spec).commandLine();
         requireMode(command);
-        if (matrix && setup != null) {
-            throw new ParameterException(command, "--matrix takes no --setup");
+        if (matrix && setup != null && (setup != Setup.EMBEDDED || beside != null)) {
+            throw new ParameterException(command, "--matrix takes no --setup but embedded, and none with --beside");
         }
         if (matrix) {
             return runMatrix(command);
@@ -250,20 +253,19 @@ public final class TortureCommand implements Callable<Integer> {
         if (db.first() != DatabaseKind.POSTGRESQL) {
             deciders.remove(DecidedBy.AUTO); // no other database is the last resource
         }
+        long drawn = seed == null ? ThreadLocalRandom.current().nextInt(SEEDS) : seed;
+        Choice choice = new Choice(cells, sample, drawn, Integer.MAX_VALUE);
+        MatrixRun run = new MatrixRun(
+                choice, new Screen(command.getErr()), modes.mode(), deciders, db, setup == Setup.EMBEDDED);
         if (list) {
-            MatrixRun.list(command.getOut(), modes.mode(), deciders);
+            run.list(command.getOut());
             return 0;
         }
-        long drawn = seed == null ? ThreadLocalRandom.current().nextInt(SEEDS) : seed;
-        Choice choice = new Choice(cells, sample, drawn, Integer.MAX_VALUE, SECONDS_MAX);
-        if (sample < 1 || choice.cells(modes.mode(), deciders).isEmpty()) {
+        if (sample < 1 || run.choosesNoCell()) {
             throw new ParameterException(command, "no cell is called like " + cells + ", or --sample is below 1");
         }
         QuietLogs.ofLostConnections("com.zaxxer.hikari");
-        return new MatrixRun(choice, new Screen(command.getErr()), modes.mode(), deciders, db)
-                        .run(json, keep, command.getOut())
-                ? 0
-                : FAILED;
+        return run.run(json, keep, command.getOut()) ? 0 : FAILED;
     }
 
     private int runBeside(CommandLine command, BesideRun run) throws InterruptedException {
@@ -301,6 +303,9 @@ public final class TortureCommand implements Callable<Integer> {
     }
 
     private String whyNot(Setup one) {
+        if (one == Setup.EMBEDDED && httpPort != 0) {
+            return "an embedded ledger has no HTTP port";
+        }
         if (one.needsPostgres() && db.first() != DatabaseKind.POSTGRESQL) {
             return "it needs PostgreSQL";
         }

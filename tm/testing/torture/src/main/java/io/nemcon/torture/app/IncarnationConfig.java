@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name of this incarnation: the app's name, a dot, and the incarnation's number
  * @param endpoints of the coordinator nodes, {@code host:port}, comma-separated
+ * @param ledgerFolder of its embedded ledger; null if it uses the nodes
  * @param ownDataSource name of the database for which it gives Nemcon a pool of its own; empty for none
  * @param fencedIn index of the database that has the {@link FencedStore}
  * @param decidedBy who decides its transactions
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record IncarnationConfig(
         String name,
         String endpoints,
+        @Nullable Path ledgerFolder,
         BankLogin first,
         BankLogin second,
         @Nullable BankLogin third,

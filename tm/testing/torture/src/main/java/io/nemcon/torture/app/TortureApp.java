@@ -6,6 +6,7 @@ import com.zaxxer.hikari.pool.HikariPool.PoolInitializationException;
 import io.nemcon.client.HostedClient;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.group.EmbeddedGroup;
 import io.nemcon.client.group.WireLines;
 import io.nemcon.fixtures.process.ChildMain;
 import io.nemcon.fixtures.process.ParentPipe;
@@ -18,16 +19,19 @@ import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
 import io.nemcon.torture.clock.JumpingHost;
 import io.nemcon.torture.history.HistoryFile;
+import io.nemcon.torture.ledger.LedgerProbe;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireSecurity;
 import io.nemcon.xa.NemconDataSource;
 import jakarta.transaction.NotSupportedException;
 import jakarta.transaction.SystemException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -54,9 +58,12 @@ public final class TortureApp {
 
     private final IncarnationConfig config;
     private final JumpingHost host = new JumpingHost(Host.real());
-    private final ParentPipe parent = new ParentPipe(host::hear);
+    private final ParentPipe parent = new ParentPipe(this::hear);
     private final Claims claims = new Claims();
     private volatile Counts counts = Counts.NONE;
+
+    /** The client, once an app with an embedded ledger has stopped its work. */
+    private volatile @Nullable Nemcon idle;
 
     private TortureApp(IncarnationConfig config) {
         this.config = config;
@@ -65,6 +72,14 @@ public final class TortureApp {
     /** @param arguments the file of a {@link IncarnationConfig} */
     public static void main(String[] arguments) {
         ChildMain.run(arguments, IncarnationConfig.class, config -> new TortureApp(config).run());
+    }
+
+    private void hear(String line) {
+        host.hear(line);
+        Nemcon nemcon = idle;
+        if (nemcon != null && LedgerProbe.isRequest(line)) {
+            LedgerProbe.answer(line, nemcon);
+        }
     }
 
     private void run() throws IOException, InterruptedException, SystemException {
@@ -81,13 +96,16 @@ public final class TortureApp {
     }
 
     private Nemcon connect() {
-        NemconConfig client = NemconConfig.group(config.endpoints())
+        Path ledger = config.ledgerFolder();
+        NemconConfig client = (ledger == null ? NemconConfig.group(config.endpoints()) : NemconConfig.embedded(ledger))
                 .name(config.name())
                 .sessionTtl(SESSION_TTL)
                 .transactionTimeout(TRANSACTION_TIMEOUT)
                 .decidedBy(config.decidedBy());
-        GroupChannel group = HostedClient.connect(
-                host, client, new WireLines(config.name(), WireSecurity.none(), WireLimits.defaults()));
+        GroupChannel group = ledger == null
+                ? HostedClient.connect(
+                host, client, new WireLines(config.name(), WireSecurity.none(), WireLimits.defaults()))
+                : EmbeddedGroup.open(host, config.name(), ledger, NemconConfig.REQUEST_TIMEOUT);
         return HostedClient.open(host, client, new HeardGroup(group, claims));
     }
 
@@ -107,6 +125,10 @@ public final class TortureApp {
             ParentPipe.say(CountedProcess.READY);
             Guard guard = new Guard(nemcon.locks(), claims, new FencedStore(open.get(config.fencedIn())), history);
             work(new RecordedTransactions(nemcon, new TortureWork(open, config), guard, history));
+        }
+        if (config.ledgerFolder() != null) {
+            idle = nemcon;
+            new CountDownLatch(1).await(); // no other process can finish its branches, so it stays until it is ended
         }
     }
 

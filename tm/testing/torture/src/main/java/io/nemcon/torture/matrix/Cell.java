@@ -11,6 +11,19 @@ public record Cell(CrashPoint point, Action action, MatrixRole role) {
         return point + "/" + action.word() + "/" + role.word();
     }
 
+    /**
+     * Whether transactions pass the point when they are over. The last one that was ordered may still be at work then.
+     */
+    boolean isPassedAfterTheEnd() {
+        return switch (point) {
+            case CLIENT_BEFORE_LATE_COMMIT,
+                    CLIENT_LATE_COMMITTED,
+                    CLIENT_BEFORE_FINISHED_REPORTED,
+                    CLIENT_FINISHED_REPORTED -> true;
+            default -> false;
+        };
+    }
+
     @Override
     public String toString() {
         return name();

@@ -56,7 +56,7 @@ final class CellRun {
         requireThatOthersGoOn();
         looping.child().tell(PointApp.REST);
         faults.addAll(judge.awaitQuiet(drive.broken() != null));
-        faults.addAll(judge.judge(cell, drive, TOLD_MS));
+        faults.addAll(judge.judge(cell, drive.subject(), drive.broken(), TOLD_MS));
         return new CellResult(cell.name(), passed != null, faults, (System.nanoTime() - beganNs) / 1_000_000);
     }
 

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /**
@@ -18,9 +17,8 @@ import java.util.regex.Pattern;
  * @param pattern matched anywhere in the cells' names
  * @param oneIn selects one in this many of those
  * @param pausesMax most pauses among those, since each takes ten seconds
- * @param secondsMax time after which no further cell is begun
  */
-public record Choice(Pattern pattern, int oneIn, long seed, int pausesMax, int secondsMax) {
+public record Choice(Pattern pattern, int oneIn, long seed, int pausesMax) {
 
     /**
      * Returns the cells in an order in which few processes have to be ended only to change the active agent, or who
@@ -30,7 +28,12 @@ public record Choice(Pattern pattern, int oneIn, long seed, int pausesMax, int s
      * @param decidedBy who may decide the apps' transactions
      */
     public List<Cell> cells(Mode mode, Set<DecidedBy> decidedBy) {
-        List<Cell> matching = new ArrayList<>(Ways.cells(mode, decidedBy).stream()
+        return among(Ways.cells(mode, decidedBy));
+    }
+
+    /** Selects among these cells, and returns them in the same order as {@link #cells}. */
+    public List<Cell> among(List<Cell> all) {
+        List<Cell> matching = new ArrayList<>(all.stream()
                 .filter(cell -> pattern.matcher(cell.name()).find())
                 .toList());
         List<Cell> chosen = matching;
@@ -49,11 +52,5 @@ public record Choice(Pattern pattern, int oneIn, long seed, int pausesMax, int s
         chosen.removeAll(last);
         chosen.addAll(last);
         return chosen;
-    }
-
-    /** Returns a condition that holds until {@code secondsMax} have passed from now. */
-    public BooleanSupplier untilTimeIsOver() {
-        long deadline = System.nanoTime() + secondsMax * 1_000_000_000L;
-        return () -> System.nanoTime() < deadline;
     }
 }

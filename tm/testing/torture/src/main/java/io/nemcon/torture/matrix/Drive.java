@@ -190,25 +190,12 @@ final class Drive {
             subject = way == Way.SEVERAL ? null : id; // any of them
             world.askAll();
             if (awaitPassed(seat, least(BETWEEN_ORDERS))) {
-                if (before != null && isPassedAfterTheEnd() && !isTold(id)) {
+                if (before != null && cell.isPassedAfterTheEnd() && !isTold(id)) {
                     subject = before;
                 }
                 return;
             }
         }
-    }
-
-    /**
-     * Whether transactions pass the point when they are over. The last one that was ordered may still be at work then.
-     */
-    private boolean isPassedAfterTheEnd() {
-        return switch (cell.point()) {
-            case CLIENT_BEFORE_LATE_COMMIT,
-                    CLIENT_LATE_COMMITTED,
-                    CLIENT_BEFORE_FINISHED_REPORTED,
-                    CLIENT_FINISHED_REPORTED -> true;
-            default -> false;
-        };
     }
 
     private boolean isTold(String id) {

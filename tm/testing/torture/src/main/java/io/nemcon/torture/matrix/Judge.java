@@ -3,8 +3,9 @@ package io.nemcon.torture.matrix;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.harness.database.BankDatabase;
-import io.nemcon.node.NodeStatus;
+import io.nemcon.torture.ledger.Backlog;
 import io.nemcon.torture.point.WorkKind;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,7 +21,7 @@ final class Judge {
     private static final Duration QUIET_TIMEOUT = Duration.ofSeconds(45);
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
 
-    private final MatrixWorld world;
+    private final JudgedWorld world;
     private final long money;
 
     /** Incidents of earlier cells, which only a person could close. */
@@ -28,7 +29,7 @@ final class Judge {
 
     private int unfinishedBefore;
 
-    Judge(MatrixWorld world) throws SQLException {
+    Judge(JudgedWorld world) throws SQLException {
         this.world = world;
         this.money = world.money();
     }
@@ -37,28 +38,34 @@ final class Judge {
      * Waits until nothing is prepared and every decided branch is reported finished. Returns what is left if that takes
      * too long.
      */
-    List<String> awaitQuiet(boolean broken) throws SQLException, InterruptedException {
+    List<String> awaitQuiet(boolean broken) throws IOException, SQLException, InterruptedException {
         int unfinishedMax = unfinishedBefore + (broken ? 1 : 0);
         long deadline = System.nanoTime() + QUIET_TIMEOUT.toNanos();
         while (true) {
             int prepared = world.prepared();
-            Optional<NodeStatus> ledger = world.ledger();
+            Optional<Backlog> ledger = world.ledger();
             boolean quiet = prepared == 0 && ledger.isPresent() && ledger.get().unfinished() <= unfinishedMax;
             if (quiet || System.nanoTime() > deadline) {
-                unfinishedBefore = ledger.map(NodeStatus::unfinished).orElse(unfinishedBefore);
+                unfinishedBefore = ledger.map(Backlog::unfinished).orElse(unfinishedBefore);
                 return quiet
                         ? List.of()
                         : List.of("expected nothing prepared and nothing unfinished within "
                                 + QUIET_TIMEOUT.toSeconds() + " s; " + prepared + " are prepared, "
                                 + ledger.map(one -> one.unfinished() + " unfinished")
-                                        .orElse("no node leads"));
+                                        .orElse("the ledger does not answer"));
             }
             Thread.sleep(LOOK_EVERY.toMillis());
         }
     }
 
-    /** Returns the violations, each with what was expected. */
-    List<String> judge(Cell cell, Drive drive, long toldMs) throws SQLException, InterruptedException {
+    /**
+     * Returns the violations, each with what was expected.
+     *
+     * @param subject the order whose transaction the cell is about; null if there is none
+     * @param broken the transaction that was rolled back by hand; null if there is none
+     */
+    List<String> judge(Cell cell, @Nullable String subject, @Nullable Gtrid broken, long toldMs)
+            throws IOException, SQLException, InterruptedException {
         List<String> faults = new ArrayList<>();
         world.book()
                 .awaitNoneOpen(world::lives, toldMs)
@@ -67,28 +74,29 @@ final class Judge {
         Set<Gtrid> first = world.banks().get(0).transfers();
         Set<Gtrid> second = world.banks().get(1).transfers();
         for (MatrixTransaction entry : world.book().all()) {
-            if (!entry.gtrid().equals(drive.broken())) {
-                faults.addAll(faultsOf(entry, expectationOf(entry, cell, drive), first, second));
+            if (!entry.gtrid().equals(broken)) {
+                faults.addAll(faultsOf(entry, expectationOf(entry, cell, subject), first, second));
             }
         }
-        if (drive.broken() != null) {
-            repair(drive.broken());
+        if (broken != null) {
+            repair(broken);
         }
         if (world.money() != money) {
             faults.add("expected " + money + " on all accounts; there is " + world.money());
         }
-        faults.addAll(incidents(drive.broken() != null));
+        faults.addAll(incidents(broken != null));
         world.obituaries().forEach(end -> faults.add("expected no other process to end: " + end));
         return faults;
     }
 
-    private Expectation expectationOf(MatrixTransaction entry, Cell cell, Drive drive) {
+    private Expectation expectationOf(MatrixTransaction entry, Cell cell, @Nullable String order) {
         MatrixTransaction subject =
-                drive.subject() == null ? null : world.book().of(drive.subject());
+                order == null ? null : world.book().of(order);
         if (subject == null || !subject.gtrid().equals(entry.gtrid())) {
             return Expectation.ofAnyOther();
         }
-        return drive.way().endOfMaker() == null ? Expectation.of(cell) : Expectation.ofOrphans(drive.way());
+        Way way = Ways.of(cell);
+        return way.endOfMaker() == null ? Expectation.of(cell) : Expectation.ofOrphans(way);
     }
 
     static List<String> faultsOf(MatrixTransaction entry, Expectation expected, Set<Gtrid> first, Set<Gtrid> second) {
@@ -125,17 +133,17 @@ final class Judge {
     }
 
     /** Checks the number of open incidents. Waits for the one that is expected. */
-    private List<String> incidents(boolean expectOne) throws InterruptedException {
+    private List<String> incidents(boolean expectOne) throws IOException, InterruptedException {
         int expected = incidentsBefore + (expectOne ? 1 : 0);
         long deadline = System.nanoTime() + QUIET_TIMEOUT.toNanos();
         while (true) {
-            Optional<Integer> there = world.ledger().map(NodeStatus::incidentsOpen);
+            Optional<Integer> there = world.ledger().map(Backlog::incidentsOpen);
             if (there.orElse(-1) >= expected || System.nanoTime() > deadline) {
                 incidentsBefore = there.orElse(expected);
                 return there.equals(Optional.of(expected))
                         ? List.of()
                         : List.of("expected " + expected + " incidents, "
-                                + there.map(count -> "there are " + count).orElse("no node leads that could tell"));
+                                + there.map(count -> "there are " + count).orElse("the ledger does not answer"));
             }
             Thread.sleep(LOOK_EVERY.toMillis());
         }

@@ -1,8 +1,11 @@
 package io.nemcon.torture.matrix;
 
 import io.nemcon.client.DecidedBy;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.Teardown;
+import io.nemcon.harness.database.BankDatabases;
 import io.nemcon.harness.database.DatabaseKind;
+import io.nemcon.torture.point.CrashPoints;
 import io.nemcon.xa.spi.Mode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +14,6 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -42,38 +44,70 @@ public final class Matrix {
     /**
      * Runs the cells, and reports their results.
      *
-     * @param goOn queried before each cell: whether there is time for another one
+     * @param embedded whether they are {@link EmbeddedCells}
      * @throws IOException if something did not start
      */
-    public CellReport run(List<Cell> cells, Path folder, BooleanSupplier goOn)
+    public CellReport run(List<Cell> cells, Path folder, boolean embedded)
             throws IOException, SQLException, InterruptedException {
         CellReport report = new CellReport(progress, againCommand, cells.size());
         Deque<Cell> left = new ArrayDeque<>(cells);
-        for (int world = 1; !left.isEmpty() && goOn.getAsBoolean(); world++) {
-            progress.accept("Starting three coordinator nodes, two apps, an agent, and "
+        for (int world = 1; !left.isEmpty(); world++) {
+            String processes = embedded ? "an app with an embedded ledger" : "three coordinator nodes, two apps, an agent";
+            progress.accept("Starting " + processes + ", and "
                     + DatabaseKind.describe(first, second) + " ...");
             Path own = Files.createDirectory(folder.resolve("world-" + world));
             try (Teardown ofWorld = new Teardown()) {
                 DecidedBy decidedBy = left.element().role().decidedBy();
-                runInOneWorld(left, new MatrixWorld(ofWorld, own, mode, decidedBy, first, second), report, goOn);
+                CellRunner runner = embedded ? startEmbedded(ofWorld, own, decidedBy) : new GroupRunner(new MatrixWorld(ofWorld, own, mode, decidedBy, first, second));
+                runInOneWorld(left, runner, report);
             }
         }
         return report;
     }
 
-    /** Runs cells until none is left, the time is over, or one leaves a world in which no other can run. */
-    private void runInOneWorld(Deque<Cell> left, MatrixWorld world, CellReport report, BooleanSupplier goOn)
-            throws SQLException, InterruptedException {
-        ActiveAgent active = new ActiveAgent(world.agent(), world.mate());
+    /** Runs cells in one world. */
+    private interface CellRunner {
+        CellResult run(Cell cell) throws IOException, SQLException, InterruptedException;
+    }
+
+    private static final class GroupRunner implements CellRunner {
+
+        private final MatrixWorld world;
+        private final Judge judge;
+        private final Orderer orders = new Orderer();
+        private ActiveAgent active;
+
+        GroupRunner(MatrixWorld world) throws SQLException {
+            this.world = world;
+            this.judge = new Judge(world);
+            this.active = new ActiveAgent(world.agent(), world.mate());
+        }
+
+        @Override
+        public CellResult run(Cell cell) throws IOException, SQLException, InterruptedException {
+            if (world.decideBy(cell.role().decidedBy())) {
+                active = new ActiveAgent(world.agent(), world.mate());
+            }
+            return new CellRun(world, active, judge, orders, cell).run();
+        }
+    }
+
+    private CellRunner startEmbedded(Teardown teardown, Path folder, DecidedBy decidedBy)
+            throws IOException, SQLException {
+        BankDatabases databases = MatrixWorld.startDatabases(teardown, folder, mode, first, second);
+        JvmLaunch launch = JvmLaunch.SMALL.with(CrashPoints.jvmOption(folder));
+        EmbeddedWorld world = teardown.add(new EmbeddedWorld(databases, folder, launch, decidedBy));
         Judge judge = new Judge(world);
-        Orderer orders = new Orderer();
-        while (!left.isEmpty() && goOn.getAsBoolean()) {
+        return cell -> new EmbeddedCellRun(world, judge, cell).run();
+    }
+
+    /** Runs cells until none is left, or one leaves a world in which no other can run. */
+    private static void runInOneWorld(Deque<Cell> left, CellRunner runner, CellReport report)
+            throws InterruptedException {
+        while (!left.isEmpty()) {
             Cell cell = left.remove();
             try {
-                if (world.decideBy(cell.role().decidedBy())) {
-                    active = new ActiveAgent(world.agent(), world.mate());
-                }
-                report.add(new CellRun(world, active, judge, orders, cell).run());
+                report.add(runner.run(cell));
             } catch (IOException | SQLException | RuntimeException broken) {
                 // Whatever the cause, the remaining cells get a new world.
                 report.add(new CellResult(

@@ -13,7 +13,7 @@ import io.nemcon.harness.database.ServerDatabases;
 import io.nemcon.harness.group.Leaders;
 import io.nemcon.harness.group.NodeFile;
 import io.nemcon.harness.group.WireEndpoints;
-import io.nemcon.node.NodeStatus;
+import io.nemcon.torture.ledger.Backlog;
 import io.nemcon.torture.point.CrashPoints;
 import io.nemcon.torture.point.PointApp;
 import io.nemcon.torture.point.PointConfig;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * and its mate, which also has an agent and joins the app's transactions. Used for one cell after another, by one
  * thread.
  */
-final class MatrixWorld {
+final class MatrixWorld implements JudgedWorld {
 
     static final int ACCOUNTS = 600;
     private static final long BALANCE_EACH = 1_000;
@@ -77,17 +77,8 @@ final class MatrixWorld {
         this.folder = folder;
         this.launch = JvmLaunch.SMALL.with(CrashPoints.jvmOption(folder));
         this.leaders = teardown.add(new Leaders());
-        this.databases = teardown.add(ServerDatabases.start(folder, CLIENTS, first, second));
-        for (BankDatabase bank : databases.both()) {
-            bank.create(ACCOUNTS, BALANCE_EACH);
-        }
+        this.databases = startDatabases(teardown, folder, mode, first, second);
         this.byHand = ByHand.of(first);
-        if (mode == Mode.TWO_PHASE) { // in undo mode a deferred constraint would have applications wait for all commits
-            ByHand.of(second).createRefused(databases.both().get(1));
-        }
-        if (mode == Mode.UNDO) {
-            databases.useUndoLog("account", "transfer");
-        }
         startNodes();
         awaitLeader();
         this.agent = startClient("agent", true, false);
@@ -95,6 +86,21 @@ final class MatrixWorld {
         this.app = startClient("app", false, false);
         this.mate = startClient("mate", true, true);
         awaitWhole();
+    }
+
+    /** Starts the two databases, and creates their tables. */
+    static ServerDatabases startDatabases(
+            Teardown teardown, Path folder, Mode mode, DatabaseKind first, DatabaseKind second)
+            throws IOException, SQLException {
+        ServerDatabases databases = teardown.add(ServerDatabases.start(folder, CLIENTS, first, second));
+        databases.create(ACCOUNTS, BALANCE_EACH);
+        if (mode == Mode.TWO_PHASE) { // in undo mode a deferred constraint would have applications wait for all commits
+            ByHand.of(second).createRefused(databases.both().get(1));
+        }
+        if (mode == Mode.UNDO) {
+            databases.useUndoLog("account", "transfer");
+        }
+        return databases;
     }
 
     /**
@@ -144,6 +150,7 @@ final class MatrixWorld {
             PointConfig config = new PointConfig(
                     incarnation,
                     WireEndpoints.join(List.copyOf(nodes.keySet())),
+                    null,
                     logins.get(0),
                     logins.get(1),
                     hasAgent,
@@ -170,7 +177,8 @@ final class MatrixWorld {
         return byHand;
     }
 
-    Book book() {
+    @Override
+    public Book book() {
         return book;
     }
 
@@ -186,7 +194,8 @@ final class MatrixWorld {
         return agent;
     }
 
-    List<BankDatabase> banks() {
+    @Override
+    public List<BankDatabase> banks() {
         return databases.both();
     }
 
@@ -195,11 +204,13 @@ final class MatrixWorld {
         return databases.login(banks().get(0), "somebody");
     }
 
-    long money() throws SQLException {
+    @Override
+    public long money() throws SQLException {
         return databases.money();
     }
 
-    int prepared() throws SQLException {
+    @Override
+    public int prepared() throws SQLException {
         return databases.prepared();
     }
 
@@ -230,8 +241,8 @@ final class MatrixWorld {
         }
     }
 
-    /** Whether the process that began the transaction is still alive. */
-    boolean lives(MatrixTransaction entry) {
+    @Override
+    public boolean lives(MatrixTransaction entry) {
         return clients().stream()
                 .map(seat -> seat.child().process())
                 .anyMatch(process -> process.name().equals(entry.process()) && process.isAlive());
@@ -265,9 +276,9 @@ final class MatrixWorld {
         return nodes.keySet().stream().filter(one -> !one.equals(leader)).toList();
     }
 
-    /** Returns the leader's status of the ledger; empty if no leader answers now. */
-    Optional<NodeStatus> ledger() {
-        return leaders.leader(nodes.keySet());
+    @Override
+    public Optional<Backlog> ledger() {
+        return leaders.leader(nodes.keySet()).map(Backlog::of);
     }
 
     /** Sends a status request to every node. */
@@ -282,8 +293,8 @@ final class MatrixWorld {
         }
     }
 
-    /** Describes the ends of processes that nobody had ended. */
-    List<String> obituaries() {
+    @Override
+    public List<String> obituaries() {
         return Stream.concat(nodes.values().stream(), clients().stream())
                 .map(seat -> seat.child().process())
                 .filter(ChildProcess::endedByItself)

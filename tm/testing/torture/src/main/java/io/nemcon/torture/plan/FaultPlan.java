@@ -32,6 +32,9 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
     /** Of the faults of a set-up. Some last longer than an app's session, and than its wait for an answer. */
     private static final Rhythm SETUP = new Rhythm(500, 8_000, 10_000, 20_000);
 
+    private static final Rhythm DATABASES = new Rhythm(300, 2_500, 5_000, 15_000);
+    private static final Rhythm CLOCKS = new Rhythm(500, 6_000, 1_000, 8_000);
+
     public FaultPlan {
         faults = List.copyOf(faults);
     }
@@ -42,14 +45,11 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
      */
     static FaultPlan draw(long seed, long lengthMs, ProcessNames cast, Setup setup, String subject) {
         Drawing drawing = new Drawing(new Random(seed), lengthMs, cast);
-        drawing.lane(PlannedFaultKind.NODE, PlannedFaultKind.NODES, new Rhythm(500, 4_000, 2_000, 8_000));
-        drawing.lane(PlannedFaultKind.APP, PlannedFaultKind.APPS, new Rhythm(500, 5_000, 2_000, 7_000));
-        drawing.lane(PlannedFaultKind.DATABASE, PlannedFaultKind.DATABASES, new Rhythm(300, 2_500, 5_000, 15_000));
-        drawing.linkLane();
-        drawing.linkLane();
-        drawing.lane(PlannedFaultKind.AGENT, List.of(), new Rhythm(500, 5_000, 8_000, 25_000));
-        drawing.lane(PlannedFaultKind.CLOCK, List.of(), new Rhythm(500, 6_000, 1_000, 8_000));
-        drawing.lane(PlannedFaultKind.LOCK, List.of(), new Rhythm(1, 1, 300, 2_500));
+        if (setup == Setup.EMBEDDED) {
+            drawing.lanesOfEmbeddedLedger();
+        } else {
+            drawing.lanesOfGroup();
+        }
         drawing.faultsOf(setup, subject);
         drawing.faults.sort(Comparator.comparingLong(PlannedFault::atMs));
         return new FaultPlan(seed, drawing.faults);
@@ -79,6 +79,25 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
             this.cast = cast;
         }
 
+        void lanesOfGroup() {
+            lane(PlannedFaultKind.NODE, PlannedFaultKind.NODES, new Rhythm(500, 4_000, 2_000, 8_000));
+            lane(PlannedFaultKind.APP, PlannedFaultKind.APPS, new Rhythm(500, 5_000, 2_000, 7_000));
+            lane(PlannedFaultKind.DATABASE, PlannedFaultKind.DATABASES, DATABASES);
+            linkLane();
+            linkLane();
+            lane(PlannedFaultKind.AGENT, List.of(), new Rhythm(500, 5_000, 8_000, 25_000));
+            lane(PlannedFaultKind.CLOCK, List.of(), CLOCKS);
+            lane(PlannedFaultKind.LOCK, List.of(), new Rhythm(1, 1, 300, 2_500));
+        }
+
+        /** There is no node or agent to strike, and no port at which an operator could take a lock away. */
+        void lanesOfEmbeddedLedger() {
+            lane(PlannedFaultKind.EMBEDDED_APP, List.of(), new Rhythm(100, 4_000, 3_000, 8_000));
+            lane(PlannedFaultKind.DATABASE, PlannedFaultKind.DATABASES, DATABASES);
+            linkLane();
+            lane(PlannedFaultKind.CLOCK, List.of(), CLOCKS);
+        }
+
         void lane(List<PlannedFaultKind> kinds, List<PlannedFaultKind> wideKinds, Rhythm rhythm) {
             long atMs = between(FIRST_MIN_MS, FIRST_MAX_MS);
             while (true) {
@@ -101,6 +120,7 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
                 case RESTORE -> insert(PlannedFaultKind.BACKUP_RESTORED, subject, earlyMs());
                 case PGBOUNCER_SESSION, PGBOUNCER_TRANSACTION ->
                     repeat(() -> PlannedFaultKind.POOLER_KILL, ProcessNames.POOLER);
+                case EMBEDDED -> insert(PlannedFaultKind.APP_KILL, one(cast.apps()), earlyMs());
                 case PLAIN, THREE_DATABASES, OWN_DATA_SOURCE -> {}
             }
         }
@@ -133,7 +153,7 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
         void linkLane() {
             long atMs = between(FIRST_MIN_MS, FIRST_MAX_MS);
             while (true) {
-                boolean toDatabase = random.nextInt(3) == 0;
+                boolean toDatabase = cast.nodes().isEmpty() || random.nextInt(3) == 0;
                 PlannedFaultKind kind = one(toDatabase ? PlannedFaultKind.STREAM : PlannedFaultKind.FRAMES);
                 PlannedFault fault = new PlannedFault(atMs, kind, link(toDatabase), between(200, 4_000));
                 if (fault.endMs() > lengthMs) {
@@ -158,7 +178,7 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
                 case DATABASE_RESTART, DATABASE_CRASH, DATABASE_PAUSE -> one(cast.databases());
                 case DATABASES_CRASH -> PlannedFault.several(cast.databases());
                 case CLOCK_AHEAD, CLOCK_BACK ->
-                    random.nextInt(CLOCK_OF_APP_ONE_IN) == 0 ? one(clients()) : leaderOrAnyNode();
+                    cast.nodes().isEmpty() || random.nextInt(CLOCK_OF_APP_ONE_IN) == 0 ? one(cast.clients()) : leaderOrAnyNode();
                 case LOCK_TAKEN -> PlannedFault.LOCK;
                 case STANDBY_AWAY,
                         STANDBY_AWAY_PROMOTED,
@@ -183,14 +203,8 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
             return PlannedFault.several(nodes.subList(0, nodes.size() / 2 + 1));
         }
 
-        private List<String> clients() {
-            List<String> clients = new ArrayList<>(cast.apps());
-            clients.add(cast.agent());
-            return clients;
-        }
-
         private String link(boolean toDatabase) {
-            List<String> clients = clients();
+            List<String> clients = new ArrayList<>(cast.clients());
             if (toDatabase) {
                 return PlannedFault.link(one(clients), one(cast.databases()));
             }

@@ -90,6 +90,7 @@ public enum PlannedFaultKind {
     static final List<PlannedFaultKind> NODES = List.of(MAJORITY_KILL, MAJORITY_PAUSE, GROUP_KILL);
     static final List<PlannedFaultKind> APP =
             List.of(APP_KILL, APP_PAUSE, APP_STALL_KILL, APP_STALL_KILL, APP_STALL_PAUSE);
+    static final List<PlannedFaultKind> EMBEDDED_APP = List.of(APP_KILL, APP_KILL, APP_STALL_KILL, APP_PAUSE);
     static final List<PlannedFaultKind> APPS = List.of(APPS_KILL);
     static final List<PlannedFaultKind> AGENT = List.of(AGENT_KILL, AGENT_PAUSE);
     static final List<PlannedFaultKind> DATABASE = List.of(DATABASE_RESTART, DATABASE_CRASH, DATABASE_PAUSE);

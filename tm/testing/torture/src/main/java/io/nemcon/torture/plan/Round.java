@@ -45,7 +45,11 @@ public record Round(long seed, int seconds, Setup setup, boolean groupDecides) {
     }
 
     public ProcessNames cast() {
-        return setup == Setup.THREE_DATABASES ? ProcessNames.withThreeDatabases() : ProcessNames.usual();
+        return switch (setup) {
+            case THREE_DATABASES -> ProcessNames.withThreeDatabases();
+            case EMBEDDED -> ProcessNames.embedded();
+            default -> ProcessNames.usual();
+        };
     }
 
     /** Returns the name of the database that the set-up concerns, which is one of the first {@code candidates}. */

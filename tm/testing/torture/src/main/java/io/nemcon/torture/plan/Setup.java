@@ -2,7 +2,7 @@ package io.nemcon.torture.plan;
 
 import java.util.Locale;
 
-/** How the databases of a round are run. What is special about a set-up concerns one database, the round's subject. */
+/** How a round is run. Most set-ups differ in one database, the round's subject. */
 public enum Setup {
     /** Two single servers that apps reach directly. */
     PLAIN,
@@ -16,7 +16,9 @@ public enum Setup {
     /** The subject is restored from a backup, until an operator brings the newest state back. */
     RESTORE,
     PGBOUNCER_SESSION,
-    PGBOUNCER_TRANSACTION;
+    PGBOUNCER_TRANSACTION,
+    /** One app with an embedded ledger, and no node or agent. After a kill, the app restarts on its ledger folder. */
+    EMBEDDED;
 
     public boolean hasPooler() {
         return this == PGBOUNCER_SESSION || this == PGBOUNCER_TRANSACTION;

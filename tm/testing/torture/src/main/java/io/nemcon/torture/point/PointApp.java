@@ -9,6 +9,7 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.fixtures.process.RecordFile;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.node.GroupException;
+import io.nemcon.torture.ledger.LedgerProbe;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.RecoveryRegistrar;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,6 +73,7 @@ public final class PointApp {
     private final CountDownLatch stop = new CountDownLatch(1);
     private final PointConfig settings;
     private volatile OrderedTransactions orders = OrderedTransactions.NONE;
+    private volatile @Nullable Nemcon client;
 
     private PointApp(PointConfig settings) {
         this.settings = settings;
@@ -86,8 +89,11 @@ public final class PointApp {
     }
 
     private void hear(String line) {
+        Nemcon open = client;
         if (line.equals(STOP)) {
             stop.countDown();
+        } else if (open != null && LedgerProbe.isRequest(line)) {
+            LedgerProbe.answer(line, open);
         } else {
             orders.take(line);
         }
@@ -114,6 +120,7 @@ public final class PointApp {
         try (HalfService joining =
                 settings.joins() ? HalfService.listen(settings.joinsAt(), nemcon.propagation(), work) : null) {
             orders = new OrderedTransactions(nemcon, work);
+            client = nemcon;
             Parent.say(Parent.READY);
             stop.await();
             orders.take(REST);
@@ -121,9 +128,12 @@ public final class PointApp {
     }
 
     private NemconConfig config() {
-        return NemconConfig.group(settings.endpoints())
+        Path ledger = settings.ledgerFolder();
+        NemconConfig config = ledger == null
+                ? NemconConfig.group(settings.endpoints()).sessionTtl(SESSION_TTL)
+                : NemconConfig.embedded(ledger);
+        return config
                 .name(settings.name())
-                .sessionTtl(SESSION_TTL)
                 .transactionTimeout(TRANSACTION_TIMEOUT)
                 .closeTimeout(CLOSE_TIMEOUT)
                 .decidedBy(settings.decidedBy());

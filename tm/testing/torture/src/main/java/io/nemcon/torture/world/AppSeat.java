@@ -7,9 +7,11 @@ import io.nemcon.harness.CountedProcess;
 import io.nemcon.harness.Counts;
 import io.nemcon.torture.app.IncarnationConfig;
 import io.nemcon.torture.app.TortureApp;
+import io.nemcon.torture.ledger.LedgerProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 
@@ -105,5 +107,15 @@ final class AppSeat extends ProcessSeat {
     void stopWork() {
         process().expectEnd();
         process().tell(ParentPipe.STOP);
+    }
+
+    /** Tells an app with an embedded ledger to finish its transactions. It stays as the agent of its databases. */
+    void becomeIdle() {
+        process().tell(ParentPipe.STOP);
+    }
+
+    /** Returns the state of its embedded ledger; empty until the app is idle. */
+    Optional<LedgerProbe.Report> probe() throws IOException, InterruptedException {
+        return LedgerProbe.ask(process(), folder);
     }
 }

@@ -4,6 +4,7 @@ import io.nemcon.client.DecidedBy;
 import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.torture.plan.FaultPlan;
 import io.nemcon.torture.plan.Round;
+import io.nemcon.torture.plan.Setup;
 import io.nemcon.xa.spi.Mode;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +38,10 @@ public record RunSetting(
     /** Returns the name of the database that the set-up concerns. */
     public String subject() {
         return round.subject(round.setup().needsPostgres() && secondDatabase != DatabaseKind.POSTGRESQL ? 1 : 2);
+    }
+
+    public boolean hasEmbeddedLedger() {
+        return round.setup() == Setup.EMBEDDED;
     }
 
     public FaultPlan plan() {

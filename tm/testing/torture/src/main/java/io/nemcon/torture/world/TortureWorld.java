@@ -6,11 +6,12 @@ import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.group.Leaders;
 import io.nemcon.harness.group.WireEndpoints;
-import io.nemcon.node.NodeStatus;
 import io.nemcon.torture.app.IncarnationConfig;
 import io.nemcon.torture.app.Lists;
 import io.nemcon.torture.check.Loss;
 import io.nemcon.torture.history.History;
+import io.nemcon.torture.ledger.Backlog;
+import io.nemcon.torture.ledger.LedgerProbe;
 import io.nemcon.torture.plan.ProcessNames;
 import io.nemcon.torture.plan.Setup;
 import io.nemcon.torture.proxy.FaultProxy;
@@ -20,7 +21,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * All processes of a round: the databases, three coordinator nodes, apps and an agent, with a proxy between any two of
  * them. Faults may strike different processes from several threads, but each process from one thread at a time.
+ * With an embedded ledger there are only the databases and one app.
  */
 public final class TortureWorld {
 
@@ -74,9 +75,11 @@ public final class TortureWorld {
     public static TortureWorld start(Teardown teardown, RunSetting setting, Path folder)
             throws IOException, SQLException, InterruptedException {
         TortureWorld world = new TortureWorld(teardown, setting, folder);
-        world.startNodes();
-        world.failovers = teardown.add(new Failovers(world.banks.subject(), world.operator()));
-        world.failovers().prepare(setting.round().setup());
+        if (!setting.hasEmbeddedLedger()) {
+            world.startNodes();
+            world.failovers = teardown.add(new Failovers(world.banks.subject(), world.operator()));
+            world.failovers().prepare(setting.round().setup());
+        }
         world.startApps();
         return world;
     }
@@ -117,8 +120,7 @@ public final class TortureWorld {
     }
 
     private void startApps() throws IOException, InterruptedException {
-        List<String> names = new ArrayList<>(cast.apps());
-        names.add(cast.agent());
+        List<String> names = cast.clients();
         for (String name : names) {
             for (BankServer server : banks.servers()) {
                 proxies.put(way(name, server), teardown.add(FaultProxy.ofStream(banks.port(server), name)));
@@ -144,6 +146,7 @@ public final class TortureWorld {
         return new IncarnationConfig(
                 incarnationName,
                 endpoints(),
+                setting.hasEmbeddedLedger() ? folder.resolve("ledger") : null,
                 logins.get(0),
                 logins.get(1),
                 logins.size() > 2 ? logins.get(2) : null,
@@ -167,7 +170,7 @@ public final class TortureWorld {
 
     /** A condition that has to become true, or the run fails. */
     interface Condition {
-        boolean holds();
+        boolean holds() throws IOException, InterruptedException;
     }
 
     private void await(String what, Condition condition) throws IOException, InterruptedException {
@@ -249,8 +252,13 @@ public final class TortureWorld {
         }
     }
 
-    /** Tells the apps to finish their transactions, and waits until they have ended. The agent goes on. */
+    /** Tells the apps to finish their transactions, and waits until they have. An agent goes on. */
     public void stopWork() throws IOException, InterruptedException {
+        if (setting.hasEmbeddedLedger()) {
+            onlyApp().becomeIdle();
+            await("the app is idle", () -> onlyApp().probe().isPresent());
+            return;
+        }
         for (String name : cast.apps()) {
             app(name).stopWork();
         }
@@ -258,9 +266,17 @@ public final class TortureWorld {
                 .noneMatch(name -> app(name).process().isAlive()));
     }
 
-    /** Returns the leader's status of the ledger; empty if no leader answers. */
-    public Optional<NodeStatus> ledger() {
-        return leaders.leader(nodes.values().stream().map(NodeSeat::endpoint).toList());
+    private AppSeat onlyApp() {
+        return app(cast.apps().get(0));
+    }
+
+    /** Returns what the ledger has left after {@link #stopWork}; empty if it does not answer. */
+    public Optional<Backlog> ledger() throws IOException, InterruptedException {
+        if (setting.hasEmbeddedLedger()) {
+            return onlyApp().probe().map(LedgerProbe.Report::backlog);
+        }
+        return leaders.leader(nodes.values().stream().map(NodeSeat::endpoint).toList())
+                .map(Backlog::of);
     }
 
     Operator operator() {
@@ -269,7 +285,7 @@ public final class TortureWorld {
 
     /** Returns the tokens of locks that an operator took away, or may have. */
     public Set<Long> locksTaken() {
-        return operator().taken();
+        return operator == null ? Set.of() : operator.taken();
     }
 
     /**
@@ -278,6 +294,12 @@ public final class TortureWorld {
      * @throws IOException if no leader answers
      */
     public List<String> locks() throws IOException, InterruptedException {
+        if (setting.hasEmbeddedLedger()) {
+            return onlyApp()
+                    .probe()
+                    .orElseThrow(() -> new IOException("the embedded ledger does not answer"))
+                    .locks();
+        }
         return operator().locks().stream().map(lock -> lock.lock().value()).toList();
     }
 
@@ -302,7 +324,7 @@ public final class TortureWorld {
 
     /** Returns the loss of commits that a database has suffered, if any. */
     public Optional<Loss> loss() {
-        return failovers().loss();
+        return failovers == null ? Optional.empty() : failovers.loss();
     }
 
     /**
@@ -311,6 +333,8 @@ public final class TortureWorld {
      * @throws IOException if no leader answers
      */
     public void closeIncidentsOfLoss() throws IOException, InterruptedException {
-        failovers().closeIncidents();
+        if (failovers != null) {
+            failovers.closeIncidents();
+        }
     }
 }

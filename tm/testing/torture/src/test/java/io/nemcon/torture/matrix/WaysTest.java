@@ -61,7 +61,7 @@ class WaysTest {
 
     @Test
     void whoDecidesChangesOnceInARun() {
-        List<DecidedBy> deciders = chosen(new Choice(ANY, 3, 1, Integer.MAX_VALUE, 60)).stream()
+        List<DecidedBy> deciders = chosen(new Choice(ANY, 3, 1, Integer.MAX_VALUE)).stream()
                 .map(cell -> cell.role().decidedBy())
                 .toList();
 
@@ -86,24 +86,24 @@ class WaysTest {
 
     @Test
     void oneSeedChoosesTheSameCellsAlways() {
-        Choice choice = new Choice(ANY, 10, 17, 2, 60);
+        Choice choice = new Choice(ANY, 10, 17, 2);
 
         assertThat(chosen(choice)).isEqualTo(chosen(choice)).hasSizeLessThan(TWO_PHASE.size() / 9);
-        assertThat(chosen(choice)).isNotEqualTo(chosen(new Choice(ANY, 10, 18, 2, 60)));
+        assertThat(chosen(choice)).isNotEqualTo(chosen(new Choice(ANY, 10, 18, 2)));
         assertThat(chosen(choice).stream().filter(cell -> cell.action() == Action.PAUSE))
                 .hasSizeLessThanOrEqualTo(2);
     }
 
     @Test
     void aCellIsPickedByItsName() {
-        Choice choice = new Choice(Pattern.compile("CLIENT_PREPARED/crash/app"), 1, 1, Integer.MAX_VALUE, 60);
+        Choice choice = new Choice(Pattern.compile("CLIENT_PREPARED/crash/app"), 1, 1, Integer.MAX_VALUE);
 
         assertThat(chosen(choice)).containsExactly(new Cell(CrashPoint.CLIENT_PREPARED, Action.CRASH, MatrixRole.APP));
     }
 
     @Test
     void whatWouldLeaveAnIncidentBehindComesLast() {
-        List<Cell> all = chosen(new Choice(ANY, 1, 1, Integer.MAX_VALUE, 60));
+        List<Cell> all = chosen(new Choice(ANY, 1, 1, Integer.MAX_VALUE));
 
         assertThat(all).hasSameElementsAs(TWO_PHASE);
         assertThat(all.subList(0, all.size() - 6)).noneMatch(cell -> Ways.of(cell) == Way.BY_HAND);

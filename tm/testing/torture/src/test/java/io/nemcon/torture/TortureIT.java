@@ -3,27 +3,29 @@ package io.nemcon.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.harness.CommandRun;
+import io.nemcon.torture.plan.Setup;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/**
- * The short form of the torture, and what the command says before it starts anything. How long anything took is not
- * checked. What fails here is told with the command that runs the same plan of faults again.
- */
+/** The torture test of a group. A failure prints the command that runs the same plan of faults again. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @Tag("long")
 @Tag("torture")
-class TortureShortTest {
+class TortureIT {
 
     private final CommandRun torture = new CommandRun(() -> new CommandLine(new TortureCommand()));
 
     @Test
     void allChecksHoldAfterSomeSecondsOfFaults() {
+        List<ProcessHandle> before = ProcessHandle.current().descendants().toList();
+
         int exit = torture.run("--seconds", "12", "--seed", "17", "--setup", "plain", "--json");
 
         assertThat(exit).as("exit code; it said: %s", torture.err()).isZero();
@@ -35,7 +37,7 @@ class TortureShortTest {
                 .endsWith("\"ok\":true}");
         assertThat(ProcessHandle.current().descendants())
                 .as("nothing is left running")
-                .isEmpty();
+                .isSubsetOf(before);
     }
 
     @ParameterizedTest
@@ -47,36 +49,11 @@ class TortureShortTest {
         assertThat(torture.err()).contains(" lost commits as planned");
     }
 
-    @Test
-    void aSetupThatTheDatabasesCannotHaveIsRefusedOrLeftOut() {
-        assertThat(torture.run("--plan", "--db", "mariadb", "--setup", "restore"))
-                .isEqualTo(2);
-        assertThat(torture.run("--plan", "--db", "mariadb")).isZero();
-        assertThat(torture.err()).contains("The set-up restore is left out: it needs PostgreSQL.");
-    }
-
-    @Test
-    void onePlanIsPrintedForOneSeed() {
-        assertThat(torture.run("--plan", "--seed", "5")).isZero();
-        String first = torture.out();
-        assertThat(torture.run("--plan", "--seed", "5")).isZero();
-
-        assertThat(torture.out()).isEqualTo(first);
-        assertThat(first.lines()).hasSizeGreaterThan(10).allMatch(line -> line.startsWith("at "));
-    }
-
     @ParameterizedTest
-    @ValueSource(strings = {"4", "86401"})
-    void secondsThatItDoesNotTakeAreNamedAndExitWithTwo(String seconds) {
-        assertThat(torture.run("--seconds", seconds)).isEqualTo(2);
-
-        assertThat(torture.err()).contains("--seconds takes 5 to 86400, not " + seconds);
-    }
-
-    @Test
-    void theHelpSaysWhatASeedPromisesAndTheExitCodes() {
-        assertThat(torture.run("--help")).isZero();
-
-        assertThat(torture.out()).contains("same plan of faults").contains("Exit codes:");
+    @EnumSource(value = Setup.class, mode = EnumSource.Mode.EXCLUDE, names = "EMBEDDED")
+    @Tag("release")
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void allChecksHoldAfterAMinuteWithAFreshSeed(Setup setup) {
+        torture.expect(0, "--seconds", "60", "--setup", setup.toString());
     }
 }

@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.harness.CommandRun;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** One cell of each kind beside the databases, and what the command says before it starts anything. */
+/** One cell of each kind beside the databases, and all of them before a release. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @Tag("long")
 @Tag("torture")
-class BesideShortTest {
+class BesideMatrixIT {
 
     private final CommandRun torture = new CommandRun(() -> new CommandLine(new TortureCommand()));
 
@@ -31,18 +31,11 @@ class BesideShortTest {
                 .contains("{\"cells\":1,\"passed\":1,");
     }
 
-    @Test
-    void theCellsAreListed() {
-        assertThat(torture.expect(0, "--matrix", "--beside", "messages", "--list")
-                        .lines())
-                .contains("CLIENT_PREPARED/crash/broker/auto", "39 cells");
-    }
-
-    @Test
-    void whatIsNotThereIsNamedAndExitsWithTwo() {
-        assertThat(torture.expect(2, "--matrix", "--beside", "xa", "--cells", "NOWHERE"))
-                .contains("no cell is called like NOWHERE");
-        assertThat(torture.expect(2, "--matrix", "--beside", "pigeons")).contains("'pigeons'");
-        assertThat(torture.expect(2, "--beside", "xa")).contains("--beside takes --matrix, too");
+    @ParameterizedTest
+    @ValueSource(strings = {"messages", "outbox", "xa", "services"})
+    @Tag("release")
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void everyCellEndsAsExpected(String beside) {
+        torture.expect(0, "--matrix", "--beside", beside);
     }
 }

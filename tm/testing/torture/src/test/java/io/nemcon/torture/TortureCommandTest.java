@@ -1,0 +1,97 @@
+package io.nemcon.torture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nemcon.harness.CommandRun;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/** What the command says before it starts anything. */
+class TortureCommandTest {
+
+    private final CommandRun torture = new CommandRun(() -> new CommandLine(new TortureCommand()));
+
+    @Test
+    void aSetupThatTheDatabasesCannotHaveIsRefusedOrLeftOut() {
+        assertThat(torture.run("--plan", "--db", "mariadb", "--setup", "restore"))
+                .isEqualTo(2);
+        assertThat(torture.run("--plan", "--db", "mariadb")).isZero();
+        assertThat(torture.err()).contains("The set-up restore is left out: it needs PostgreSQL.");
+    }
+
+    @Test
+    void onePlanIsPrintedForOneSeed() {
+        assertThat(torture.run("--plan", "--seed", "5")).isZero();
+        String first = torture.out();
+        assertThat(torture.run("--plan", "--seed", "5")).isZero();
+
+        assertThat(torture.out()).isEqualTo(first);
+        assertThat(first.lines()).hasSizeGreaterThan(10).allMatch(line -> line.startsWith("at "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4", "86401"})
+    void secondsThatItDoesNotTakeAreNamedAndExitWithTwo(String seconds) {
+        assertThat(torture.run("--seconds", seconds)).isEqualTo(2);
+
+        assertThat(torture.err()).contains("--seconds takes 5 to 86400, not " + seconds);
+    }
+
+    @Test
+    void theHelpSaysWhatASeedPromisesAndTheExitCodes() {
+        assertThat(torture.run("--help")).isZero();
+
+        assertThat(torture.out()).contains("same plan of faults").contains("Exit codes:");
+    }
+
+    @Test
+    void theCellsBesideTheDatabasesAreListed() {
+        assertThat(torture.expect(0, "--matrix", "--beside", "messages", "--list")
+                        .lines())
+                .contains("CLIENT_PREPARED/crash/broker/auto", "39 cells");
+    }
+
+    @Test
+    void whatIsNotThereIsNamedAndExitsWithTwo() {
+        assertThat(torture.expect(2, "--matrix", "--beside", "xa", "--cells", "NOWHERE"))
+                .contains("no cell is called like NOWHERE");
+        assertThat(torture.expect(2, "--matrix", "--beside", "pigeons")).contains("'pigeons'");
+        assertThat(torture.expect(2, "--beside", "xa")).contains("--beside takes --matrix, too");
+    }
+
+    @Test
+    void theCellsAreListedAndWhatIsNoneWithTheReason() {
+        assertThat(torture.run("--matrix", "--list")).isZero();
+
+        assertThat(torture.out().lines())
+                .contains("CLIENT_PREPARED/crash/app")
+                .anyMatch(line -> line.startsWith("no cell: NODE_BEFORE_PROPOSE/follower: "));
+    }
+
+    @Test
+    void cellsThatAreNotThereAreNamedAndExitWithTwo() {
+        assertThat(torture.run("--matrix", "--cells", "NOWHERE")).isEqualTo(2);
+
+        assertThat(torture.err()).contains("NOWHERE");
+    }
+
+    @Test
+    void anEmbeddedLedgerHasOnlyTheCellsOfOneProcess() {
+        assertThat(torture.expect(0, "--matrix", "--setup", "embedded", "--list").lines())
+                .contains("CLIENT_DECIDED/crash/app", "NODE_APPLIED/crash/leader", "AGENT_COMMITTED/crash/decider")
+                .noneMatch(line -> line.matches(".*(RAFT|/pause/|/follower|/joined).*"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--matrix --list --setup restore",
+                "--matrix --list --setup embedded --beside xa",
+                "--plan --setup embedded --http-port 7670"
+            })
+    void aSetupThatDoesNotFitTheOtherOptionsIsAUsageError(String arguments) {
+        torture.expect(2, arguments.split(" ", -1));
+    }
+}
