@@ -13,8 +13,6 @@ import picocli.CommandLine;
 
 /** One cell of each kind beside the databases, and all of them before a release. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
-@Tag("long")
-@Tag("torture")
 class BesideMatrixIT {
 
     private final CommandRun torture = new CommandRun(() -> new CommandLine(new TortureCommand()));

@@ -8,11 +8,9 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules for the packages of this module, as {@code io.nemcon.architecture} in samples has them for the product. */
-@Tag("long")
 class PackagesTest {
 
     @Test

@@ -16,8 +16,6 @@ import picocli.CommandLine;
 
 /** The torture test of a group. A failure prints the command that runs the same plan of faults again. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
-@Tag("long")
-@Tag("torture")
 class TortureIT {
 
     private final CommandRun torture = new CommandRun(() -> new CommandLine(new TortureCommand()));
@@ -42,6 +40,7 @@ class TortureIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"async-standby", "restore"})
+    @Tag("release")
     void aLossOfCommitsIsReportedAndEverythingElseIsRight(String setup) {
         int exit = torture.run("--seconds", "8", "--seed", "17", "--setup", setup);
 

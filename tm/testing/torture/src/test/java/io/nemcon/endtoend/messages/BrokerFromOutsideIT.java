@@ -1,0 +1,98 @@
+package io.nemcon.endtoend.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nemcon.cli.doctor.DoctorCommand;
+import io.nemcon.client.DecidedBy;
+import io.nemcon.endtoend.EndToEnd;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.fixtures.process.TalkingProcess;
+import io.nemcon.harness.CommandRun;
+import io.nemcon.harness.database.BankLogin;
+import io.nemcon.harness.database.BankServer;
+import io.nemcon.harness.database.DatabaseKind;
+import io.nemcon.harness.database.PlainSql;
+import io.nemcon.harness.group.AgentProcess;
+import io.nemcon.harness.group.TmGroup;
+import io.nemcon.torture.beside.Beside;
+import io.nemcon.torture.beside.BesideApp;
+import io.nemcon.torture.beside.BesideConfig;
+import io.nemcon.torture.beside.BrokerProcess;
+import io.nemcon.torture.point.Action;
+import io.nemcon.torture.point.CrashPoint;
+import io.nemcon.torture.point.CrashPoints;
+import io.nemcon.torture.point.Parent;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import picocli.CommandLine;
+
+/** The doctor and standalone agents reach a broker by its class and URL. */
+@Timeout(value = 400, unit = TimeUnit.SECONDS)
+class BrokerFromOutsideIT extends EndToEnd {
+
+    private static final String FACTORY = "org.apache.activemq.artemis.jms.client.ActiveMQXAConnectionFactory";
+
+    private final CommandRun doctor = new CommandRun(() -> new CommandLine(new DoctorCommand()));
+    private BrokerProcess broker;
+
+    @BeforeEach
+    void start() throws Exception {
+        broker = teardown.add(BrokerProcess.start(folder));
+    }
+
+    @Test
+    void theDoctorSaysWhetherTheBrokerCanTakePartAndLeavesNothingBehind() throws Exception {
+        assertThat(doctor.run("--class", FACTORY, "--url", broker.url()))
+                .as(doctor.out() + doctor.err())
+                .isZero();
+        assertThat(doctor.out())
+                .contains(
+                        "ok       prepare",
+                        "ok       own session ended",
+                        "ok       commit by another session",
+                        "ok       rollback by another session",
+                        "ready to take part in transactions; commit mode: XAResource")
+                .doesNotContain("PROBLEM");
+        assertThat(broker.prepared()).isZero();
+
+        broker.kill();
+        assertThat(doctor.run("--class", FACTORY, "--url", broker.url())).isEqualTo(3);
+        assertThat(doctor.out()).contains("PROBLEM  connection");
+        assertThat(doctor.run("--class", "com.example.Nothing", "--url", broker.url()))
+                .isEqualTo(2);
+        assertThat(doctor.err()).contains("com.example.Nothing");
+    }
+
+    @Test
+    void aStandingAgentSendsWhatTheOnlyApplicationLeft() throws Exception {
+        BankServer database = teardown.add(DatabaseKind.POSTGRESQL.start("orders", folder, 20));
+        PlainSql.execute(database.bank().plain(), "CREATE TABLE ordered (number INT PRIMARY KEY)");
+        TmGroup group = teardown.add(TmGroup.start(folder, 1));
+        BankLogin login = database.login("agent");
+        teardown.add(AgentProcess.start(
+                "agent",
+                group.endpoints(),
+                List.of(login),
+                List.of("resource.jobs.class=" + FACTORY, "resource.jobs.url=" + broker.url()),
+                folder));
+        BankLogin own = database.login("app");
+        BesideConfig config =
+                new BesideConfig("app", group.endpoints(), DecidedBy.AUTO, Beside.messages, own, own, broker.url(), 0);
+        TalkingProcess app = teardown.add(new TalkingProcess(ChildProcess.start(
+                "app", folder, JvmLaunch.SMALL.with(CrashPoints.jvmOption(folder)), BesideApp.class, config)));
+        app.hear(Parent.READY, TIMEOUT);
+        app.tell(Parent.ARM + " " + CrashPoint.CLIENT_ONE_PHASE_COMMITTED + " " + Action.CRASH);
+        app.hear(Parent.ARMED, TIMEOUT);
+
+        app.tell(BesideApp.ORDER + " 1");
+
+        assertThat(app.process().awaitEnd(TIMEOUT)).isTrue();
+        await().atMost(TIMEOUT).until(() -> List.of("1").equals(broker.messages()));
+        assertThat(broker.prepared()).isZero();
+    }
+}
