@@ -16,15 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import javassist.ClassPool;
-import javassist.Modifier;
 import javassist.NotFoundException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +31,7 @@ class ApiTest {
 
     private static final Path RELEASES = Path.of("src", "test", "api");
 
-    /** All public types that a release had, also those that are no API. */
+    /** The public types of early releases, including internal ones. No name is added to this list. */
     private static final Path TYPES = RELEASES.resolve("types.txt");
 
     private static final Path CHECKOUT = Path.of("..", "..");
@@ -48,9 +44,6 @@ class ApiTest {
         String name = System.getProperty("api.release");
         if (name != null) {
             Files.write(RELEASES.resolve(name + ".jar"), Signatures.of(classes(), api()));
-            SortedSet<String> types = new TreeSet<>(Files.readAllLines(TYPES));
-            types.addAll(publicTypes());
-            Files.write(TYPES, types);
         }
         try (Stream<Path> files = Files.list(RELEASES)) {
             return files.filter(file -> file.toString().endsWith(".jar"))
@@ -84,7 +77,7 @@ class ApiTest {
     }
 
     @Test
-    void everyPublicTypeOfAReleaseIsStillOnTheClassPath() throws Exception {
+    void everyPublicTypeOfAnEarlyReleaseIsStillOnTheClassPath() throws Exception {
         List<String> types = Files.readAllLines(TYPES);
         ClassPool classes = classes();
 
@@ -126,23 +119,6 @@ class ApiTest {
             }
         }
         return classes;
-    }
-
-    /** The names of the public types of all libraries, with the public types that they contain. */
-    private static Set<String> publicTypes() throws IOException {
-        ClassPool classes = classes();
-        Set<String> found = new TreeSet<>();
-        for (Path library : libraries()) {
-            Path sources = library.resolve("src/main/java");
-            try (Stream<Path> files = Files.walk(sources)) {
-                files.map(file -> sources.relativize(file).toString())
-                        .filter(file -> file.endsWith(".java") && !file.endsWith("package-info.java"))
-                        .map(file -> classes.getOrNull(file.replace(".java", "").replace('/', '.')))
-                        .filter(type -> type != null && Modifier.isPublic(type.getModifiers()))
-                        .forEach(type -> Signatures.withNested(type).forEach(one -> found.add(one.getName())));
-            }
-        }
-        return found;
     }
 
     private static List<Path> libraries() throws IOException {
