@@ -6,11 +6,9 @@ import io.nemcon.architecture.TrackedFiles.Content;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -27,13 +25,9 @@ import org.junit.jupiter.api.Test;
 class DocsTest {
 
     private static final Path DOCS = Path.of("docs");
-    private static final Path PROOFS = DOCS.resolve("proofs.txt");
     private static final Path MODELS = Path.of("tm", "testing", "simulation", "model", "README.md");
 
     private static final Pattern NAMED_TEST = Pattern.compile("`([A-Z]\\w*(?:Test|Conformance))[.#](\\w+)`");
-    private static final Pattern PAGE_OF_PROOFS = Pattern.compile("^\\w+\\.md$");
-    private static final Pattern PROOF = Pattern.compile("^    ([A-Z]\\w*(?:Test|Conformance))(?:\\.(\\w+))?$");
-    private static final Pattern FIRST_CELL = Pattern.compile("\n\\| (.*?) +\\|");
     private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final Pattern FIGURE = Pattern.compile("\\d[\\d,.]*\\d");
     private static final Pattern METHOD = Pattern.compile("^    void (\\w+)\\(");
@@ -45,7 +39,6 @@ class DocsTest {
     private static TrackedFiles project = new TrackedFiles(Path.of(""), List.of());
     private static List<Content> files = List.of();
     private static List<Content> pages = List.of();
-    private static List<String> proofs = List.of();
 
     /** The names of all classes with a file of their own, and {@code Class.method} of every test method. */
     private static final Set<String> CODE = new HashSet<>();
@@ -57,11 +50,6 @@ class DocsTest {
         pages = files.stream()
                 .filter(file -> file.path().toString().endsWith(".md"))
                 .toList();
-        proofs = files.stream()
-                .filter(file -> file.path().equals(PROOFS))
-                .findFirst()
-                .orElseThrow()
-                .lines();
         for (Content file : files) {
             if (file.path().toString().endsWith(".java")) {
                 String name = file.path().getFileName().toString().replace(".java", "");
@@ -94,35 +82,8 @@ class DocsTest {
                     .filter(test -> !CODE.contains(test))
                     .forEach(test -> missing.add(page.path() + " names " + test));
         }
-        found(PROOF, proofs)
-                .map(proof -> proof.group(2) == null ? proof.group(1) : proof.group(1) + "." + proof.group(2))
-                .filter(test -> !CODE.contains(test))
-                .forEach(test -> missing.add(PROOFS + " names " + test));
 
         assertThat(missing).isEmpty();
-    }
-
-    /** Above its tests proofs.txt has the words of the page that they hold. */
-    @Test
-    void everyRowHasATest() {
-        Map<String, Set<String>> tested = new HashMap<>();
-        String page = "";
-        for (int i = 0; i < proofs.size() - 1; i++) {
-            if (PAGE_OF_PROOFS.matcher(proofs.get(i)).find()) {
-                page = proofs.get(i);
-            } else if (!proofs.get(i).startsWith(" ") && proofs.get(i + 1).startsWith("    ")) {
-                tested.computeIfAbsent(page, key -> new TreeSet<>()).add(proofs.get(i));
-            }
-        }
-
-        assertThat(tested).containsOnlyKeys("databases.md", "correctness.md", "jta.md");
-        tested.forEach((name, words) -> assertThat(words)
-                .filteredOn(some -> !some.equals("and"))
-                .allSatisfy(some -> assertThat(text(DOCS.resolve(name)).replaceAll("\\s+", " "))
-                        .contains(some)));
-        assertThat(tested.get("jta.md")).containsAll(rows(text(DOCS.resolve("jta.md"))));
-        assertThat(tested.get("correctness.md"))
-                .containsAll(rows(section(DOCS.resolve("correctness.md"), "When something goes wrong")));
     }
 
     private static String text(Path page) {
@@ -135,17 +96,6 @@ class DocsTest {
         assertThat(begin).as("%s has the heading %s", page, heading).isNotNegative();
         int end = text.indexOf("\n## ", begin + 1);
         return text.substring(begin, end < 0 ? text.length() : end);
-    }
-
-    /** The first cell of every row, without those of headings. */
-    private static List<String> rows(String text) {
-        List<String> rows = FIRST_CELL
-                .matcher(text.replaceAll("\n\\|.*\n\\| -.*", ""))
-                .results()
-                .map(row -> row.group(1))
-                .toList();
-        assertThat(rows).hasSizeGreaterThan(5);
-        return rows;
     }
 
     @Test

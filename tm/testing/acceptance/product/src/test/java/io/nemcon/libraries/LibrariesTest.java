@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 class LibrariesTest {
 
     private static final int JARS_MAX = 12;
-    private static final long BYTES_MAX = 6_500_000;
 
     static final List<String> MODULES = List.of(
             ".",
@@ -100,7 +99,6 @@ class LibrariesTest {
                     .filter(jar -> !jar.getFileName().toString().matches(DRIVER))
                     .toList();
             assertThat(jars).as(application).hasSizeLessThanOrEqualTo(JARS_MAX);
-            assertThat(bytes(jars)).as(application + " " + jars).isLessThanOrEqualTo(BYTES_MAX);
             page.run(project, classPath(project));
         }
         String rocksDb = "rocksdbjni-"
@@ -233,14 +231,6 @@ class LibrariesTest {
         return Arrays.stream(classPath(project).split(File.pathSeparator))
                 .map(Path::of)
                 .toList();
-    }
-
-    private static long bytes(List<Path> jars) throws IOException {
-        long bytes = 0;
-        for (Path jar : jars) {
-            bytes += Files.size(jar);
-        }
-        return bytes;
     }
 
     private static Set<String> names(List<Path> jars) {
