@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The tracked files have no paths of a developer's machine, and no notes about unfinished work. */
+/** The tracked text files have no paths of a developer's machine, and no notes about unfinished work. */
 class TidyTest {
 
     private static List<Content> files = List.of();

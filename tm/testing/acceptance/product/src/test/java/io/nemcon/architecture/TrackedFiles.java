@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** The files that git tracks; where there is no git, as in a source archive, every file outside of build output. */
 record TrackedFiles(Path root, List<Path> paths) {
 
-    /** The lines of one file. Binary files have no characters outside of Latin 1 that would matter here. */
+    /** The lines of one text file, decoded as Latin 1. */
     record Content(Path path, List<String> lines) {}
 
     static TrackedFiles ofThisProject() throws IOException, InterruptedException {
@@ -55,11 +55,16 @@ record TrackedFiles(Path root, List<Path> paths) {
         }
     }
 
+    /** Returns the text files. As in git, a file that contains a NUL byte counts as binary. */
     List<Content> contents() {
-        List<Content> contents = new ArrayList<>();
+        /** Returns the text files. As in git, a file that contains a NUL byte counts as binary. */
+    List<Content> contents = new ArrayList<>();
         for (Path path : paths) {
             try {
-                contents.add(new Content(path, Files.readAllLines(root.resolve(path), StandardCharsets.ISO_8859_1)));
+                String text = Files.readString(root.resolve(path), StandardCharsets.ISO_8859_1);
+                if (text.indexOf('\0') < 0) {
+                    contents.add(new Content(path, text.lines().toList()));
+                }
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
             }

@@ -601,21 +601,27 @@ class ConsoleTest {
         assertThat(browser.focused()).isEqualTo("prefix");
     }
 
+    /** Writes into a temporary folder, unless {@code src/test/take-screenshots} names another one. */
+    private static void screenshot(String name) throws Exception {
+        Path file = Path.of(System.getProperty("console.screenshots", folder.toString()), name);
+        browser.picture(file);
+        assertThat(file).size().isBetween(5_000L, 150_000L);
+    }
+
     @Test
-    void theManualHasPicturesOfThisConsole() throws Exception {
+    void anIncidentIsResolvedAsTheManualShows() throws Exception {
         Gtrid tx = forgotten(2);
         TmNodeProcess killed = group.follower();
         killed.process().kill();
         browser.size(1120, 560, "light");
         browser.open(console());
         browser.see("2 problems", "A prepared branch", "does not answer");
-        browser.picture(folder.resolve("console-now.png"));
+        screenshot("console-now.png");
         browser.click("link", "See the evidence");
         browser.size(1120, 620, "dark");
         browser.click("button", "Roll back…");
         browser.see("It would be rolled back in orders.");
-        browser.picture(folder.resolve("console-incident.png"));
-        ManualPictures.take(folder, List.of("console-now.png", "console-incident.png"));
+        screenshot("console-incident.png");
         browser.fill("Reason", "not in stock");
         browser.fill("Your name", "anna");
         browser.press("Enter");
