@@ -20,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,8 +58,11 @@ class DemoEndToEndTest {
 
     @Test
     @Tag("long")
-    @EnabledIfEnvironmentVariable(named = "NEMCON_MYSQL", matches = ".+")
     void theSameHoldsOnMySql() {
+        assertThat(System.getenv("NEMCON_MYSQL"))
+                .withFailMessage("this test needs MySQL. Install it and set NEMCON_MYSQL, see CONTRIBUTING.md")
+                .isNotBlank();
+
         int exit = demo.run("--seconds", "6", "--db", "mysql", "--json");
 
         assertThat(exit).as("exit code; it said: %s", demo.err()).isZero();

@@ -1,7 +1,5 @@
 package io.nemcon.console;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -21,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * A real browser, told by {@code remote.mjs} what a person does there. Needs Chromium, Node.js and npm on the path; a
- * test that lacks them is left out, and says so.
+ * test that lacks them fails.
  */
 final class Browser implements AutoCloseable {
 
@@ -39,7 +37,10 @@ final class Browser implements AutoCloseable {
         Path chromium = onPath(NAMES);
         Path node = onPath(List.of("node"));
         Path npm = onPath(List.of("npm"));
-        assumeTrue(chromium != null && node != null && npm != null, "needs chromium, node and npm on the PATH");
+        if (chromium == null || node == null || npm == null) {
+            throw new IOException("this test needs chromium, node and npm on the PATH."
+                    + " On Debian, run: apt-get install chromium nodejs npm");
+        }
         Path program = Path.of(Objects.requireNonNull(Browser.class.getResource("/browser/remote.mjs"))
                 .toURI());
         install(npm, program.getParent());

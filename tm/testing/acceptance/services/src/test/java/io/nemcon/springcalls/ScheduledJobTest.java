@@ -189,7 +189,7 @@ class ScheduledJobTest {
                 .getInputStream()) {
             library = new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
         } catch (IOException missing) {
-            return abort("the program faketime is not installed");
+            throw new AssertionError("this test needs faketime. On Debian, run: apt-get install faketime", missing);
         }
         return new JvmLaunch(
                 List.of(

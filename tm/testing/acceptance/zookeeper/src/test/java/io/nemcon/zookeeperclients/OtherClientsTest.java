@@ -1,7 +1,6 @@
 package io.nemcon.zookeeperclients;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.fixtures.process.JvmLaunch;
@@ -94,7 +93,9 @@ class OtherClientsTest {
 
     @Test
     void kazooUsesNodesTransactionsWatchesAndRecipes() throws Exception {
-        assumeTrue(hasKazoo(), "install python3-kazoo to run this test");
+        assertThat(hasKazoo())
+                .withFailMessage("this test needs kazoo for %s. On Debian, run: apt-get install python3-kazoo", PYTHON)
+                .isTrue();
         List<String> command = List.of(
                 PYTHON,
                 "src/test/python/kazoo_client.py",

@@ -1,5 +1,7 @@
 package io.nemcon.discovery.servers;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.harness.Teardown;
@@ -13,13 +15,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares a node's answers with those of a Consul agent, whose program {@code NEMCON_CONSUL} names. */
 @Tag("long")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@EnabledIfEnvironmentVariable(named = "NEMCON_CONSUL", matches = ".+")
 class RealConsulTest {
     /** Indexes and ids, texts for people, Consul's own service, and what belongs to its network and its service mesh. */
     private static final Pattern IGNORED = Pattern.compile(".*/(CreateIndex|ModifyIndex|Output|consul-network-segment"
@@ -27,6 +27,11 @@ class RealConsulTest {
 
     @Test
     void theSameRequestsGetTheSameAnswers(@TempDir Path folder) throws Exception {
+        String consul = System.getenv("NEMCON_CONSUL");
+        assertThat(consul)
+                .withFailMessage("this test needs Consul 1.7.3, which conda-forge has."
+                        + " Set NEMCON_CONSUL to the path of the program")
+                .isNotBlank();
         try (Teardown teardown = new Teardown()) {
             String node = FreePorts.address();
             teardown.add(
@@ -35,7 +40,7 @@ class RealConsulTest {
             String config = """
                     node_name = "127.0.0.1", bind_addr = "127.0.0.1", disable_update_check = true,
                     ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1, grpc = -1 }""".formatted(ports.toArray());
-            List<String> command = List.of(System.getenv("NEMCON_CONSUL"), "agent", "-dev", "-hcl", config);
+            List<String> command = List.of(consul, "agent", "-dev", "-hcl", config);
             teardown.add(ChildProcess.startProgram("consul", folder.resolve("consul.log"), command))
                     .ignoreOutput();
             String real = "127.0.0.1:" + ports.get(0);
