@@ -3,6 +3,7 @@ package io.nemcon.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.cli.MainCommand;
+import io.nemcon.fixtures.process.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -55,7 +56,7 @@ class ArchiveTest {
         String serve = blocks("bash").get(0).lines().toList().get(2);
         String status = blocks("bash").get(1).strip();
         assertThat(status).isEqualTo("bin/nemcon status");
-        String address = Installation.freeAddress();
+        String address = FreePorts.address();
 
         new Installation(home)
                 .servesAndStops(words(serve + " --set node.listen=" + address), words(status + " --nodes " + address));
@@ -164,7 +165,7 @@ class ArchiveTest {
     void aNodeWithThePagesKeysAnswersWhoeverHasTheSecret() throws Exception {
         Path machine = Files.createDirectory(home.resolve("tls"));
         new Installation(machine).output("sh", "-ec", blocks("bash").get(2).replace("DNS:tm1", "DNS:localhost"));
-        String node = Installation.freeAddress().replace("127.0.0.1", "localhost");
+        String node = FreePorts.address().replace("127.0.0.1", "localhost");
         String group = "tm1:7650,tm2:7650,tm3:7650";
         Path config = Files.writeString(
                 machine.resolve("node.properties"),

@@ -2,6 +2,7 @@ package io.nemcon.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.process.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,7 +54,7 @@ class DebianPackageTest {
         here.output("sh", "-c", dpkg("--force-confold --install nemcon_*_all.deb")); // as an upgrade does
         assertThat(changed).hasContent("agent.name=mine\n");
 
-        String address = Installation.freeAddress();
+        String address = FreePorts.address();
         here.servesAndStops(
                 List.of((unitsCommand(root) + " --set node.listen=" + address + " --set data.folder="
                                 + folder.resolve("data"))

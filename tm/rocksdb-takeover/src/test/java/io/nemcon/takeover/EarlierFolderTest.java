@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.codec.LogEntryDecoder;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.Role;
 import io.nemcon.node.log.local.StoredEntries;
@@ -15,8 +16,6 @@ import io.nemcon.server.config.NodeConfig;
 import io.nemcon.server.raft.disk.LogEnd;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,16 +59,14 @@ class EarlierFolderTest {
     }
 
     private static NodeConfig config(Path folder, String address, String group) throws Exception {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return NodeConfig.read(
-                    null,
-                    Map.of(),
-                    List.of(
-                            "node.listen=127.0.0.1:" + socket.getLocalPort(),
-                            "node.address=" + address,
-                            "group.name=" + group,
-                            "data.folder=" + folder));
-        }
+        return NodeConfig.read(
+                null,
+                Map.of(),
+                List.of(
+                        "node.listen=" + FreePorts.address(),
+                        "node.address=" + address,
+                        "group.name=" + group,
+                        "data.folder=" + folder));
     }
 
     private static void work(NodeConfig config) throws Exception {

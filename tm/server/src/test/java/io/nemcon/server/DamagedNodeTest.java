@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.Role;
 import io.nemcon.server.config.NodeConfig;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,17 +30,15 @@ class DamagedNodeTest {
     Path parent;
 
     private NodeConfig config(String... more) throws Exception {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return NodeConfig.read(
-                    null,
-                    Map.of(),
-                    Stream.concat(
-                                    Stream.of(
-                                            "node.listen=127.0.0.1:" + socket.getLocalPort(),
-                                            "data.folder=" + parent.resolve("node")),
-                                    Stream.of(more))
-                            .toList());
-        }
+        return NodeConfig.read(
+                null,
+                Map.of(),
+                Stream.concat(
+                                Stream.of(
+                                        "node.listen=" + FreePorts.address(),
+                                        "data.folder=" + parent.resolve("node")),
+                                Stream.of(more))
+                        .toList());
     }
 
     private static void work(NodeConfig config) throws Exception {

@@ -3,12 +3,12 @@ package io.nemcon.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.host.Host;
 import io.nemcon.server.config.NodeConfig;
 import java.lang.reflect.Proxy;
 import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +27,7 @@ class EarlyCloseTest {
 
     @Test
     void aNodeThatIsClosedWhileItStartsStopsWithoutAFailure() throws Exception {
-        int port = freePort();
+        int port = FreePorts.find(1).get(0);
         NodeConfig config = NodeConfig.read(
                 null, Map.of(), List.of("node.listen=127.0.0.1:" + port, "data.folder=" + folder.resolve("node")));
         try (TmServer node = new TmServer(closingOnceTheLogIsRead(), config, "test")) {
@@ -60,11 +60,5 @@ class EarlyCloseTest {
                     }
                     return method.invoke(timer, arguments);
                 });
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

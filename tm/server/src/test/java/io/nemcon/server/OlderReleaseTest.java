@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.core.protocol.LedgerVersions;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.Role;
@@ -12,8 +13,6 @@ import io.nemcon.server.config.NodeConfig;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +41,7 @@ class OlderReleaseTest {
         NodeConfig config = NodeConfig.read(
                 null,
                 Map.of(),
-                List.of("node.listen=127.0.0.1:" + freePort(), "data.folder=" + folder.resolve("node")));
+                List.of("node.listen=" + FreePorts.address(), "data.folder=" + folder.resolve("node")));
         int ours = LedgerVersions.OURS.newest();
         LedgerVersions later = new LedgerVersions(ours + 1, command -> 1);
         try (TmServer node = new TmServer(Host.real(), config, "later", later)) {
@@ -88,12 +87,6 @@ class OlderReleaseTest {
         }
         try (Stream<Path> all = Files.list(snapshots)) {
             return all.anyMatch(one -> one.getFileName().toString().matches("snapshot_\\d+"));
-        }
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 }

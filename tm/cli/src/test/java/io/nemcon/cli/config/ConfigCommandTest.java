@@ -2,6 +2,7 @@ package io.nemcon.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.server.config.NodeConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -42,19 +43,13 @@ class ConfigCommandTest {
         return Files.write(folder.resolve("any.properties"), List.of(lines));
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
-    }
-
     private String node(int port) {
         return "node.listen=127.0.0.1:" + port;
     }
 
     @Test
     void aNodeThatWouldStartIsFitAndNothingIsWritten() throws Exception {
-        Path file = file(node(freePort()), "http.listen=off", "data.folder=data");
+        Path file = file(node(FreePorts.find(1).get(0)), "http.listen=off", "data.folder=data");
 
         assertThat(run("check", file.toString())).as("%s", out).isZero();
         assertThat(out.toString()).contains("The node would start.");
@@ -65,7 +60,7 @@ class ConfigCommandTest {
 
     @Test
     void theCheckSaysWhatTheSharedSecretAndEachCredentialAllow() throws Exception {
-        String[] node = {node(freePort()), "http.listen=off", "data.folder=data", "security.secret=correct horse"};
+        String[] node = {node(FreePorts.find(1).get(0)), "http.listen=off", "data.folder=data", "security.secret=correct horse"};
         assertThat(run("check", file(node).toString())).as("%s", out).isZero();
         assertThat(out.toString())
                 .contains("whoever has the shared secret can resolve transactions", "security.credentialsFile");
@@ -117,7 +112,7 @@ class ConfigCommandTest {
     void mistakesInTheFileAndSecretsThatOthersCanReadAreFound() throws Exception {
         Path secret = Files.writeString(folder.resolve("group.secret"), "correct-horse-battery\n");
         Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-r--r--"));
-        Path file = file(node(freePort()), "http.listen=off", "data.folder=data", "security.secretFile=group.secret");
+        Path file = file(node(FreePorts.find(1).get(0)), "http.listen=off", "data.folder=data", "security.secretFile=group.secret");
 
         assertThat(run("check", file.toString())).as("%s", out).isZero();
         assertThat(out.toString()).contains("warning  every user of this machine can read " + secret);
@@ -134,7 +129,7 @@ class ConfigCommandTest {
             Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-r--r--"));
         }
         Path file = file(
-                node(freePort()),
+                node(FreePorts.find(1).get(0)),
                 "http.listen=off",
                 "data.folder=data",
                 "zookeeper.loginFile=login",

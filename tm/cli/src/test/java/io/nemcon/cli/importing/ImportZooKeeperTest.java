@@ -3,6 +3,7 @@ package io.nemcon.cli.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.cli.MainCommand;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
 import io.nemcon.server.tree.Node;
@@ -11,7 +12,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,9 +53,7 @@ class ImportZooKeeperTest {
         source.startup(new ZooKeeperServer(data.toFile(), data.toFile(), 2_000));
         zk = new ZooKeeper("127.0.0.1:" + source.getLocalPort(), 30_000, event -> {});
         zk.addAuthInfo("digest", "shop:password".getBytes(StandardCharsets.UTF_8));
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            nodeAddress = "127.0.0.1:" + free.getLocalPort();
-        }
+        nodeAddress = FreePorts.address();
         node = new TmServer(
                 NodeConfig.read(
                         null, Map.of(), List.of("node.listen=" + nodeAddress, "data.folder=" + folder.resolve("node"))),

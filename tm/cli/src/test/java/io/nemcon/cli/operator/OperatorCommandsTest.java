@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Health;
 import io.nemcon.core.protocol.IncidentKind;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.wire.WireCall;
 import io.nemcon.wire.WireLimits;
@@ -14,8 +15,6 @@ import io.nemcon.wire.WireService;
 import io.nemcon.wire.WireStatus;
 import io.nemcon.wire.server.WireServer;
 import io.nemcon.wire.server.WireServerConfig;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -332,10 +331,7 @@ class OperatorCommandsTest {
 
     @Test
     void nobodyThereExitsWith3AndSaysWhoWasAsked() throws Exception {
-        int nobody;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            nobody = free.getLocalPort();
-        }
+        int nobody = FreePorts.find(1).get(0);
         nodes = "127.0.0.1:" + nobody;
         assertThat(run("tx", "list", "--timeout", "400")).isEqualTo(3);
         assertThat(err).contains("no leader answered within 400 ms", "127.0.0.1:" + nobody, "nemcon status");

@@ -16,6 +16,7 @@ import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionKind;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.GroupException.Knowledge;
 import io.nemcon.node.GroupNews;
@@ -32,8 +33,6 @@ import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.WireStatus;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -90,9 +89,7 @@ class RemoteGroupTest {
 
     /** A port on which nobody listens. */
     private static WireEndpoint nobody() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new WireEndpoint("127.0.0.1", socket.getLocalPort());
-        }
+        return new WireEndpoint("127.0.0.1", FreePorts.find(1).get(0));
     }
 
     private static <T> T get(CompletableFuture<T> future) throws Exception {

@@ -11,13 +11,12 @@ import io.nemcon.core.protocol.LockWant;
 import io.nemcon.core.protocol.RequestHeader;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionKind;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
 import io.nemcon.wire.WireSecurity;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,10 +45,7 @@ class ApiPageTest {
 
     @BeforeAll
     static void start() throws Exception {
-        int free;
-        try (ServerSocket any = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            free = any.getLocalPort();
-        }
+        int free = FreePorts.find(1).get(0);
         NodeConfig config = NodeConfig.read(
                 null, Map.of(), List.of("node.listen=127.0.0.1:" + free, "data.folder=" + folder.resolve("data")));
         node = new TmServer(config, "test");

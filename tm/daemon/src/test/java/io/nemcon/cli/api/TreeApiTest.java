@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.cli.group.TreeView;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
 import io.nemcon.server.tree.Acl;
@@ -16,8 +17,6 @@ import io.nemcon.server.tree.Tree;
 import io.nemcon.server.tree.TreeCommand;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireSecurity;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,10 +49,7 @@ class TreeApiTest {
 
     @BeforeEach
     void open() throws Exception {
-        WireEndpoint self;
-        try (ServerSocket any = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            self = new WireEndpoint("127.0.0.1", any.getLocalPort());
-        }
+        WireEndpoint self = new WireEndpoint("127.0.0.1", FreePorts.find(1).get(0));
         node = new TmServer(
                 NodeConfig.read(null, Map.of(), List.of("node.listen=" + self, "data.folder=" + folder)), "test");
         TreeView view = new TreeView(node.tree(), () -> started, TIMEOUT);

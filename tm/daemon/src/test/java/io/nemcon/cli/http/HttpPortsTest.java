@@ -3,6 +3,7 @@ package io.nemcon.cli.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.server.config.HttpConfig;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireSecurity;
@@ -96,10 +97,7 @@ class HttpPortsTest {
 
     @Test
     void probesMayHaveAPortThatNeedsNeitherTlsNorPassword() throws Exception {
-        WireEndpoint probes;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            probes = new WireEndpoint("127.0.0.1", free.getLocalPort());
-        }
+        WireEndpoint probes = new WireEndpoint("127.0.0.1", FreePorts.find(1).get(0));
         HttpConfig config = new HttpConfig(null, false, null, null, false, "correct horse", List.of(), probes);
         HttpRoute page = ask -> HttpAnswer.text(200, "the page");
         try (HttpPorts ports =

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.cli.http.HttpRoute;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ class MeasuredNodeTest {
 
     @Test
     void aLockOfAnApplicationIsSeenInRequestsEntriesAndForcedWrites() throws Exception {
-        String address = freeAddress();
+        String address = FreePorts.address();
         NodeConfig config = NodeConfig.read(null, Map.of(), List.of("node.listen=" + address, "data.folder=" + folder));
         NodeMeters meters = new NodeMeters(config.group());
         HttpRoute page = meters.route();
@@ -58,12 +58,6 @@ class MeasuredNodeTest {
                 "nemcon_raft_fsync_seconds_count{group=\"nemcon\"}",
                 "nemcon_connections{group=\"nemcon\"}")) {
             assertThat(Pages.valueOf(page, counted)).as(counted).isPositive();
-        }
-    }
-
-    private static String freeAddress() throws Exception {
-        try (ServerSocket free = new ServerSocket(0)) {
-            return "127.0.0.1:" + free.getLocalPort();
         }
     }
 }

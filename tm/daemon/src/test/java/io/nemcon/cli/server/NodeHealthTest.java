@@ -3,6 +3,7 @@ package io.nemcon.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.cli.http.HttpPort;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
 import java.io.IOException;
@@ -40,10 +41,7 @@ class NodeHealthTest {
     }
 
     private TmServer node(String others) throws Exception {
-        String address;
-        try (ServerSocket free = silentNode()) {
-            address = address(free);
-        }
+        String address = FreePorts.address();
         return new TmServer(
                 NodeConfig.read(
                         null,

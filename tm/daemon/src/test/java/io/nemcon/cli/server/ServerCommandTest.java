@@ -3,6 +3,7 @@ package io.nemcon.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.agent.cli.AgentCommand;
+import io.nemcon.fixtures.process.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -82,7 +83,7 @@ class ServerCommandTest {
     void systemdRestartsANodeOrAnAgentWhoseHttpPortIsTaken() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String http = "http.listen=127.0.0.1:" + taken.getLocalPort();
-            assertRestarted("nemcon-node.service", run("node.listen=127.0.0.1:" + freePort(), http, data()));
+            assertRestarted("nemcon-node.service", run("node.listen=" + FreePorts.address(), http, data()));
 
             CommandLine agent = new CommandLine(new AgentCommand()).setErr(new PrintWriter(err, true));
             agent.getCommandSpec().version("test");
@@ -110,16 +111,10 @@ class ServerCommandTest {
     @Test
     void aFolderThatIsAFile() throws Exception {
         Path file = Files.writeString(folder.resolve("data"), "a letter");
-        assertThat(run("node.listen=127.0.0.1:" + freePort(), "data.folder=" + file))
+        assertThat(run("node.listen=" + FreePorts.address(), "data.folder=" + file))
                 .isEqualTo(1);
         assertThat(err.toString()).contains(file.toString());
         assertThat(Files.readString(file)).isEqualTo("a letter");
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.nemcon.core.protocol.QueryCodec;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.ResultCodec;
 import io.nemcon.core.protocol.SessionKind;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.Reply;
 import io.nemcon.node.host.Host;
@@ -27,8 +28,6 @@ import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.client.WireClient;
 import io.nemcon.wire.client.WireClientConfig;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,8 +60,8 @@ final class SharedNode implements AutoCloseable {
                 null,
                 Map.of(),
                 List.of(
-                        "node.listen=" + freeAddress(),
-                        "http.listen=" + freeAddress(),
+                        "node.listen=" + FreePorts.address(),
+                        "http.listen=" + FreePorts.address(),
                         "data.folder=" + folder.resolve("node"),
                         "security.secret=" + secretOf("node"),
                         "security.credentialsFile=" + credentialsFile));
@@ -70,12 +69,6 @@ final class SharedNode implements AutoCloseable {
         served.start();
         served.node().ledgerNode().leading().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         await().atMost(TIMEOUT).until(() -> served.node().ledgerNode().ledgerVersion() == LedgerVersions.OURS.newest());
-    }
-
-    private static String freeAddress() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "127.0.0.1:" + free.getLocalPort();
-        }
     }
 
     static String secretOf(String name) {

@@ -3,6 +3,7 @@ package io.nemcon.protocols.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.server.config.DiscoveryConfig;
 import io.nemcon.wire.WireEndpoint;
 import io.netty.channel.EventLoopGroup;
@@ -10,7 +11,6 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -38,9 +38,7 @@ class ClientPortTest {
 
     @BeforeEach
     void start() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            number = free.getLocalPort();
-        }
+        number = FreePorts.find(1).get(0);
         port = new ClientPort(
                 new DiscoveryConfig.Port("consul", new WireEndpoint("127.0.0.1", number), List.of(), null, null, null),
                 4);

@@ -18,6 +18,7 @@ import io.nemcon.core.protocol.RequestHeader;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.SessionKind;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.LedgerNode;
 import io.nemcon.node.LedgerNodeConfig;
@@ -38,8 +39,6 @@ import io.nemcon.wire.client.WireClient;
 import io.nemcon.wire.client.WireClientConfig;
 import io.nemcon.wire.server.WireServer;
 import io.nemcon.wire.server.WireServerConfig;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,7 +98,7 @@ class DamagedRequestsTest {
     }
 
     private void play(boolean ofGroup, long seed, int bursts) throws Exception {
-        WireEndpoint self = new WireEndpoint("127.0.0.1", freePort());
+        WireEndpoint self = new WireEndpoint("127.0.0.1", FreePorts.find(1).get(0));
         Path data = folder.resolve("seed " + seed);
         try (Node node = new Node(ofGroup, self, data)) {
             Answer.Status status = node.status();
@@ -129,12 +128,6 @@ class DamagedRequestsTest {
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .anySatisfy(line -> assertThat(line).endsWith(": ?[2J??"))
                 .allSatisfy(line -> assertThat(line).isEqualTo(ForeignText.shown(line)));
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     /** A node that can't be given other members, and a client of it. */

@@ -9,6 +9,7 @@ import io.nemcon.core.ledger.LedgerSnapshot;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.SessionKind;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
@@ -16,8 +17,6 @@ import io.nemcon.server.metrics.NodeMetrics;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,10 +52,7 @@ class OutcomesBenchmark {
         System.out.printf(
                 "%,d transactions, %,d committed, applied in %.0f s%n",
                 TRANSACTIONS, committed, (System.nanoTime() - beganNs) / 1e9);
-        String port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = String.valueOf(free.getLocalPort());
-        }
+        String port = String.valueOf(FreePorts.find(1).get(0));
         String own = BenchmarkJvm.OWN_CLASS_PATH;
         String baseline = System.getProperty("baseline");
         if (baseline != null) {

@@ -3,11 +3,11 @@ package io.nemcon.server.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.log.LogException;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,20 +49,12 @@ final class TestGroup implements AutoCloseable {
         this(folder, voters, 0, UnaryOperator.identity());
     }
 
-    /** So many ports that were free a moment ago. */
+    /** Returns this many loopback addresses with free ports. */
     static List<WireEndpoint> addresses(int count) {
-        List<ServerSocket> sockets = new ArrayList<>();
         try {
-            for (int number = 0; number < count; number++) {
-                sockets.add(new ServerSocket(0));
-            }
-            List<WireEndpoint> addresses = sockets.stream()
-                    .map(socket -> new WireEndpoint("127.0.0.1", socket.getLocalPort()))
+            return FreePorts.find(count).stream()
+                    .map(port -> new WireEndpoint("127.0.0.1", port))
                     .toList();
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
-            return addresses;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,12 +2,10 @@ package io.nemcon.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.process.FreePorts;
 import java.io.File;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -182,15 +180,9 @@ class ModulePathTest {
         assertThat(run(
                         project,
                         "host/host.Host",
-                        "node.listen=" + freeAddress(),
+                        "node.listen=" + FreePorts.address(),
                         "data.folder=" + folder.resolve("node")))
                 .contains("leads");
-    }
-
-    private static String freeAddress() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "127.0.0.1:" + free.getLocalPort();
-        }
     }
 
     @Test

@@ -4,10 +4,9 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.registry.Registration;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +28,7 @@ final class NodeAndClient {
 
     /** The address that the client found in the registry. */
     static String work(Path folder) throws Exception {
-        String address = "127.0.0.1:" + freePort();
+        String address = FreePorts.address();
         NodeConfig config = NodeConfig.read(null, Map.of(), List.of("node.listen=" + address, "data.folder=" + folder));
         try (TmServer node = new TmServer(config, "test")) {
             node.start();
@@ -42,12 +41,6 @@ final class NodeAndClient {
                 nemcon.registry().register(Registration.of("orders", "10.0.0.7:8080"));
                 return nemcon.registry().choose("orders").instance().address();
             }
-        }
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 }

@@ -3,13 +3,13 @@ package io.nemcon.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.harness.CommandRun;
 import io.nemcon.xa.doctor.Doctor;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.Undo;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -81,10 +81,7 @@ class DoctorCommandTest {
 
     @Test
     void aDatabaseThatDoesNotAnswerExitsWith3() throws IOException {
-        int nobody;
-        try (ServerSocket free = new ServerSocket(0)) {
-            nobody = free.getLocalPort();
-        }
+        int nobody = FreePorts.find(1).get(0);
         assertThat(doctor.run("--url", "jdbc:postgresql://127.0.0.1:" + nobody + "/orders", "--user", "app"))
                 .isEqualTo(3);
         assertThat(doctor.out()).contains("PROBLEM  connection").contains("does not answer");

@@ -2,10 +2,10 @@ package io.nemcon.cli.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.harness.CommandRun;
 import io.nemcon.harness.database.PlainSql;
 import java.io.StringReader;
-import java.net.ServerSocket;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -104,10 +104,7 @@ class UndoCommandTest {
         assertThat(undo.err()).contains("nobody", "the statement that failed: GRANT SELECT ON NEMCON.REDO");
         assertThat(undo.run("settle", "--branch", "4711")).isEqualTo(2);
 
-        int nobody;
-        try (ServerSocket free = new ServerSocket(0)) {
-            nobody = free.getLocalPort();
-        }
+        int nobody = FreePorts.find(1).get(0);
         CommandRun elsewhere = new CommandRun(() -> new CommandLine(new UndoCommand()));
         assertThat(elsewhere.run("verify", "--url", "jdbc:postgresql://127.0.0.1:" + nobody + "/orders"))
                 .isEqualTo(3);
