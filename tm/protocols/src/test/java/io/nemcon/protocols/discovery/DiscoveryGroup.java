@@ -1,7 +1,6 @@
 package io.nemcon.protocols.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.protocol.Answer;
@@ -17,74 +16,61 @@ import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.host.Host;
-import io.nemcon.node.log.Role;
+import io.nemcon.protocols.InProcessGroup;
 import io.nemcon.protocols.http.Json;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
 import io.nemcon.server.metrics.NodeMetrics;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Collectors;
-import org.awaitility.core.ConditionFactory;
 
 /** A group in this process whose nodes serve the clients of Eureka and Consul. */
-final class DiscoveryGroup implements AutoCloseable {
-    static final Duration TIMEOUT = Duration.ofSeconds(60);
+final class DiscoveryGroup extends InProcessGroup<DiscoveryGroup.Member> {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-    /** One node, which can be stopped and started again on the same folder and ports. */
-    final class Member {
+    /** One node with its ports for clients. */
+    final class Member extends Node {
         final int eurekaPort = freePort();
         final int consulPort = freePort();
-        final int nodePort = freePort();
         boolean hasPorts = true;
         LedgerVersions versions;
-        TmServer node;
         DiscoveryPorts ports;
 
-        void start() throws Exception {
-            List<String> all = new ArrayList<>(List.of(
-                    "node.listen=127.0.0.1:" + nodePort,
-                    "group.nodes="
-                            + members.stream()
-                                    .map(member -> "127.0.0.1:" + member.nodePort)
-                                    .collect(Collectors.joining(",")),
-                    "data.folder=" + folder.resolve("node-" + nodePort),
-                    "raft.electionTimeout=" + (members.size() == 1 ? "100ms" : "1s")));
-            if (hasPorts) {
-                all.addAll(List.of("eureka.listen=127.0.0.1:" + eurekaPort, "consul.listen=127.0.0.1:" + consulPort));
-            }
-            all.addAll(settings);
-            NodeConfig config = NodeConfig.read(null, Map.of(), all);
-            ports = new DiscoveryPorts(config);
-            node = versions == null
-                    ? new TmServer(config, "test", NodeMetrics.NONE, List.of(ports.wireService()))
-                    : new TmServer(Host.real(), config, "older", versions);
-            node.start();
-            ports.start(node);
+        private Member() {
+            super(DiscoveryGroup.this);
         }
 
-        void stop() {
-            if (node != null) {
-                ports.close();
-                node.close();
-                node = null;
-            }
+        @Override
+        protected List<String> portSettings() {
+            return hasPorts
+                    ? List.of("eureka.listen=127.0.0.1:" + eurekaPort, "consul.listen=127.0.0.1:" + consulPort)
+                    : List.of();
+        }
+
+        @Override
+        protected TmServer create(NodeConfig config) throws Exception {
+            ports = new DiscoveryPorts(config);
+            return versions == null
+                    ? new TmServer(config, "test", NodeMetrics.NONE, List.of(ports.wireService()))
+                    : new TmServer(Host.real(), config, "older", versions);
+        }
+
+        @Override
+        protected void openPorts(NodeConfig config) throws Exception {
+            ports.start(node());
+        }
+
+        @Override
+        protected void closePorts() {
+            ports.close();
         }
 
         HttpResponse<String> eureka(String method, String path, String body, String... headers) {
@@ -97,7 +83,7 @@ final class DiscoveryGroup implements AutoCloseable {
 
         /** Returns the instances of a service as Nemcon's own client gets them. */
         List<Instance> instances(String service) {
-            Answer answer = node.ledgerNode()
+            Answer answer = node().ledgerNode()
                     .look(ledger -> ledger.answer(new RegistryQuery.Instances(new ServiceName(service), "", 1_000)))
                     .join();
             return ((RegistryAnswer.Instances) answer)
@@ -106,7 +92,7 @@ final class DiscoveryGroup implements AutoCloseable {
 
         /** Sends a command of a new session, as Nemcon's own client does. This node has to be the leader. */
         void register(Instance instance) {
-            GroupChannel channel = node.ledgerNode().channel("test");
+            GroupChannel channel = node().ledgerNode().channel("test");
             long key = ThreadLocalRandom.current().nextLong();
             Result opened = channel.propose(new Command.OpenSession(key, key, SessionKind.CLIENT, "test", 600_000))
                     .join();
@@ -118,31 +104,10 @@ final class DiscoveryGroup implements AutoCloseable {
         }
     }
 
-    final List<Member> members = new ArrayList<>();
-    private final Path folder;
-    private final List<String> settings;
-
     DiscoveryGroup(Path folder, int voters, String... settings) {
-        this.folder = folder;
-        this.settings = List.of(settings);
+        super(folder, voters, settings);
         for (int i = 0; i < voters; i++) {
-            members.add(new Member());
-        }
-    }
-
-    static ConditionFactory soon() {
-        return await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(20));
-    }
-
-    /** Returns a port below those that the system gives to outgoing connections, so that it stays free. */
-    static int freePort() {
-        while (true) {
-            int port = ThreadLocalRandom.current().nextInt(10_000, 30_000);
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (IOException taken) {
-                // tries another one
-            }
+            add(new Member());
         }
     }
 
@@ -169,30 +134,13 @@ final class DiscoveryGroup implements AutoCloseable {
 
     /** Starts all nodes, and returns when those with ports answer reads. */
     DiscoveryGroup start() throws Exception {
-        for (Member member : members) {
-            member.start();
-        }
-        members.forEach(DiscoveryGroup::awaitReady);
+        startAll();
+        members().forEach(DiscoveryGroup::awaitReady);
         return this;
     }
 
     static void awaitReady(Member member) {
         soon().until(() -> !member.hasPorts
                 || member.consul("GET", "/health/service/any", "").statusCode() != 503);
-    }
-
-    Member with(Role role) {
-        return soon().until(
-                        () -> members.stream()
-                                .filter(member -> member.node != null
-                                        && member.node.state().role() == role)
-                                .findFirst(),
-                        Optional::isPresent)
-                .orElseThrow();
-    }
-
-    @Override
-    public void close() {
-        members.forEach(Member::stop);
     }
 }

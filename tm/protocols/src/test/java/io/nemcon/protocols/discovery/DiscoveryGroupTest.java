@@ -1,7 +1,7 @@
 package io.nemcon.protocols.discovery;
 
+import static io.nemcon.protocols.InProcessGroup.soon;
 import static io.nemcon.protocols.discovery.DiscoveryGroup.eurekaInstance;
-import static io.nemcon.protocols.discovery.DiscoveryGroup.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.core.protocol.LedgerVersions;
@@ -41,7 +41,7 @@ class DiscoveryGroupTest {
             group.close();
             group.start();
 
-            for (Member member : group.members) {
+            for (Member member : group.members()) {
                 assertThat(member.consul("GET", "/health/service/stock?passing", "")
                                 .body())
                         .contains("e.example", "service:stock");
@@ -59,7 +59,7 @@ class DiscoveryGroupTest {
     @Test
     void aNodeThatHasNotCaughtUpRefusesReadsInsteadOfListingNothing() throws Exception {
         try (DiscoveryGroup group = new DiscoveryGroup(folder, 3)) {
-            Member alone = group.members.get(0);
+            Member alone = group.member(0);
             alone.start();
 
             assertThat(alone.eureka("GET", "/apps/", "").statusCode()).isEqualTo(503);
@@ -71,7 +71,7 @@ class DiscoveryGroupTest {
     @Test
     void aLeaderWithoutPortsKeepsTheLeasesOfTheOtherNodesClients() throws Exception {
         try (DiscoveryGroup group = new DiscoveryGroup(folder, 3)) {
-            group.members.forEach(member -> member.hasPorts = false);
+            group.members().forEach(member -> member.hasPorts = false);
             group.start();
             Member follower = group.with(Role.FOLLOWER);
             follower.stop();
@@ -88,23 +88,23 @@ class DiscoveryGroupTest {
     @Test
     void writesAreRefusedUntilEveryNodeIsUpgraded() throws Exception {
         try (DiscoveryGroup group = new DiscoveryGroup(folder, 3)) {
-            for (Member member : group.members) {
+            for (Member member : group.members()) {
                 member.hasPorts = false;
                 member.versions =
                         new LedgerVersions(LedgerVersions.WITH_FOREIGN_INSTANCES, LedgerVersions.OURS.neededBy());
             }
             group.start();
-            soon().until(() -> group.members.stream()
+            soon().until(() -> group.members().stream()
                     .allMatch(member ->
-                            member.node.ledgerNode().ledgerVersion() == LedgerVersions.WITH_FOREIGN_INSTANCES));
-            upgrade(group.members.get(1));
-            upgrade(group.members.get(2));
-            Member newer = group.members.get(1);
+                            member.node().ledgerNode().ledgerVersion() == LedgerVersions.WITH_FOREIGN_INSTANCES));
+            upgrade(group.member(1));
+            upgrade(group.member(2));
+            Member newer = group.member(1);
 
             HttpResponse<String> refused = newer.consul("PUT", "/agent/service/register", WITH_TTL);
             assertThat(refused.statusCode() + " " + refused.body()).startsWith("503 this port needs ledger version 10");
 
-            upgrade(group.members.get(0));
+            upgrade(group.member(0));
             soon().until(() ->
                     newer.consul("PUT", "/agent/service/register", WITH_TTL).statusCode() == 200);
         }
@@ -124,7 +124,7 @@ class DiscoveryGroupTest {
         Path token = Files.writeString(folder.resolve("token"), "a-long-token");
         try (DiscoveryGroup group =
                 new DiscoveryGroup(folder, 1, "eureka.loginFile=" + login, "consul.tokenFile=" + token)) {
-            Member node = group.start().members.get(0);
+            Member node = group.start().member(0);
             String basic = "Basic " + Base64.getEncoder().encodeToString(Files.readAllBytes(login));
 
             soon().until(() ->

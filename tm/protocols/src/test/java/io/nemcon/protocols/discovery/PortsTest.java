@@ -1,8 +1,8 @@
 package io.nemcon.protocols.discovery;
 
+import static io.nemcon.protocols.InProcessGroup.soon;
 import static io.nemcon.protocols.discovery.DiscoveryGroup.eurekaInstance;
 import static io.nemcon.protocols.discovery.DiscoveryGroup.json;
-import static io.nemcon.protocols.discovery.DiscoveryGroup.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -55,11 +55,11 @@ class PortsTest {
     @BeforeAll
     static void start() throws Exception {
         group = new DiscoveryGroup(folder, 1, "consul.proxies=127.0.0.1").start();
-        node = group.members.get(0);
+        node = group.member(0);
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws Exception {
         group.close();
     }
 
@@ -312,7 +312,7 @@ class PortsTest {
                     FORWARDED_FOR,
                     "10.0.0.1");
             HttpResponse<String> ofGroup =
-                    node.consul("PUT", "/agent/service/register", registration.formatted(node.nodePort));
+                    node.consul("PUT", "/agent/service/register", registration.formatted(node.nodePort()));
 
             assertThat(remote.statusCode() + " " + remote.body()).startsWith("400 a check may call 127.0.0.1 only if");
             assertThat(ofGroup.statusCode() + " " + ofGroup.body())

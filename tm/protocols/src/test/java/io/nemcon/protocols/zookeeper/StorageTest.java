@@ -1,6 +1,6 @@
 package io.nemcon.protocols.zookeeper;
 
-import static io.nemcon.protocols.zookeeper.Ensemble.TIMEOUT;
+import static io.nemcon.protocols.InProcessGroup.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;

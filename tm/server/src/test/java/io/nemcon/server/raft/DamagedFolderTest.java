@@ -38,9 +38,6 @@ final class DamagedFolderTest {
 
     private static final String FILLING = "x".repeat(20_000);
 
-    private static final RaftTimings FAST =
-            new RaftTimings(Duration.ofMillis(200), Duration.ofMillis(100), Duration.ofMillis(2000));
-
     @TempDir
     static Path whole;
 
@@ -83,8 +80,7 @@ final class DamagedFolderTest {
         folder = parent.resolve("node");
         copy(config.folder(), folder);
         node = new TestNode(
-                RaftLogConfig.of(config.group(), config.self(), config.voters(), List.of(), folder)
-                        .with(FAST),
+                RaftLogConfig.of(config.group(), config.self(), config.voters(), List.of(), folder),
                 network);
         return node;
     }

@@ -31,8 +31,7 @@ final class KillableNode {
         List<WireEndpoint> voters =
                 Stream.of(arguments).skip(2).map(WireEndpoint::parse).toList();
         TestNode node = new TestNode(
-                RaftLogConfig.of(TestGroup.GROUP, self, voters, List.of(), Path.of(arguments[0]))
-                        .with(TestGroup.TIMINGS),
+                RaftLogConfig.of(TestGroup.GROUP, self, voters, List.of(), Path.of(arguments[0])),
                 new Network());
         node.start();
         PrintStream out = new PrintStream(System.out, true, UTF_8);

@@ -85,7 +85,7 @@ final class RaftLogMembersTest {
             third.stop();
 
             await().atMost(TIMEOUT).until(() -> leader.state().role() == Role.CANDIDATE);
-            await().during(TestGroup.TIMINGS.electionTimeout().multipliedBy(5))
+            await().during(RaftTimings.standard().electionTimeout().multipliedBy(5))
                     .atMost(TIMEOUT)
                     .until(() -> !leader.leads() && !wiped.leads());
             assertThat(wiped.recorder().entries()).isEmpty();

@@ -86,7 +86,7 @@ final class RaftLogObserverTest {
             leader.stop();
 
             await().atMost(TIMEOUT).until(() -> left.state().role() == Role.CANDIDATE);
-            await().during(TestGroup.TIMINGS.electionTimeout().multipliedBy(5))
+            await().during(RaftTimings.standard().electionTimeout().multipliedBy(5))
                     .atMost(TIMEOUT)
                     .until(() -> !left.leads());
 

@@ -20,9 +20,6 @@ import java.util.function.UnaryOperator;
 final class TestGroup implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofSeconds(60);
-    /** Slow, for a machine that does much else. */
-    static final RaftTimings TIMINGS =
-            new RaftTimings(Duration.ofMillis(1000), Duration.ofMillis(500), Duration.ofMillis(2000));
 
     static final String GROUP = "00c0ffee00c0ffee";
 
@@ -39,8 +36,7 @@ final class TestGroup implements AutoCloseable {
                             self,
                             addresses.subList(0, voters),
                             addresses.subList(voters, addresses.size()),
-                            folderOf(self))
-                    .with(TIMINGS);
+                            folderOf(self));
             nodes.add(new TestNode(change.apply(config), network));
         }
     }
@@ -76,8 +72,7 @@ final class TestGroup implements AutoCloseable {
         WireEndpoint self = addresses(1).get(0);
         RaftLogConfig founder = nodes.get(0).config();
         TestNode node = new TestNode(
-                change.apply(RaftLogConfig.of(GROUP, self, founder.voters(), founder.observers(), folderOf(self))
-                        .with(TIMINGS)),
+                change.apply(RaftLogConfig.of(GROUP, self, founder.voters(), founder.observers(), folderOf(self))),
                 network);
         nodes.add(node);
         node.start();

@@ -27,11 +27,7 @@ record WatchedGroup(TmGroup nodes, List<WireEndpoint> http, List<WireEndpoint> z
                         "http.listen",
                         http.get(node).toString(),
                         "zookeeper.listen",
-                        zooKeeper.get(node).toString(),
-                        "raft.electionTimeout",
-                        "1s",
-                        "raft.maxElectionDelay",
-                        "500ms"));
+                        zooKeeper.get(node).toString()));
         return new WatchedGroup(TmGroup.start(folder, launch), http, zooKeeper);
     }
 

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmNodeProcess;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -18,8 +17,7 @@ final class Groups {
 
     static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    static final GroupLaunch THREE_NODES =
-            GroupLaunch.of(3).withZooKeeperPorts().withSettings(node -> Map.of("raft.electionTimeout", "1s"));
+    static final GroupLaunch THREE_NODES = GroupLaunch.of(3).withZooKeeperPorts();
 
     /** The longest that a node grants, so that no session expires on a busy machine. */
     private static final int SESSION_TIMEOUT_MS = 40_000;
