@@ -1,12 +1,13 @@
 package io.nemcon.takeover;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.storage.LogStorage;
-import java.io.BufferedReader;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,28 +18,23 @@ final class KilledWriterTest {
     private static final int ENTRIES_A_ROUND = 100;
 
     @TempDir
+    static Path output;
+
+    @TempDir
     Path folder;
 
     /** Kills a process that writes; the last index that it said was on disk. */
-    private long writeAndKill() throws IOException, InterruptedException {
-        Process writer = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx128m",
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        KillableLog.class.getName(),
-                        folder.toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        try (BufferedReader lines = writer.inputReader(UTF_8)) {
+    private long writeAndKill() throws IOException {
+        JvmLaunch launch = JvmLaunch.plain(List.of("-Xmx128m"));
+        ChildProcess writer = ChildProcess.start("writer", output, launch, KillableLog.class, folder.toString());
+        try {
             String last = null;
             for (int read = 0; read < ENTRIES_A_ROUND; read++) {
-                last = lines.readLine();
-                assertThat(last).as("the writer goes on").isNotNull();
+                last = writer.awaitRestOfLine("");
             }
             return Long.parseLong(last);
         } finally {
-            writer.destroyForcibly().waitFor();
+            writer.kill();
         }
     }
 

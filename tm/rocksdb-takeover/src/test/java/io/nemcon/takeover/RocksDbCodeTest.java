@@ -1,10 +1,10 @@
 package io.nemcon.takeover;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.node.log.LogException;
-import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -13,6 +13,9 @@ import org.rocksdb.RocksDB;
 
 /** In processes of their own, for a process loads it once. */
 final class RocksDbCodeTest {
+
+    @TempDir
+    static Path output;
 
     @TempDir
     Path folder;
@@ -30,19 +33,12 @@ final class RocksDbCodeTest {
     }
 
     private String saidWith(Path temporary, Path instead) throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Djava.io.tmpdir=" + temporary,
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        RocksDbCodeTest.class.getName(),
-                        instead.toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        try (BufferedReader lines = process.inputReader(UTF_8)) {
-            return lines.readLine();
+        JvmLaunch launch = JvmLaunch.SMALL.with("-Djava.io.tmpdir=" + temporary);
+        ChildProcess process = ChildProcess.start("loader", output, launch, RocksDbCodeTest.class, instead.toString());
+        try {
+            return process.awaitRestOfLine("");
         } finally {
-            process.destroyForcibly().waitFor();
+            process.kill();
         }
     }
 

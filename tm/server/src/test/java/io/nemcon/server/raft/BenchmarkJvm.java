@@ -12,22 +12,6 @@ import java.util.Map;
 /** Runs a part of a benchmark in a JVM of its own. */
 final class BenchmarkJvm {
 
-    /** The options of {@code nemcon server}. */
-    static final List<String> NODE_OPTIONS = List.of(
-            "-XX:+ExitOnOutOfMemoryError",
-            "-XX:FreqInlineSize=50",
-            "-XX:Tier3InvocationThreshold=50",
-            "-XX:Tier3MinInvocationThreshold=30",
-            "-XX:Tier3CompileThreshold=500",
-            "-XX:Tier0InvokeNotifyFreqLog=5",
-            "-XX:Tier0ProfilingStartPercentage=2000",
-            "-Xms32m",
-            "-XX:+UseSerialGC",
-            "-XX:PerfDataSamplingInterval=1000",
-            "-XX:MinHeapFreeRatio=70",
-            "-XX:MaxHeapFreeRatio=90",
-            "-XX:MetaspaceSize=64m");
-
     static final String OWN_CLASS_PATH = System.getProperty("java.class.path");
 
     private BenchmarkJvm() {}

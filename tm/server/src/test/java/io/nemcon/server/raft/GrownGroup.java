@@ -8,6 +8,8 @@ import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.ResultCodec;
 import io.nemcon.core.protocol.Topics;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.Reply;
 import io.nemcon.node.watch.WatchCodec;
@@ -21,7 +23,6 @@ import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.client.WireClient;
 import io.nemcon.wire.client.WireClientConfig;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ final class GrownGroup implements AutoCloseable {
     private static final long HEARTBEAT_MS = 2_000;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    private final List<Process> processes = new ArrayList<>();
+    private final List<ChildProcess> processes = new ArrayList<>();
     private final List<WireConnection> nodes = new ArrayList<>();
     private final WireClient wire =
             new WireClient(new WireClientConfig("growth", "", WireSecurity.none(), WireLimits.defaults()));
@@ -88,24 +89,19 @@ final class GrownGroup implements AutoCloseable {
         }
     }
 
-    private static Process start(Path folder, WireEndpoint self, List<WireEndpoint> members) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:FreqInlineSize=50",
-                "-Xms32m",
-                "-XX:+UseSerialGC",
-                "-Xlog:gc:file=" + folder + ".gc",
-                "-cp",
-                System.getProperty("java.class.path"),
-                GrownGroup.class.getName(),
+    private static ChildProcess start(Path folder, WireEndpoint self, List<WireEndpoint> members) throws IOException {
+        JvmLaunch launch = JvmLaunch.plain(
+                List.of("-XX:FreqInlineSize=50", "-Xms32m", "-XX:+UseSerialGC", "-Xlog:gc:file=" + folder + ".gc"));
+        ChildProcess node = ChildProcess.start(
+                folder.getFileName().toString(),
+                folder.getParent(),
+                launch,
+                GrownGroup.class,
                 "node.listen=" + self,
                 "data.folder=" + folder,
-                "group.nodes=" + members.stream().map(WireEndpoint::toString).collect(Collectors.joining(","))));
-        return new ProcessBuilder(command)
-                .redirectOutput(
-                        folder.resolveSibling(folder.getFileName() + ".log").toFile())
-                .redirectErrorStream(true)
-                .start();
+                "group.nodes=" + members.stream().map(WireEndpoint::toString).collect(Collectors.joining(",")));
+        node.ignoreOutput();
+        return node;
     }
 
     /** Runs a node until its standard input ends, as it does when the process that started it dies. */
@@ -158,6 +154,7 @@ final class GrownGroup implements AutoCloseable {
 
     private List<Long> processorTimeNs() {
         return processes.stream()
+                .map(child -> ProcessHandle.of(child.pid()).orElseThrow())
                 .map(process -> process.info().totalCpuDuration().orElseThrow().toNanos())
                 .toList();
     }
@@ -207,13 +204,6 @@ final class GrownGroup implements AutoCloseable {
         timer.shutdownNow();
         callers.shutdownNow();
         wire.close();
-        for (Process process : processes) {
-            try {
-                process.getOutputStream().close();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        processes.forEach(process -> process.onExit().join()); // before their folders are deleted
+        processes.forEach(ChildProcess::close); // before their folders are deleted
     }
 }

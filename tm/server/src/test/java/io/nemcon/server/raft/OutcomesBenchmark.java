@@ -10,6 +10,7 @@ import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.fixtures.process.FreePorts;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
@@ -93,7 +94,7 @@ class OutcomesBenchmark {
         String committed = String.valueOf(ledger.counts().committed());
         for (int i = 0; i < starts; i++) {
             BenchmarkJvm.run(
-                            BenchmarkJvm.NODE_OPTIONS,
+                            JvmLaunch.NODE.options(),
                             classPath,
                             OutcomesBenchmark.class,
                             folder.toString(),

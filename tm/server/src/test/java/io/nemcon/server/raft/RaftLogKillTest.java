@@ -1,13 +1,12 @@
 package io.nemcon.server.raft;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.wire.WireEndpoint;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,49 +35,31 @@ final class RaftLogKillTest {
     /** A node's process, and what it last said. */
     private final class Child {
 
-        private final Process process;
+        private final ChildProcess process;
         private volatile String said = "";
 
         private Child(WireEndpoint self) throws IOException {
-            List<String> command = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-Xmx192m",
-                    "-cp",
-                    System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                    KillableNode.class.getName(),
-                    folder.resolve("node-" + self.port()).toString(),
-                    self.toString()));
-            voters.forEach(voter -> command.add(voter.toString()));
-            process = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-            Thread listener = new Thread(this::listen);
-            listener.setDaemon(true);
-            listener.start();
+            String name = "node-" + self.port();
+            List<String> arguments = new ArrayList<>(List.of(folder.resolve(name).toString(), self.toString()));
+            voters.forEach(voter -> arguments.add(voter.toString()));
+            process = ChildProcess.start(
+                    name, folder, JvmLaunch.SMALL, KillableNode.class, arguments.toArray(String[]::new));
+            process.listen(this::onLine, () -> {});
         }
 
-        private void listen() {
-            try (BufferedReader lines = process.inputReader(UTF_8)) {
-                for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                    if (line.startsWith("ACK ")) {
-                        acknowledged.add(line.substring("ACK ".length()));
-                    } else {
-                        said = line;
-                    }
-                }
-            } catch (IOException e) {
-                said = e.toString();
+        private void onLine(String line) {
+            if (line.startsWith("ACK ")) {
+                acknowledged.add(line.substring("ACK ".length()));
+            } else {
+                said = line;
             }
         }
 
         /** Asks once; what it holds, or nothing if it cannot say. */
         private Set<String> holds() {
             said = "";
-            try {
-                process.outputWriter(UTF_8).append("?\n").flush();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            assertThat(process.isAlive()).as(process::obituary).isTrue();
+            process.tell("?");
             await().atMost(TIMEOUT).until(() -> !said.isEmpty());
             return said.startsWith("HOLDS ")
                     ? new HashSet<>(List.of(said.substring("HOLDS ".length()).split(",")))
@@ -93,12 +74,13 @@ final class RaftLogKillTest {
         }
     }
 
-    private void killAll() throws InterruptedException {
-        children.forEach(child -> child.process.destroyForcibly());
-        for (Child child : children) {
-            assertThat(child.process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
-                    .isTrue();
-        }
+    /** Sends all signals before it waits for any process, so that the nodes die together. */
+    private void killAll() {
+        children.stream()
+                .filter(child -> child.process.isAlive())
+                .flatMap(child -> ProcessHandle.of(child.process.pid()).stream())
+                .forEach(ProcessHandle::destroyForcibly);
+        children.forEach(child -> child.process.kill());
     }
 
     private void awaitAcknowledged(int count) {
@@ -106,7 +88,7 @@ final class RaftLogKillTest {
     }
 
     @AfterEach
-    void leaveNoProcess() throws InterruptedException {
+    void leaveNoProcess() {
         killAll();
     }
 
@@ -134,10 +116,7 @@ final class RaftLogKillTest {
         startAll();
         for (int victim = 0; victim < 3; victim++) {
             awaitAcknowledged(acknowledged.size() + 100);
-            Child killed = children.get(victim);
-            killed.process.destroyForcibly();
-            assertThat(killed.process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
-                    .isTrue();
+            children.get(victim).process.kill();
             awaitAcknowledged(acknowledged.size() + 100);
             children.set(victim, new Child(voters.get(victim)));
         }

@@ -10,6 +10,7 @@ import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.ledger.LedgerSnapshot;
 import io.nemcon.core.protocol.EntryCodec;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.node.LedgerNode;
 import io.nemcon.node.LedgerNodeConfig;
 import io.nemcon.node.host.Host;
@@ -50,7 +51,7 @@ class RestartBenchmark {
     @Test
     void node(@TempDir Path folder) throws Exception {
         makeNode(folder.resolve("original"), ENTRIES);
-        measure("node", BenchmarkJvm.NODE_OPTIONS, folder);
+        measure("node", JvmLaunch.NODE.options(), folder);
     }
 
     @Test

@@ -1,8 +1,12 @@
 package io.nemcon.node.log.local;
 
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.local.OpenedLog.Answer;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -13,6 +17,12 @@ final class AppendingProcess {
     private static final int THREADS = 4;
 
     private AppendingProcess() {}
+
+    /** Starts the process on the log in {@code folder}. Its standard error goes to a file in {@code output}. */
+    static ChildProcess start(Path folder, Path output) throws IOException {
+        JvmLaunch launch = JvmLaunch.plain(List.of("-Xmx64m"));
+        return ChildProcess.start("appending", output, launch, AppendingProcess.class, folder.toString());
+    }
 
     public static void main(String[] args) {
         OpenedLog opened;

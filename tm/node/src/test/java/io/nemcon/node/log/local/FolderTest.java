@@ -3,6 +3,7 @@ package io.nemcon.node.log.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.node.log.LogException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real folder: who may use it, and what is refused without writing anything. */
 class FolderTest {
+
+    @TempDir
+    static Path output;
 
     @TempDir
     Path parent;
@@ -41,8 +45,8 @@ class FolderTest {
     void anotherProcessIsRefusedEvenAfterASecondTryOfThisOne() throws Exception {
         try (OpenedLog opened = open()) {
             assertThatThrownBy(this::open).isInstanceOf(LogException.class);
-            try (OtherProcess other = OtherProcess.appending(folder)) {
-                assertThat(other.nextLine())
+            try (ChildProcess other = AppendingProcess.start(folder, output)) {
+                assertThat(other.awaitRestOfLine(""))
                         .contains("in use by another process")
                         .contains("stop that process");
             }
@@ -52,8 +56,8 @@ class FolderTest {
 
     @Test
     void thisProcessIsRefusedWhileAnotherHasTheFolder() throws Exception {
-        try (OtherProcess other = OtherProcess.appending(folder)) {
-            assertThat(other.nextLine()).isEqualTo("open");
+        try (ChildProcess other = AppendingProcess.start(folder, output)) {
+            assertThat(other.awaitRestOfLine("")).isEqualTo("open");
             assertThatThrownBy(this::open)
                     .isInstanceOf(LogException.class)
                     .hasMessageContaining("in use by another process");

@@ -2,6 +2,7 @@ package io.nemcon.node.log.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.process.ChildProcess;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,6 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledProcessTest {
 
     private static final int LINES_BEFORE_THE_KILL = 1500;
+
+    @TempDir
+    static Path output;
 
     @TempDir
     Path parent;
@@ -32,10 +36,10 @@ class KilledProcessTest {
     }
 
     private static void appendAndKill(Path folder, Map<Integer, String> acknowledged) throws Exception {
-        try (OtherProcess process = OtherProcess.appending(folder)) {
-            assertThat(process.nextLine()).isEqualTo("open");
+        try (ChildProcess process = AppendingProcess.start(folder, output)) {
+            assertThat(process.awaitRestOfLine("")).isEqualTo("open");
             for (int lines = 0; lines < LINES_BEFORE_THE_KILL; lines++) {
-                String[] words = process.nextLine().split(" ");
+                String[] words = process.awaitRestOfLine("").split(" ");
                 assertThat(acknowledged.put(Integer.valueOf(words[0]), words[1]))
                         .isNull();
             }
