@@ -1,56 +1,58 @@
 package io.nemcon.agent.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.atLeast;
+import static org.mockito.Mockito.inOrder;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoMoreInteractions;
+import static org.mockito.Mockito.when;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
-import java.util.ArrayList;
-import java.util.List;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.mockito.InOrder;
 
 class LimitedConnectionTest {
 
-    private final List<String> calls = new ArrayList<>();
-    private int timeoutMs;
+    private final Connection connection = mock(Connection.class);
+    private final DataSource database = mock(DataSource.class);
 
-    private static <T> T proxy(Class<T> type, InvocationHandler calls) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
+    @BeforeEach
+    void connect() throws Exception {
+        when(database.getConnection()).thenReturn(connection);
     }
-
-    private final Connection connection = proxy(Connection.class, (self, method, arguments) -> {
-        if (method.getName().equals("getNetworkTimeout")) {
-            return timeoutMs;
-        }
-        if (method.getName().equals("isWrapperFor")) {
-            return false;
-        }
-        if (method.getName().equals("setNetworkTimeout")) {
-            timeoutMs = (int) arguments[1];
-        }
-        calls.add(method.getName());
-        return null;
-    });
-
-    private final DataSource database = proxy(DataSource.class, (self, method, arguments) -> connection);
 
     @Test
     void waitsNoLongerThanAMinuteAndIsGivenBackAsItWas() throws Exception {
         try (LimitedConnection limited = new LimitedConnection(database)) {
             assertThat(limited.get()).isSameAs(connection);
-            assertThat(timeoutMs).isEqualTo(LimitedConnection.ANSWER_MS);
+            verify(connection).setNetworkTimeout(any(), eq(LimitedConnection.ANSWER_MS));
+            verify(connection, never()).setNetworkTimeout(any(), eq(0));
         }
-        assertThat(timeoutMs).isZero();
-        assertThat(calls).containsExactly("setNetworkTimeout", "setNetworkTimeout", "close");
+        InOrder order = inOrder(connection);
+        order.verify(connection).setNetworkTimeout(any(), eq(0));
+        order.verify(connection).close();
+        verifyNothingElseChanged();
     }
 
     @Test
     void aStricterLimitStays() throws Exception {
-        timeoutMs = 5_000;
+        when(connection.getNetworkTimeout()).thenReturn(5_000);
         try (LimitedConnection limited = new LimitedConnection(database)) {
             assertThat(limited.get().getNetworkTimeout()).isEqualTo(5_000);
         }
-        assertThat(calls).containsExactly("close");
+        verify(connection).close();
+        verifyNothingElseChanged();
+    }
+
+    private void verifyNothingElseChanged() throws Exception {
+        verify(connection, atLeast(0)).getNetworkTimeout();
+        verify(connection, atLeast(0)).isWrapperFor(any());
+        verifyNoMoreInteractions(connection);
     }
 }

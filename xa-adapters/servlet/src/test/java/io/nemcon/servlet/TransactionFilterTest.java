@@ -2,6 +2,14 @@ package io.nemcon.servlet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.contains;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoMoreInteractions;
+import static org.mockito.Mockito.when;
 
 import io.nemcon.client.context.JoinRefusedException.Kind;
 import io.nemcon.client.context.NumberedCall;
@@ -14,9 +22,7 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
@@ -29,50 +35,34 @@ class TransactionFilterTest {
     private static final String CONTEXT = KnownTransactions.CONTEXT.toHeader();
 
     private final KnownTransactions propagation = new KnownTransactions();
-    private final List<String> answered = new ArrayList<>();
+    private final HttpServletResponse response = mock(HttpServletResponse.class);
     private final FilterChain work = (request, response) -> propagation.done.add("work");
 
-    private static <T> T fake(Class<T> type, java.util.function.BiFunction<String, Object[], @Nullable Object> calls) {
-        return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(),
-                new Class<?>[] {type},
-                (self, method, arguments) ->
-                        calls.apply(method.getName(), arguments == null ? new Object[0] : arguments)));
-    }
-
     private static HttpServletRequest request(@Nullable String header) {
-        return fake(HttpServletRequest.class, (call, arguments) -> call.equals("getHeader") ? header : "/take");
+        HttpServletRequest request = mock(HttpServletRequest.class);
+        when(request.getHeader(any())).thenReturn(header);
+        when(request.getMethod()).thenReturn("POST");
+        when(request.getRequestURI()).thenReturn("/take");
+        return request;
     }
 
     /** What a container would run on another thread. */
     private final Queue<Runnable> afterwards = new ArrayDeque<>();
 
     private HttpServletRequest asyncRequest(@Nullable String header) {
-        AsyncContext container = fake(AsyncContext.class, (call, arguments) -> {
-            if (call.equals("start")) {
-                afterwards.add((Runnable) arguments[0]);
-            } else if (call.equals("complete")) {
-                propagation.done.add("completed");
-            }
-            return call.equals("getResponse") ? response() : null;
-        });
-        return fake(HttpServletRequest.class, (call, arguments) -> switch (call) {
-            case "getHeader" -> header;
-            case "startAsync" -> container;
-            default -> "/take";
-        });
-    }
-
-    private HttpServletResponse response() {
-        return fake(HttpServletResponse.class, (call, arguments) -> {
-            answered.add(arguments[0] + " " + arguments[1]);
-            return null;
-        });
+        AsyncContext container = mock(AsyncContext.class);
+        doAnswer(call -> afterwards.add(call.getArgument(0))).when(container).start(any());
+        doAnswer(call -> propagation.done.add("completed")).when(container).complete();
+        when(container.getResponse()).thenReturn(response);
+        HttpServletRequest request = request(header);
+        when(request.startAsync()).thenReturn(container);
+        when(request.startAsync(any(), any())).thenReturn(container);
+        return request;
     }
 
     @Test
     void workIsDoneInTheCallersTransactionAndNothingStaysBehind() throws Exception {
-        TransactionFilter.required(propagation).doFilter(request(CONTEXT), response(), work);
+        TransactionFilter.required(propagation).doFilter(request(CONTEXT), response, work);
         assertThat(propagation.done).containsExactly("joined 3", "work", "left");
     }
 
@@ -80,14 +70,10 @@ class TransactionFilterTest {
     void aNumberedRequestIsCheckedForARepeatButNotItsDispatches() throws Exception {
         NumberedCall numbered = new NumberedCall(KnownTransactions.CONTEXT, 17);
         for (DispatcherType dispatch : List.of(DispatcherType.REQUEST, DispatcherType.ASYNC)) {
-            HttpServletRequest request = fake(HttpServletRequest.class, (call, arguments) -> switch (call) {
-                case "getHeader" ->
-                    arguments[0].equals(NumberedCall.HEADER) ? numbered.numberHeader() : numbered.transactionHeader();
-                case "getDispatcherType" -> dispatch;
-                case "getMethod" -> "POST";
-                default -> "/take";
-            });
-            TransactionFilter.required(propagation).doFilter(request, response(), work);
+            HttpServletRequest request = request(numbered.transactionHeader());
+            when(request.getHeader(NumberedCall.HEADER)).thenReturn(numbered.numberHeader());
+            when(request.getDispatcherType()).thenReturn(dispatch);
+            TransactionFilter.required(propagation).doFilter(request, response, work);
         }
         assertThat(propagation.done)
                 .containsExactly("checked 17 of POST /take", "joined 3", "work", "left", "joined 3", "work", "left");
@@ -95,15 +81,16 @@ class TransactionFilterTest {
 
     @Test
     void withoutOneItIsRefusedWhereOneIsRequired() throws Exception {
-        TransactionFilter.required(propagation).doFilter(request(null), response(), work);
+        TransactionFilter.required(propagation).doFilter(request(null), response, work);
         assertThat(propagation.done).isEmpty();
-        assertThat(answered).singleElement().asString().startsWith("428 ").contains("nemcon-tx is missing");
+        verify(response).sendError(eq(428), contains("nemcon-tx is missing"));
+        verifyNoMoreInteractions(response);
     }
 
     @Test
     void withoutOneItGoesOnWhereNoneIsRequired() throws Exception {
-        TransactionFilter.supported(propagation).doFilter(request(null), response(), work);
-        TransactionFilter.supported(propagation).doFilter(request(CONTEXT), response(), work);
+        TransactionFilter.supported(propagation).doFilter(request(null), response, work);
+        TransactionFilter.supported(propagation).doFilter(request(CONTEXT), response, work);
         assertThat(propagation.done).containsExactly("work", "joined 3", "work", "left");
     }
 
@@ -111,15 +98,17 @@ class TransactionFilterTest {
     @CsvSource({"OVER, 409", "REFUSED, 503", "UNREACHABLE, 503"})
     void whatCanNotBeJoinedIsAnsweredSo(Kind kind, int status) throws Exception {
         propagation.refusal = kind;
-        TransactionFilter.supported(propagation).doFilter(request(CONTEXT), response(), work);
-        assertThat(answered).containsExactly(status + " not today");
+        TransactionFilter.supported(propagation).doFilter(request(CONTEXT), response, work);
+        verify(response).sendError(status, "not today");
+        verifyNoMoreInteractions(response);
         assertThat(propagation.done).isEmpty();
     }
 
     @Test
     void whatCanNotBeReadIsABadRequest() throws Exception {
-        TransactionFilter.supported(propagation).doFilter(request("junk"), response(), work);
-        assertThat(answered).singleElement().asString().startsWith("400 ").contains("can't be read");
+        TransactionFilter.supported(propagation).doFilter(request("junk"), response, work);
+        verify(response).sendError(eq(400), contains("can't be read"));
+        verifyNoMoreInteractions(response);
     }
 
     @Test
@@ -135,7 +124,7 @@ class TransactionFilterTest {
                 throw (RuntimeException) thrown;
             };
             assertThatThrownBy(
-                            () -> TransactionFilter.required(propagation).doFilter(request(CONTEXT), response(), fails))
+                            () -> TransactionFilter.required(propagation).doFilter(request(CONTEXT), response, fails))
                     .isSameAs(thrown);
             assertThat(propagation.done).containsExactly("joined 3", "marked", "left");
         }
@@ -153,7 +142,7 @@ class TransactionFilterTest {
     void aServletCanNotLeaveTheTransactionByGoingOnAsynchronously() {
         FilterChain goesOn = goesOn(() -> propagation.done.add("more"));
         assertThatThrownBy(() ->
-                        TransactionFilter.required(propagation).doFilter(asyncRequest(CONTEXT), response(), goesOn))
+                        TransactionFilter.required(propagation).doFilter(asyncRequest(CONTEXT), response, goesOn))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("/take can't continue asynchronously")
                 .hasMessageContaining("allowingAsync()");
@@ -163,7 +152,7 @@ class TransactionFilterTest {
     @Test
     void withoutATransactionItGoesOnAsItLikes() throws Exception {
         FilterChain goesOn = goesOn(() -> propagation.done.add("more"));
-        TransactionFilter.supported(propagation).doFilter(asyncRequest(null), response(), goesOn);
+        TransactionFilter.supported(propagation).doFilter(asyncRequest(null), response, goesOn);
         afterwards.remove().run();
         assertThat(propagation.done).containsExactly("work", "returned", "more");
     }
@@ -171,13 +160,13 @@ class TransactionFilterTest {
     @Test
     void whereItMayGoOnThatIsPartOfTheTransactionToo() throws Exception {
         TransactionFilter filter = TransactionFilter.required(propagation).allowingAsync();
-        filter.doFilter(asyncRequest(CONTEXT), response(), goesOn(() -> propagation.done.add("more")));
+        filter.doFilter(asyncRequest(CONTEXT), response, goesOn(() -> propagation.done.add("more")));
         afterwards.remove().run();
         assertThat(propagation.done)
                 .containsExactly("joined 3", "work", "returned", "left", "joined 3", "more", "left");
 
         propagation.done.clear();
-        filter.doFilter(asyncRequest(CONTEXT), response(), goesOn(() -> {
+        filter.doFilter(asyncRequest(CONTEXT), response, goesOn(() -> {
             throw new IllegalStateException("no stock");
         }));
         assertThatThrownBy(() -> afterwards.remove().run()).hasMessage("no stock");
@@ -187,17 +176,18 @@ class TransactionFilterTest {
     @Test
     void whatGoesOnWhenTheTransactionIsOverIsNotDone() throws Exception {
         TransactionFilter filter = TransactionFilter.required(propagation).allowingAsync();
-        filter.doFilter(asyncRequest(CONTEXT), response(), goesOn(() -> propagation.done.add("more")));
+        filter.doFilter(asyncRequest(CONTEXT), response, goesOn(() -> propagation.done.add("more")));
         propagation.refusal = Kind.OVER;
         afterwards.remove().run();
         assertThat(propagation.done).doesNotContain("more").endsWith("completed");
-        assertThat(answered).containsExactly("409 not today");
+        verify(response).sendError(409, "not today");
+        verifyNoMoreInteractions(response);
     }
 
     @Test
     void whatIsNotHttpIsRefused() {
-        ServletRequest request = fake(ServletRequest.class, (call, arguments) -> null);
-        ServletResponse response = fake(ServletResponse.class, (call, arguments) -> null);
+        ServletRequest request = mock(ServletRequest.class);
+        ServletResponse response = mock(ServletResponse.class);
         assertThatThrownBy(() -> TransactionFilter.required(propagation).doFilter(request, response, work))
                 .isInstanceOf(ServletException.class);
     }

@@ -2,6 +2,7 @@ package io.nemcon.client.jta;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
 
 import io.nemcon.client.fake.FakeBranch;
 import jakarta.transaction.InvalidTransactionException;
@@ -71,7 +72,7 @@ class SuspendTest {
         manager.commit();
 
         assertThatThrownBy(() -> manager.resume(over)).isInstanceOf(InvalidTransactionException.class);
-        assertThatThrownBy(() -> manager.resume(new ForeignTransaction()))
+        assertThatThrownBy(() -> manager.resume(mock(Transaction.class)))
                 .isInstanceOf(InvalidTransactionException.class);
         assertThat(manager.getStatus()).isEqualTo(Status.STATUS_NO_TRANSACTION);
     }
@@ -198,34 +199,5 @@ class SuspendTest {
 
         assertThat(orders.heard).containsExactly("start", "end", "prepare", "commit");
         assertThat(stock.heard).containsExactly("start", "end suspend", "resume", "end", "prepare", "commit");
-    }
-
-    private static final class ForeignTransaction implements Transaction {
-        @Override
-        public void commit() {}
-
-        @Override
-        public boolean delistResource(XAResource resource, int flag) {
-            return false;
-        }
-
-        @Override
-        public boolean enlistResource(XAResource resource) {
-            return false;
-        }
-
-        @Override
-        public int getStatus() {
-            return Status.STATUS_ACTIVE;
-        }
-
-        @Override
-        public void registerSynchronization(jakarta.transaction.Synchronization sync) {}
-
-        @Override
-        public void rollback() {}
-
-        @Override
-        public void setRollbackOnly() {}
     }
 }

@@ -1,15 +1,23 @@
 package io.nemcon.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoInteractions;
+import static org.mockito.Mockito.verifyNoMoreInteractions;
+import static org.mockito.Mockito.when;
 
 import com.alipay.sofa.jraft.Node;
-import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Over a timer whose time the test lets pass, and a node that only counts. */
@@ -17,31 +25,19 @@ class CommitNotifierTest {
 
     private final Deque<Runnable> due = new ArrayDeque<>();
     private final List<Long> pausesMs = new ArrayList<>();
-    private int told;
     private long nanos;
 
-    private final CommitNotifier notifier = new CommitNotifier(
-            fake(Node.class, (method, arguments) -> {
-                assertThat(method).isEqualTo("readIndex");
-                told++;
-            }),
-            fake(ScheduledExecutorService.class, (method, arguments) -> {
-                assertThat(method).isEqualTo("schedule");
-                due.add((Runnable) arguments[0]);
-                pausesMs.add((Long) arguments[1]);
-            }),
-            () -> nanos);
+    private final Node node = mock(Node.class);
+    private final ScheduledExecutorService timer = mock(ScheduledExecutorService.class);
+    private final CommitNotifier notifier = new CommitNotifier(node, timer, () -> nanos);
 
-    private interface Call {
-        void called(String method, Object[] arguments);
-    }
-
-    private static <T> T fake(Class<T> type, Call call) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    call.called(method.getName(), arguments);
-                    return null;
-                }));
+    @BeforeEach
+    void collectScheduledTasks() {
+        when(timer.schedule(any(Runnable.class), anyLong(), any())).thenAnswer(call -> {
+            due.add(call.getArgument(0));
+            pausesMs.add(call.getArgument(1));
+            return null;
+        });
     }
 
     private void pass() {
@@ -55,15 +51,16 @@ class CommitNotifierTest {
         notifier.committed(7);
         notifier.committed(8);
         pass();
-        assertThat(told).as("the next entry may come, as the last one did").isZero();
+        verifyNoInteractions(node); // The next entry may come, as the last one did.
 
         pass();
-        assertThat(told).isEqualTo(1);
+        verify(node).readIndex(any(), any());
         assertThat(due).as("nothing more is to be told").isEmpty();
 
         notifier.committed(9);
         pass();
-        assertThat(told).isEqualTo(2);
+        verify(node, times(2)).readIndex(any(), any());
+        verifyNoMoreInteractions(node);
     }
 
     /** Each time they are told costs as much as an entry. */

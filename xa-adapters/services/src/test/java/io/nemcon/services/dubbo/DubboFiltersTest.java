@@ -2,11 +2,13 @@ package io.nemcon.services.dubbo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.JoinedCalls;
 import io.nemcon.services.testkit.OneLedger;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -48,15 +50,11 @@ class DubboFiltersTest extends OneLedger {
     }
 
     private Invoker<?> next(Function<Invocation, Result> work) {
-        return (Invoker<?>) Proxy.newProxyInstance(
-                Stock.class.getClassLoader(),
-                new Class<?>[] {Invoker.class},
-                (self, method, arguments) -> switch (method.getName()) {
-                    case "getInterface" -> service;
-                    case "getUrl" -> URL.valueOf("dubbo://127.0.0.1:20880/stock?" + parameters);
-                    case "invoke" -> work.apply((Invocation) arguments[0]);
-                    default -> throw new AssertionError(method);
-                });
+        Invoker<?> next = mock(Invoker.class);
+        when(next.getInterface()).thenAnswer(asked -> service);
+        when(next.getUrl()).thenAnswer(asked -> URL.valueOf("dubbo://127.0.0.1:20880/stock?" + parameters));
+        when(next.invoke(any())).thenAnswer(asked -> work.apply(asked.getArgument(0)));
+        return next;
     }
 
     private static Result done(Invocation call) {

@@ -3,6 +3,9 @@ package io.nemcon.spring.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.CALLS_REAL_METHODS;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.agent.VitalSigns;
@@ -269,23 +272,19 @@ class NemconAutoConfigurationTest {
     @Test
     void connectionDetailsGoBeforeTheUrl() {
         application
-                .withBean(JdbcConnectionDetails.class, () -> new ContainerDetails(url("boot_container")))
+                .withBean(JdbcConnectionDetails.class, () -> containerDetails(url("boot_container")))
                 .withPropertyValues("spring.datasource.url=" + url("boot_real"))
                 .run(context -> assertThat(new JdbcTemplate(context.getBean(NemconDataSource.class))
                                 .queryForObject("SELECT DATABASE()", String.class))
                         .isEqualTo("BOOT_CONTAINER"));
     }
 
-    private record ContainerDetails(String getJdbcUrl) implements JdbcConnectionDetails {
-        @Override
-        public String getUsername() {
-            return "sa";
-        }
-
-        @Override
-        public String getPassword() {
-            return "";
-        }
+    private static JdbcConnectionDetails containerDetails(String url) {
+        JdbcConnectionDetails details = mock(JdbcConnectionDetails.class, CALLS_REAL_METHODS);
+        when(details.getJdbcUrl()).thenReturn(url);
+        when(details.getUsername()).thenReturn("sa");
+        when(details.getPassword()).thenReturn("");
+        return details;
     }
 
     @Test

@@ -1,9 +1,12 @@
 package io.nemcon.server.raft.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.nemcon.wire.WireEndpoint;
-import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,22 +28,18 @@ class AppendPaceTest {
     private boolean closed;
     private long nanos;
 
-    private final ScheduledExecutorService timer = (ScheduledExecutorService) Proxy.newProxyInstance(
-            ScheduledExecutorService.class.getClassLoader(),
-            new Class<?>[] {ScheduledExecutorService.class},
-            (proxy, method, arguments) -> {
-                assertThat(method.getName()).isEqualTo("schedule");
-                if (closed) {
-                    throw new RejectedExecutionException("closed");
-                }
-                due.add((Runnable) arguments[0]);
-                return null;
-            });
-
+    private final ScheduledExecutorService timer = mock(ScheduledExecutorService.class);
     private final AppendPace pace = new AppendPace(timer, () -> nanos);
 
     @BeforeEach
     void begin() {
+        when(timer.schedule(any(Runnable.class), anyLong(), any())).thenAnswer(call -> {
+            if (closed) {
+                throw new RejectedExecutionException("closed");
+            }
+            due.add(call.getArgument(0));
+            return null;
+        });
         pace.members(List.of(VOTER), List.of(OBSERVER));
     }
 

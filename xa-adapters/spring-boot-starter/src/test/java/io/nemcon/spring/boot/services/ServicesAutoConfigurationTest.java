@@ -2,6 +2,7 @@ package io.nemcon.spring.boot.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.Mockito.mock;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.services.CalledServices;
@@ -18,7 +19,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.transaction.Status;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -99,12 +99,7 @@ class ServicesAutoConfigurationTest {
         /** Only its presence counts. */
         @Bean(destroyMethod = "")
         EntityManagerFactory entityManagerFactory() {
-            return (EntityManagerFactory) Proxy.newProxyInstance(
-                    getClass().getClassLoader(),
-                    new Class<?>[] {EntityManagerFactory.class},
-                    (self, method, arguments) -> method.getReturnType() == int.class
-                            ? (Object) 0
-                            : method.getReturnType() == boolean.class ? false : null);
+            return mock(EntityManagerFactory.class);
         }
     }
 
