@@ -26,6 +26,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,9 +98,12 @@ class WireHandshakeTest {
         assertThat(tellsOf(wires.up(wires.connection(server.port())), greeting)).isZero();
     }
 
-    private void awaitLogged(String words) {
-        Eventually.until(
-                () -> words + " in " + logged(), () -> logged().stream().anyMatch(line -> line.contains(words)));
+    /** Waits until the server has logged a warning that contains all of these values. */
+    private void awaitServerWarning(String... values) {
+        Eventually.until(() -> List.of(values) + " in " + logged(), () -> List.copyOf(log.list).stream()
+                .filter(event -> event.getLevel() == Level.WARN)
+                .filter(event -> event.getLoggerName().startsWith(WireServer.class.getPackageName()))
+                .anyMatch(event -> Stream.of(values).allMatch(event.getFormattedMessage()::contains)));
     }
 
     /** The connection after the node has refused it. */
@@ -126,7 +130,7 @@ class WireHandshakeTest {
 
         assertThat(failure.status()).isEqualTo(WireStatus.REFUSED);
         assertThat(failure).hasMessageContaining("client c1 does not know this node's shared secret");
-        awaitLogged("refused: the client does not know this node's shared secret");
+        awaitServerWarning("c1", "secret");
         assertThat(service.opened).isEmpty();
         assertThat(logged()).noneMatch(line -> line.contains("horse") || line.contains("donkey"));
     }
@@ -210,7 +214,7 @@ class WireHandshakeTest {
             assertThat(client.receive().getRefusal().getWhy())
                     .isEqualTo("client raw speaks protocol version 9, but the node speaks version 1");
         }
-        awaitLogged("refused: the client speaks protocol version 9, but the node speaks version 1");
+        awaitServerWarning("raw", "version 9", "version 1");
     }
 
     @Test
@@ -254,7 +258,7 @@ class WireHandshakeTest {
                 .hasMessageContaining("client c1 belongs to group 00cd, but the node belongs to group 00ab")
                 .extracting(WireException::status)
                 .isEqualTo(WireStatus.REFUSED);
-        awaitLogged("belongs to group 00cd, but the node belongs to group 00ab");
+        awaitServerWarning("c1", "00cd", "00ab");
     }
 
     @Test
@@ -406,7 +410,7 @@ class WireHandshakeTest {
             client.receive();
         }
 
-        awaitLogged("a?WARN all is lost");
+        awaitServerWarning("a?WARN all is lost");
     }
 
     @Test

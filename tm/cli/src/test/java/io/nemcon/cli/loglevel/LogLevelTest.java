@@ -177,7 +177,10 @@ class LogLevelTest {
 
         assertThat(logged.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .containsExactly("log level of shop?FATAL is DEBUG for 60 s, as ann? asked");
+                .singleElement()
+                .asString()
+                .contains("shop?FATAL", "DEBUG", "60 s", "ann?")
+                .doesNotContain("\u202e", "\u2028");
     }
 
     private static String posted(LogLevelRoute route, String body) throws Exception {

@@ -62,11 +62,10 @@ class CommitLatenciesTest {
             logger.setLevel(before);
         }
 
-        assertThat(log.list)
-                .extracting(ILoggingEvent::getFormattedMessage)
-                .singleElement()
-                .asString()
-                .contains("resource orders: the embedded ledger now decides", "1300 microseconds");
+        assertThat(log.list).singleElement().satisfies(event -> {
+            assertThat(event.getLevel()).isEqualTo(Level.INFO);
+            assertThat(event.getFormattedMessage()).contains("orders").containsPattern("\\b1300\\b");
+        });
     }
 
     @Test

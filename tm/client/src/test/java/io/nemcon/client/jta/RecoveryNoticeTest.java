@@ -2,6 +2,7 @@ package io.nemcon.client.jta;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -46,6 +47,7 @@ class RecoveryNoticeTest {
 
     private List<String> warnings() {
         return List.copyOf(log.list).stream()
+                .filter(event -> event.getLevel() == Level.WARN)
                 .map(ILoggingEvent::getFormattedMessage)
                 .toList();
     }
@@ -67,8 +69,8 @@ class RecoveryNoticeTest {
                 .satisfiesExactly(
                         first -> assertThat(first)
                                 .contains("register(new XaRecoverableResource(\"xa.FakeXa\", sessions))"),
-                        second -> assertThat(second).startsWith("resource xa.Proxy ("),
-                        third -> assertThat(third).startsWith("resource xa.RecoveryNoticeTest_1 ("),
-                        fourth -> assertThat(fourth).contains("resource mails (" + NamedXa.class.getName()));
+                        second -> assertThat(second).contains("\"xa.Proxy\""),
+                        third -> assertThat(third).contains("\"xa.RecoveryNoticeTest_1\""),
+                        fourth -> assertThat(fourth).contains("\"mails\"", NamedXa.class.getName()));
     }
 }

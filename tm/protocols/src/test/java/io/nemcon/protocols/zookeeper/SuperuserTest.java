@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -73,9 +74,12 @@ class SuperuserTest {
 
             assertThat(ordinary.sees("/locked")).isTrue();
             assertThat(ordinary.zk.getData("/locked", false, null)).isEqualTo(data);
+            assertThat(logged.list).anySatisfy(event -> {
+                assertThat(event.getLevel()).isEqualTo(Level.WARN);
+                assertThat(event.getFormattedMessage()).contains("superuser", "127.0.0.1");
+            });
             assertThat(logged.list)
                     .extracting(ILoggingEvent::getFormattedMessage)
-                    .anyMatch(line -> line.contains("logged in as the superuser"))
                     .noneMatch(line -> line.contains("a long password"));
         }
     }

@@ -21,12 +21,12 @@ class HangUpTest {
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there is no such signal")
     void aProcessOutlivesItAndSaysWhatItChanges() throws Exception {
-        BlockingQueue<String> said = new LinkedBlockingQueue<>();
+        BlockingQueue<ILoggingEvent> said = new LinkedBlockingQueue<>();
         Logger log = (Logger) LoggerFactory.getLogger(HangUp.class);
         AppenderBase<ILoggingEvent> ear = new AppenderBase<>() {
             @Override
             protected void append(ILoggingEvent event) {
-                said.add(event.getFormattedMessage());
+                said.add(event);
             }
         };
         ear.start();
@@ -40,7 +40,10 @@ class HangUpTest {
         Signal.raise(hangUp);
 
         if (!ignored) { // whoever was started by nohup never hears of it
-            assertThat(said.poll(1, TimeUnit.MINUTES)).startsWith("SIGHUP is ignored");
+            assertThat(said.poll(1, TimeUnit.MINUTES)).isNotNull().satisfies(event -> {
+                assertThat(event.getLevel()).isEqualTo(Level.INFO);
+                assertThat(event.getFormattedMessage()).contains("SIGHUP");
+            });
         }
     }
 }

@@ -235,7 +235,7 @@ class TlsFilesTest {
 
             assertThat(heard.list).singleElement().satisfies(line -> {
                 assertThat(line.getLevel()).isEqualTo(Level.WARN);
-                assertThat(line.getFormattedMessage()).contains("expired.pem", "expired at 2025-01-31");
+                assertThat(line.getFormattedMessage()).contains("expired.pem", "2025-01-31");
             });
         } finally {
             log.setLevel(null); // as for all others

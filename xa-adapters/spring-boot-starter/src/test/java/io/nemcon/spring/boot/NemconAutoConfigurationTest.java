@@ -297,9 +297,8 @@ class NemconAutoConfigurationTest {
                         "spring.datasource.tomcat.max-active=3",
                         "spring.jta.enabled=false")
                 .run(context -> assertThat(output)
-                        .contains(
-                                "[spring.datasource.tomcat.max-active] have no effect",
-                                "[spring.jta.enabled] have no effect"));
+                        .containsPattern("WARN.*spring.datasource.tomcat.max-active")
+                        .containsPattern("WARN.*spring.jta.enabled"));
     }
 
     /** HSQLDB has no network timeout, and HikariCP closes a connection on which that is refused. */

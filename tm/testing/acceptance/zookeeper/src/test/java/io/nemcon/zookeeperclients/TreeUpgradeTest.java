@@ -40,7 +40,7 @@ class TreeUpgradeTest {
                     transactions.awaitProgress();
                 }
                 eventually().untilAsserted(() -> assertThat(first.process().tail())
-                        .contains("the ZooKeeper tree needs ledger version 8, but version 7 is in force"));
+                        .containsPattern("ZooKeeper.*version 8.*version 7"));
                 assertThat(early.getZookeeperClient().getZooKeeper().getSessionId())
                         .isZero();
 

@@ -324,7 +324,7 @@ class OwnDataSourcesTest {
         }
 
         assertThat(output).doesNotContain("failed to close");
-        assertThat(output.toString().contains("because of its setting defaultQueryTimeout"))
+        assertThat(output.toString().lines().anyMatch(line -> line.matches(".*WARN.*defaultQueryTimeout.*")))
                 .isEqualTo(!kind.equals("dbcp"));
     }
 

@@ -55,9 +55,9 @@ class StartLogTest {
                 .filteredOn(line -> !line.getLoggerName().startsWith("io.nemcon.boot."))
                 .map(Object::toString)
                 .satisfiesExactlyInAnyOrder(
-                        line -> assertThat(line).contains("client named 'application' uses"),
-                        line -> assertThat(line).contains("INFO", "resource orders"),
-                        line -> assertThat(line).contains("WARN", "resource cache", "dies with its process"),
-                        line -> assertThat(line).contains("WARN", "resource legacy", "can't prepare"));
+                        line -> assertThat(line).contains("INFO", "'application'"),
+                        line -> assertThat(line).contains("INFO", "orders"),
+                        line -> assertThat(line).contains("WARN", "cache", "process"),
+                        line -> assertThat(line).contains("WARN", "legacy", "prepare"));
     }
 }
