@@ -60,7 +60,7 @@ class DemoEndToEndTest {
     @Tag("long")
     void theSameHoldsOnMySql() {
         assertThat(System.getenv("NEMCON_MYSQL"))
-                .withFailMessage("this test needs MySQL. Install it and set NEMCON_MYSQL, see CONTRIBUTING.md")
+                .withFailMessage("this test needs MySQL. Set NEMCON_MYSQL to the folder where it is installed")
                 .isNotBlank();
 
         int exit = demo.run("--seconds", "6", "--db", "mysql", "--json");
