@@ -4,12 +4,6 @@ import static io.nemcon.protocols.InProcessGroup.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyBoolean;
-import static org.mockito.ArgumentMatchers.anyInt;
-import static org.mockito.Mockito.doAnswer;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
@@ -17,11 +11,11 @@ import io.nemcon.client.lock.LockLostException;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.curator.TransactionalMutex;
 import jakarta.transaction.RollbackException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.apache.curator.framework.CuratorFramework;
@@ -134,17 +128,22 @@ class TransactionalMutexTest {
         holder.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
-    static XAResource resource(Runnable onCommit) throws XAException {
-        XAResource resource = mock(XAResource.class);
-        when(resource.isSameRM(resource)).thenReturn(true);
-        when(resource.recover(anyInt())).thenReturn(new Xid[0]);
-        doAnswer(call -> {
-                    onCommit.run();
-                    return null;
-                })
-                .when(resource)
-                .commit(any(), anyBoolean());
-        return resource;
+    static XAResource resource(Runnable onCommit) {
+        return (XAResource) Proxy.newProxyInstance(
+                XAResource.class.getClassLoader(), new Class<?>[] {XAResource.class}, (self, method, with) -> {
+                    if (method.getName().equals("commit")) {
+                        onCommit.run();
+                    }
+                    return switch (method.getName()) {
+                        case "prepare", "getTransactionTimeout" -> XAResource.XA_OK;
+                        case "hashCode" -> System.identityHashCode(self);
+                        case "isSameRM", "equals" -> self == with[0];
+                        case "setTransactionTimeout" -> false;
+                        case "recover" -> new Xid[0];
+                        case "toString" -> "a resource";
+                        default -> null;
+                    };
+                });
     }
 
     @Test
