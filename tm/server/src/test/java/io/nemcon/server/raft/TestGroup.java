@@ -3,11 +3,11 @@ package io.nemcon.server.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.log.LogException;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,9 +20,6 @@ import java.util.function.UnaryOperator;
 final class TestGroup implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofSeconds(60);
-    /** Slow, for a machine that does much else. */
-    static final RaftTimings TIMINGS =
-            new RaftTimings(Duration.ofMillis(1000), Duration.ofMillis(500), Duration.ofMillis(2000));
 
     static final String GROUP = "00c0ffee00c0ffee";
 
@@ -39,8 +36,7 @@ final class TestGroup implements AutoCloseable {
                             self,
                             addresses.subList(0, voters),
                             addresses.subList(voters, addresses.size()),
-                            folderOf(self))
-                    .with(TIMINGS);
+                            folderOf(self));
             nodes.add(new TestNode(change.apply(config), network));
         }
     }
@@ -49,20 +45,12 @@ final class TestGroup implements AutoCloseable {
         this(folder, voters, 0, UnaryOperator.identity());
     }
 
-    /** So many ports that were free a moment ago. */
+    /** Returns this many loopback addresses with free ports. */
     static List<WireEndpoint> addresses(int count) {
-        List<ServerSocket> sockets = new ArrayList<>();
         try {
-            for (int number = 0; number < count; number++) {
-                sockets.add(new ServerSocket(0));
-            }
-            List<WireEndpoint> addresses = sockets.stream()
-                    .map(socket -> new WireEndpoint("127.0.0.1", socket.getLocalPort()))
+            return FreePorts.find(count).stream()
+                    .map(port -> new WireEndpoint("127.0.0.1", port))
                     .toList();
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
-            return addresses;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -84,8 +72,7 @@ final class TestGroup implements AutoCloseable {
         WireEndpoint self = addresses(1).get(0);
         RaftLogConfig founder = nodes.get(0).config();
         TestNode node = new TestNode(
-                change.apply(RaftLogConfig.of(GROUP, self, founder.voters(), founder.observers(), folderOf(self))
-                        .with(TIMINGS)),
+                change.apply(RaftLogConfig.of(GROUP, self, founder.voters(), founder.observers(), folderOf(self))),
                 network);
         nodes.add(node);
         node.start();
