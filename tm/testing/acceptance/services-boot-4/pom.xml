@@ -46,9 +46,9 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <testExcludes>
-            <testExclude>**/JoinedLockTest.java</testExclude>
+            <testExclude>**/JoinedLockIT.java</testExclude>
             <testExclude>**/LockingService.java</testExclude>
-            <testExclude>**/ScheduledJobTest.java</testExclude>
+            <testExclude>**/ScheduledJobIT.java</testExclude>
             <testExclude>**/JobProgram.java</testExclude>
           </testExcludes>
         </configuration>

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.Random;
 
 /**
- * Appends to a log as earlier releases did, in a process of its own, for {@link KilledWriterTest}. Argument: the
+ * Appends to a log as earlier releases did, in a process of its own, for {@link KilledWriterIT}. Argument: the
  * folder. Prints the index of each entry once it is on disk.
  */
 final class KillableLog {

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
@@ -167,7 +166,6 @@ abstract class BrokerConformance {
     }
 
     @Test
-    @Tag("long")
     void aListenerGetsItsMessageAgainAfterItsTransactionTimedOut() throws Exception {
         try (Connection connection = jobs.forListeners().createConnection();
                 Session session = connection.createSession()) {

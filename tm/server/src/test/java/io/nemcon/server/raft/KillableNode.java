@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * A node in a process of its own, for {@link RaftLogKillTest}. Arguments: folder, this node, the voters.
+ * A node in a process of its own, for {@link RaftLogKillIT}. Arguments: folder, this node, the voters.
  *
  * <p>Proposes whenever it leads, and prints {@code ACK entry} for what was acknowledged. To each line that it reads it
  * answers {@code HOLDS entry,entry} once a read is ready.

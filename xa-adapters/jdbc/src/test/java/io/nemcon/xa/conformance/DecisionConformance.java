@@ -31,7 +31,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -234,7 +233,6 @@ public abstract class DecisionConformance extends Conformance {
 
     /** The process stood still meanwhile, and agents have carried the decision out. Only the group knows it then. */
     @Test
-    @Tag("long")
     void whereTheRecordOfALostDecisionIsGoneTheGroupIsToBeAskedToo() throws Exception {
         FaultProxy proxy = proxy();
         NemconDataSource orders = open(throughProxy(proxy).verifyTimeout(SHORT));

@@ -17,7 +17,7 @@ import com.tngtech.archunit.lang.ArchRule;
  * core &lt;- wire &lt;-+- server &lt;- admin, protocols &lt;-+
  * </pre>
  *
- * <p>{@link TestEquipmentTest} holds the last two, which are no libraries.
+ * <p>{@link TestEquipmentIT} holds the last two, which are no libraries.
  */
 @AnalyzeClasses(packages = "io.nemcon", importOptions = WithoutTests.class)
 class ModulesTest {

@@ -1,4 +1,4 @@
-/** The libraries as another project gets them. Start reading at {@link io.nemcon.libraries.LibrariesTest}. */
+/** The libraries as another project gets them. Start reading at {@link io.nemcon.libraries.LibrariesIT}. */
 @NullMarked
 package io.nemcon.libraries;
 

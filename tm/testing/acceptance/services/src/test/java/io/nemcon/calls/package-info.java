@@ -1,7 +1,7 @@
 /**
  * Two services with a database each, and one transaction over both: with each framework that carries it.
  *
- * <p>Start reading at {@link io.nemcon.calls.TwoServicesTest}.
+ * <p>Start reading at {@link io.nemcon.calls.TwoServicesIT}.
  */
 @NullMarked
 package io.nemcon.calls;

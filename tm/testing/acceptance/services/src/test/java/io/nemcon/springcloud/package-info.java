@@ -1,7 +1,7 @@
 /**
  * Spring Cloud applications that find each other through Nemcon's starter.
  *
- * <p>Start reading at {@link io.nemcon.springcloud.SpringCloudTest}.
+ * <p>Start reading at {@link io.nemcon.springcloud.SpringCloudIT}.
  */
 @NullMarked
 package io.nemcon.springcloud;

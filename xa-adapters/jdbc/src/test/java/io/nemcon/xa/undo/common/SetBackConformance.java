@@ -16,7 +16,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,7 +127,6 @@ abstract class SetBackConformance {
     /** One of the two has decided the transaction, and the group heard of it later. */
     @ParameterizedTest
     @ValueSource(strings = {"orders", "stock"})
-    @Tag("long")
     void theLossOfADecisionIsNoticedToo(String lost) throws Exception {
         decidedBy = DecidedBy.AUTO;
         payOnce("orders");
@@ -141,7 +139,6 @@ abstract class SetBackConformance {
     }
 
     @Test
-    @Tag("long")
     void aRestoredDatabaseThatLostNothingGoesOn() throws Exception {
         payOnce("orders");
         copy("orders", "backup");
@@ -154,7 +151,6 @@ abstract class SetBackConformance {
 
     /** An URL with a mistake in it must not stop the work in the right database. */
     @Test
-    @Tag("long")
     void anotherDatabaseOrACopyBesideItIsRefusedByNameAndTheRightOneGoesOn() throws Exception {
         copy("orders", "copied");
         payOnce("orders");
@@ -170,7 +166,6 @@ abstract class SetBackConformance {
     }
 
     @Test
-    @Tag("long")
     void anUndoLogThatWasRemovedAndInstalledAgainIsTheSameDatabasesOwn() throws Exception {
         payOnce("orders");
         Undo owner = Undo.in(url("orders"), null, null);

@@ -17,7 +17,7 @@ import java.lang.annotation.Target;
  * <pre>
  * &#64;SpringBootTest
  * &#64;ThrowAwayDatabases
- * class ShopTest {
+ * class ShopIT {
  * </pre>
  */
 @Documented

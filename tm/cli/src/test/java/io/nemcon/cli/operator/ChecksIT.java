@@ -1,0 +1,285 @@
+package io.nemcon.cli.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nemcon.agent.outbox.OutboxDelivery;
+import io.nemcon.cli.MainCommand;
+import io.nemcon.cli.group.Advice;
+import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.GroupNodes;
+import io.nemcon.cli.group.HealthCheck;
+import io.nemcon.cli.group.Lookups;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.LockName;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.DecidedBranch;
+import io.nemcon.core.protocol.Decision;
+import io.nemcon.core.protocol.FinishedBranch;
+import io.nemcon.core.protocol.IncidentKind;
+import io.nemcon.core.protocol.LockCommand;
+import io.nemcon.core.protocol.LockWant;
+import io.nemcon.core.protocol.Reason;
+import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.core.protocol.Witness;
+import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.Reply;
+import io.nemcon.node.health.Problem;
+import io.nemcon.node.health.Rule;
+import io.nemcon.node.recent.AgentReport;
+import io.nemcon.node.recent.ReportHistory;
+import io.nemcon.wire.WireEndpoint;
+import io.nemcon.wire.WireSecurity;
+import io.nemcon.wire.WireStatus;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.h2.jdbcx.JdbcConnectionPool;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import picocli.CommandLine;
+
+/** The checks of the command line against a node, with an application and an agent that the test plays. */
+class ChecksIT {
+
+    private static final ResourceName STOCK = new ResourceName("stock");
+    private static final String REFUSED = "resource orders did not answer its agent: connection refused";
+
+    @TempDir
+    Path folder;
+
+    private OperatedNode node;
+    private GroupClient client;
+    private String said = "";
+
+    @BeforeEach
+    void start() throws Exception {
+        node = new OperatedNode(folder.resolve("log"), WireSecurity.none());
+        client = new GroupClient(
+                List.of(WireEndpoint.parse(node.endpoint())), WireSecurity.none(), Duration.ofSeconds(30));
+    }
+
+    @AfterEach
+    void stop() {
+        client.close();
+        node.close();
+    }
+
+    private int run(String... words) {
+        List<String> arguments = new ArrayList<>(List.of(words));
+        arguments.addAll(List.of("--nodes", node.endpoint(), "--timeout", "30s"));
+        StringWriter out = new StringWriter();
+        int code = new CommandLine(new MainCommand())
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(out))
+                .execute(arguments.toArray(String[]::new));
+        said = out.toString();
+        return code;
+    }
+
+    private void agentReports(String... faults) throws Exception {
+        long none = AgentReport.NONE;
+        client.group()
+                .report(new AgentReport(OperatedNode.ORDERS, 0, none, none, none, null, none, 0, 0, List.of(faults)))
+                .get();
+    }
+
+    private List<Problem> problemsAfter(Duration time) throws Exception {
+        GroupNodes nodes = GroupNodes.ask(client, List.of(), client.timeout());
+        return new HealthCheck(client, System.currentTimeMillis() + time.toMillis())
+                .ofGroup(nodes)
+                .problems();
+    }
+
+    @Test
+    void everyCheckFailsAsSoonAsADatabaseIsDown() throws Exception {
+        agentReports();
+        assertThat(run("status", "--check")).isZero();
+        assertThat(said).contains("Nothing is wrong.");
+
+        agentReports(REFUSED);
+
+        for (String check : List.of("resource show orders --check", "resource list --check", "status --check")) {
+            assertThat(run(check.split(" "))).as(check).isEqualTo(5);
+            assertThat(said).contains("CRITICAL    Database orders is unreachable", "connection refused");
+        }
+        assertThat(run("status", "--output", "json")).isZero();
+        assertThat(said)
+                .contains(
+                        "\"severity\":\"CRITICAL\",\"problemCount\":1,\"problems\":[{\"rule\":\"DATABASE_UNREACHABLE\"");
+        assertThat(run("incident", "list", "--check")).isZero();
+    }
+
+    @Test
+    void aDatabaseThatIsDownIsNamedOnceAndBeforeTheTransactionsThatWaitForIt() throws Exception {
+        node.report(IncidentKind.FOREIGN_BRANCH, "other", "prepared for 900 s");
+        for (int i = 1; i <= 9; i++) {
+            node.committed(i);
+        }
+        agentReports(REFUSED, "this agent is active, but has not scanned the database for 2 min");
+
+        assertThat(problemsAfter(Duration.ofMinutes(2)))
+                .extracting(problem -> problem.severity() + " " + problem.summary())
+                .containsExactly(
+                        "CRITICAL Database orders is unreachable",
+                        "CRITICAL 9 transactions are stuck",
+                        "WARNING Prepared by another transaction manager");
+    }
+
+    @Test
+    void anOutboxIsAProblemOfItsDatabaseUntilItsMessagesAreDelivered() throws Exception {
+        agentReports();
+        JdbcConnectionPool orders = JdbcConnectionPool.create("jdbc:h2:mem:checked_outbox", "sa", "");
+        AtomicBoolean receiverUp = new AtomicBoolean();
+        try (Nemcon nemcon = Nemcon.open(NemconConfig.group(node.endpoint()).name("mailer"));
+                Connection open = orders.getConnection()) {
+            nemcon.outbox(orders).alsoWithoutTransaction().send("mails", "anna", "hello");
+            try (Statement statement = open.createStatement()) {
+                statement.execute("UPDATE PUBLIC.NEMCON_OUTBOX SET written_at = written_at - 3600000");
+            }
+            try (OutboxDelivery delivery = OutboxDelivery.start(nemcon, "orders", orders, message -> {
+                if (!receiverUp.get()) {
+                    throw new IOException("no room");
+                }
+            })) {
+                await().atMost(Duration.ofSeconds(30)).until(() -> run("status", "--check") == 5);
+                assertThat(said).contains("CRITICAL    The outbox of orders is behind", "mailer");
+                assertThat(run("resource", "show", "orders", "--check")).isEqualTo(5);
+                assertThat(delivery.health().isHealthy()).isFalse();
+
+                receiverUp.set(true);
+
+                await().atMost(Duration.ofSeconds(20)).until(() -> run("resource", "list", "--check") == 0);
+            }
+        } finally {
+            orders.dispose();
+        }
+    }
+
+    /** Agents of the first release register like others, and never report. */
+    @Test
+    void anAgentThatNeverReportsIsAProblemOnceTheLeaderHasListenedLongEnough() throws Exception {
+        assertThat(problemsAfter(Duration.ofMinutes(2))).as("a new leader").isEmpty();
+
+        node.trick(LedgerProtocol.REPORT_HISTORY, call -> {
+            call.reply(new Reply(0, new ReportHistory(120_000, List.of()).toBytes()).toBytes());
+            return true;
+        });
+
+        assertThat(problemsAfter(Duration.ofMinutes(2)))
+                .extracting(Problem::rule)
+                .containsExactly(Rule.AGENT_SILENT);
+    }
+
+    @Test
+    @Timeout(60)
+    void theAgeOfALockGrowsWhileNothingIsWritten() throws Exception {
+        LockName seats = new LockName("seats");
+        node.request(node.app, 1, new LockCommand.Acquire(1, 0, List.of(LockWant.exclusive(seats)), true, 0, ""));
+
+        long indexBefore;
+        long grownMs;
+        do {
+            indexBefore = node.changes().index();
+            long ageMs = Lookups.lock(client, seats).holders().get(0).ageMs();
+            grownMs = Lookups.lock(client, seats).holders().get(0).ageMs() - ageMs;
+        } while (grownMs == 0 || node.changes().index() != indexBefore);
+
+        assertThat(grownMs).isPositive();
+    }
+
+    @Test
+    void aGroupThatCannotBeReadIsNotCalledHealthy() {
+        node.trick(LedgerProtocol.QUERY, call -> {
+            call.fail(WireStatus.REFUSED, "not now", "");
+            return true;
+        });
+
+        assertThat(run("status", "--check")).isEqualTo(5);
+        assertThat(said).contains("Not everything could be checked", "not now");
+    }
+
+    @Test
+    void anIncidentNamesTheDatabasesInWhichItsTransactionIsFinishedToo() throws Exception {
+        Gtrid tx = node.gtrid(node.app, 1);
+        List<DecidedBranch> branches = List.of(
+                new DecidedBranch(OperatedNode.ORDERS, 0, Witness.NONE), new DecidedBranch(STOCK, 1, Witness.NONE));
+        node.request(node.app, new SessionCommand.Decide(tx, Decision.COMMIT, Reason.NONE, branches));
+        node.request(node.app, new SessionCommand.Finished(List.of(new FinishedBranch(BranchId.of(tx, STOCK, 1)))));
+        long incident = node.report(
+                IncidentKind.LOST_BRANCH,
+                BranchId.of(tx, OperatedNode.ORDERS, 0).toString(),
+                "gone");
+
+        assertThat(run("incident", "show", String.valueOf(incident))).isZero();
+        assertThat(said).contains("databases   orders, stock");
+    }
+
+    @Test
+    void theConsolesNameOfATransactionIsUnderstood() throws Exception {
+        Gtrid tx = node.committed(45);
+
+        for (String name : List.of(node.app + "-45", node.app + " #45")) {
+            assertThat(run("tx", "show", name)).isZero();
+            assertThat(said).contains("tx          " + tx, "COMMITTED");
+        }
+        assertThat(run("tx", "show", node.app + "-0")).isEqualTo(2);
+    }
+
+    /** The console prints this advice. A dry run that is refused has still been understood. */
+    @ParameterizedTest
+    @EnumSource(IncidentKind.class)
+    void everyCommandInTheAdviceForAnIncidentIsRun(IncidentKind kind) throws Exception {
+        Gtrid tx = kind == IncidentKind.FORGOTTEN_BRANCH ? node.forgotten(1) : node.committed(1);
+        boolean ofDatabase = kind == IncidentKind.RESOURCE_NOT_SCANNED || kind == IncidentKind.RESOURCE_SET_BACK;
+        long incident = node.report(
+                kind, ofDatabase ? "" : BranchId.of(tx, OperatedNode.ORDERS, 0).toString(), "seen");
+        List<String> commands = Advice.whatToDo(Lookups.incident(client, incident)).stream()
+                .filter(step -> step.startsWith("nemcon "))
+                .toList();
+
+        assertThat(commands).isNotEmpty();
+        for (String command : commands) {
+            int code = run((command.substring("nemcon ".length()) + " --dry-run").split(" "));
+            assertThat(code).as(said).isEqualTo(command.contains("resource remove") ? 1 : 0);
+            assertThat(said).contains("would be");
+        }
+    }
+
+    @Test
+    void theCommandThatSettlesAnUndoIsUnderstoodOnceItHasAUrl() throws Exception {
+        String branch = BranchId.of(node.committed(1), OperatedNode.ORDERS, 0).toString();
+        long incident = node.report(IncidentKind.HEURISTIC_COMMIT, branch, Answer.IncidentInfo.NOT_UNDONE + "row 5");
+
+        assertThat(run("incident", "show", String.valueOf(incident))).isZero();
+        String command = said.lines()
+                .filter(line -> line.contains("nemcon undo"))
+                .findFirst()
+                .orElseThrow()
+                .strip();
+        assertThat(new CommandLine(new MainCommand())
+                        .parseArgs(command.substring("nemcon ".length())
+                                .replace("...", "jdbc:h2:mem:orders")
+                                .split(" "))
+                        .subcommand()
+                        .subcommand()
+                        .matchedOptionValue("--branch", ""))
+                .isEqualTo(branch);
+    }
+}

@@ -1,0 +1,68 @@
+package io.nemcon.client.jta;
+
+import static io.nemcon.client.session.Interleavings.SCHEDULES;
+import static io.nemcon.client.session.Interleavings.join;
+import static io.nemcon.client.session.Interleavings.require;
+
+import io.nemcon.core.commit.Told;
+import io.nemcon.core.id.GroupId;
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Reason;
+import io.nemcon.node.host.Host;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jetbrains.lincheck.Lincheck;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The race for a transaction's end, under the interleavings that Lincheck's model checker goes through. */
+@Tag("release")
+class LifecycleInterleavingsIT {
+
+    private static final RollbackCause TIMEOUT = new RollbackCause(Reason.TIMEOUT, "too late");
+
+    @Test
+    void oneOfCommitRollbackAndTimeoutEndsATransaction() {
+        Lincheck.runConcurrentTest(SCHEDULES, () -> {
+            Lifecycle lifecycle = new Lifecycle(Host.real(), new Gtrid(new GroupId(1), 1, new SessionId(1), 1));
+            AtomicInteger ends = new AtomicInteger();
+            AtomicInteger commits = new AtomicInteger();
+            Thread committing = new Thread(() -> {
+                if (lifecycle.claimCommit() == Lifecycle.Claim.MINE) {
+                    if (lifecycle.startEnding()) {
+                        commits.addAndGet(lifecycle.cause() == null ? 1 : 0);
+                        ends.incrementAndGet();
+                        lifecycle.ended(Told.COMMITTED);
+                    } else {
+                        lifecycle.awaitEnded();
+                    }
+                    lifecycle.allTold();
+                }
+            });
+            Thread timeout = new Thread(() -> {
+                boolean marked = lifecycle.mark(TIMEOUT);
+                if (lifecycle.claimMarked()) {
+                    ends.incrementAndGet();
+                    lifecycle.ended(Told.COMMITTED);
+                    if (!lifecycle.isTaken()) {
+                        lifecycle.allTold();
+                    }
+                }
+                require(!marked || commits.get() == 0, "it was marked for rollback and commits");
+            });
+            committing.start();
+            timeout.start();
+            if (lifecycle.claimRollback(TIMEOUT) == Lifecycle.Claim.MINE) {
+                ends.incrementAndGet();
+                lifecycle.ended(Told.COMMITTED);
+                if (!lifecycle.isTaken()) {
+                    lifecycle.allTold();
+                }
+            }
+            require(lifecycle.told() != null, "a rollback returned before the end");
+            join(committing);
+            join(timeout);
+            require(ends.get() == 1, "it did not end once");
+        });
+    }
+}

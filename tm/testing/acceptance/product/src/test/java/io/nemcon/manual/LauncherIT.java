@@ -1,0 +1,65 @@
+package io.nemcon.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nemcon.fixtures.process.JvmLaunch;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The script {@code ./nemcon}, in a checkout that is built already. Its Java only says how it was called. */
+class LauncherIT {
+
+    private static final String JAVA = "#!/bin/sh\nprintf '%s\\n' \"$@\"\n";
+
+    @TempDir
+    private Path checkout;
+
+    @BeforeEach
+    void build() throws Exception {
+        Files.copy(Path.of("../../../../nemcon"), checkout.resolve("nemcon"));
+        Path java = Files.createDirectories(checkout.resolve("jdk/bin")).resolve("java");
+        Files.writeString(java, JAVA);
+        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
+        Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Path classpath = Files.createDirectories(checkout.resolve("target/launcher"));
+        Files.writeString(classpath.resolve("classpath"), checkout.resolve("nemcon") + "\n");
+    }
+
+    private String called(String... arguments) throws Exception {
+        String[] command = new String[arguments.length + 2];
+        command[0] = "bash";
+        command[1] = checkout.resolve("nemcon").toString();
+        System.arraycopy(arguments, 0, command, 2, arguments.length);
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put("JAVA_HOME", checkout.resolve("jdk").toString());
+        Process process = builder.start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(said).isZero();
+        return said;
+    }
+
+    @Test
+    void benchmarksStartANodeAsTheScriptsDo() throws Exception {
+        assertThat(called("server").lines().filter(line -> line.startsWith("-X")))
+                .containsExactlyInAnyOrderElementsOf(JvmLaunch.NODE.options());
+        assertThat(Path.of("../../../../tm/distribution/src/archive/bin/nemcon"))
+                .content()
+                .contains(JvmLaunch.NODE.options());
+    }
+
+    /** Nodes of the first release ran by this script alone, and their logs take a library that is not always there. */
+    @Test
+    void aNodeFindsWhatReadsTheLogsOfEarlierReleases() throws Exception {
+        assertThat(called("server", "--set", "a=b c")).contains("NemconCommand\nserver\n--set\na=b c\n");
+
+        Path built = Files.createDirectories(checkout.resolve("tm/distribution/target"));
+        Path library = Files.createFile(built.resolve("nemcon-log-takeover-1.jar"));
+        assertThat(called("server")).contains("\n" + checkout.resolve("nemcon") + ":" + library + "\n");
+        assertThat(called("status")).doesNotContain("takeover");
+    }
+}

@@ -1,0 +1,177 @@
+package io.nemcon.boot.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nemcon.fixtures.database.PostgresServer;
+import jakarta.jms.Connection;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.Session;
+import jakarta.jms.TextMessage;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.activemq.artemis.core.config.Configuration;
+import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
+import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * The application is killed again and again while it writes rows and sends messages: each order is in both, once, or in
+ * none.
+ */
+class KilledWhileOrderingIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final int KILLS = 2;
+    private static final int ORDERS_BEFORE = 25;
+    private static final int APART = 1_000_000;
+
+    @TempDir
+    Path folder;
+
+    private final List<Process> applications = new ArrayList<>();
+    private final List<Integer> told = new ArrayList<>();
+    private PostgresServer server;
+    private JdbcTemplate database;
+    private EmbeddedActiveMQ broker;
+    private String brokerUrl;
+
+    @BeforeEach
+    void start() throws Exception {
+        server = PostgresServer.builder()
+                .setting("max_prepared_transactions", "20")
+                .start();
+        JdbcTemplate admin = new JdbcTemplate(server.admin());
+        admin.execute("CREATE ROLE app LOGIN");
+        admin.execute("CREATE DATABASE orders OWNER app");
+        database = new JdbcTemplate(server.dataSource("app", "orders"));
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            brokerUrl = "tcp://127.0.0.1:" + free.getLocalPort();
+        }
+        Configuration configuration = new ConfigurationImpl()
+                .setSecurityEnabled(false)
+                .setPersistenceEnabled(false)
+                .addAcceptorConfiguration("tcp", brokerUrl);
+        broker = new EmbeddedActiveMQ();
+        broker.setConfiguration(configuration);
+        broker.start();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        applications.forEach(Process::destroyForcibly);
+        broker.stop();
+        server.close();
+    }
+
+    private Process application(Path said, String... more) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                OrderingProgram.class.getName(),
+                "--spring.profiles.active=queue",
+                "--spring.datasource.url=jdbc:postgresql://localhost:" + server.port() + "/orders?user=app",
+                "--spring.artemis.mode=native",
+                "--spring.artemis.broker-url=" + brokerUrl));
+        command.addAll(List.of(more));
+        Process started = new ProcessBuilder(command)
+                .directory(folder.toFile()) // where its ledger is
+                .redirectErrorStream(true)
+                .redirectOutput(said.toFile())
+                .start();
+        applications.add(started);
+        return started;
+    }
+
+    private static List<Integer> ordered(Path said) throws IOException {
+        return Files.readAllLines(said).stream()
+                .filter(line -> line.matches(OrderingProgram.ORDERED + "\\d+"))
+                .map(line -> Integer.valueOf(line.substring(OrderingProgram.ORDERED.length())))
+                .toList();
+    }
+
+    private List<Integer> messages() throws Exception {
+        List<Integer> numbers = new ArrayList<>();
+        try (ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(brokerUrl);
+                Connection connection = factory.createConnection();
+                Session session = connection.createSession();
+                MessageConsumer consumer = session.createConsumer(session.createQueue(OrderSender.QUEUE))) {
+            connection.start();
+            for (Message next = consumer.receive(1_000); next != null; next = consumer.receive(1_000)) {
+                numbers.add(Integer.valueOf(((TextMessage) next).getText()));
+            }
+        }
+        return numbers;
+    }
+
+    private int preparedInDatabase() {
+        return database.queryForObject("SELECT count(*) FROM pg_prepared_xacts", Integer.class);
+    }
+
+    private int preparedInBroker() {
+        return broker.getActiveMQServer()
+                .getResourceManager()
+                .getPreparedTransactions()
+                .size();
+    }
+
+    /** Runs it until something is prepared, and then no longer. */
+    private void killWhileOrdering(int number) throws Exception {
+        Path said = folder.resolve("application-" + number + ".log");
+        Process application = application(said, "--first=" + number * APART);
+        await(said.toString())
+                .atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> !application.isAlive()
+                        || preparedInDatabase() + preparedInBroker() > 0
+                                && ordered(said).size() >= ORDERS_BEFORE);
+        assertThat(application.isAlive()).as(Files.readString(said)).isTrue();
+        application.destroyForcibly().waitFor();
+        told.addAll(ordered(said));
+    }
+
+    private void seeThatEachOrderIsInBothOrInNone() throws Exception {
+        await().atMost(TIMEOUT).until(() -> preparedInDatabase() == 0 && preparedInBroker() == 0);
+        List<Integer> rows = database.queryForList("SELECT number FROM ordered", Integer.class);
+        assertThat(rows).containsAll(told);
+        assertThat(messages()).containsExactlyInAnyOrderElementsOf(rows);
+    }
+
+    @Test
+    void eachOrderIsInTheDatabaseAndInTheQueueOrInNeither() throws Exception {
+        for (int kill = 1; kill <= KILLS; kill++) {
+            killWhileOrdering(kill);
+        }
+
+        application(folder.resolve("last.log"));
+
+        seeThatEachOrderIsInBothOrInNone();
+    }
+
+    @Test
+    void whatAKilledInstanceLeftIsFinishedByAnotherOneOnTheSameMachine() throws Exception {
+        Path other = folder.resolve("other.log");
+        application(other);
+        await().atMost(TIMEOUT).until(() -> Files.readString(other).contains(OrderingProgram.READY));
+
+        killWhileOrdering(1);
+
+        assertThat(folder.resolve("nemcon-data-2")).isDirectory();
+        seeThatEachOrderIsInBothOrInNone();
+    }
+}

@@ -1,0 +1,61 @@
+package io.nemcon.xa.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nemcon.agent.RecoverableResource;
+import io.nemcon.agent.ResourceAddress;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.recovery.Listed;
+import io.nemcon.core.recovery.Testimony;
+import io.nemcon.xa.DatabaseResourceAdapter;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An application is killed together with the Derby database inside it. */
+class DerbyKilledIT {
+
+    @Test
+    void whoeverOpensTheDatabaseNextFinishesWhatWasPreparedAndNothingElseIsLeft(@TempDir Path folder) throws Exception {
+        DerbyConformance database =
+                new DerbyConformance(folder.resolve("killed").toString());
+        try (Connection connection = database.connect();
+                Statement statement = connection.createStatement()) {
+            for (String one : database.accounts()) {
+                statement.execute(one);
+            }
+        }
+        database.shutDown();
+        DoomedProcess doomed = DoomedProcess.start(database);
+        doomed.kill();
+
+        ResourceAddress address = new ResourceAddress(
+                new ResourceName("orders"), "", database.user(), database.password(), database.properties());
+        DatabaseResourceAdapter adapter = new DatabaseResourceAdapter();
+        assertThat(adapter.accepts(address)).isTrue();
+        try (RecoverableResource agent = adapter.open(address)) {
+            List<Listed> listed = agent.prepared();
+            assertThat(listed).extracting(Listed::branch).containsExactly(doomed.prepared());
+            assertThat(agent.commit(listed.get(0))).isEmpty();
+            assertThat(agent.ask(doomed.prepared(), doomed.witness())).isEqualTo(Testimony.COMMITTED);
+        }
+        assertThat(balances(database)).containsExactly(90L, 100L);
+        database.shutDown();
+    }
+
+    private static List<Long> balances(DerbyConformance database) throws SQLException {
+        try (Connection connection = database.connect();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("select balance from account order by id")) {
+            rows.next();
+            long first = rows.getLong(1);
+            rows.next();
+            return List.of(first, rows.getLong(1));
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.nemcon.xa.conformance;
+
+import org.junit.jupiter.api.Nested;
+
+/** MariaDB, by the suite. */
+class MariaDbConformanceIT {
+
+    private static final ConformanceDatabase DATABASE = new MariaDbConformance();
+
+    @Nested
+    class Votes extends VotesConformance {
+        Votes() {
+            super(DATABASE);
+        }
+    }
+
+    @Nested
+    class Work extends WorkConformance {
+        Work() {
+            super(DATABASE);
+        }
+    }
+
+    @Nested
+    class Ambiguity extends AmbiguityConformance {
+        Ambiguity() {
+            super(DATABASE);
+        }
+    }
+
+    @Nested
+    class Recovery extends RecoveryConformance {
+        Recovery() {
+            super(DATABASE);
+        }
+    }
+
+    @Nested
+    class Identity extends IdentityConformance {
+        Identity() {
+            super(DATABASE);
+        }
+    }
+
+    @Nested
+    class Client extends ClientConformance {
+        Client() {
+            super(DATABASE);
+        }
+    }
+
+    @Nested
+    class StoredDecisions extends StoredDecisionsConformance {
+        StoredDecisions() {
+            super(DATABASE, MARIADB_TABLE);
+        }
+    }
+
+    @Nested
+    class Pool extends PoolConformance {
+        Pool() {
+            super(DATABASE);
+        }
+    }
+
+    @Nested
+    class ErrorCodes extends ErrorCodeConformance {
+        ErrorCodes() {
+            super(DATABASE);
+        }
+    }
+}

@@ -1,0 +1,149 @@
+package io.nemcon.xa.decision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nemcon.client.branch.Branch;
+import io.nemcon.client.branch.BranchEnd;
+import io.nemcon.client.branch.OnePhaseEnd;
+import io.nemcon.core.protocol.Vote;
+import io.nemcon.fixtures.database.PostgresServer;
+import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.testkit.FakeTransactions.Transaction;
+import io.nemcon.xa.testkit.TestBank;
+import io.nemcon.xa.testkit.TestPostgres;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Databases as most people have them on the first day: PostgreSQL as it was installed, and data sources of their own.
+ */
+class UnpreparedDatabasesIT extends TestBank {
+
+    private static PostgresServer asInstalled;
+
+    private static String url;
+
+    @BeforeAll
+    static void start() throws IOException, SQLException {
+        asInstalled = PostgresServer.builder()
+                .setting("max_prepared_transactions", "0")
+                .start();
+        url = TestPostgres.handToOwner(asInstalled);
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        asInstalled.close();
+    }
+
+    @BeforeEach
+    void letDatabasesDecide() throws SQLException {
+        transactions.databasesDecide = true;
+        TestPostgres.execute(url, "drop schema public cascade", "create schema public");
+        TestPostgres.execute(url, ACCOUNTS.toArray(String[]::new));
+    }
+
+    @AfterEach
+    void close() {
+        closeSources();
+    }
+
+    @Override
+    protected NemconDataSourceBuilder builder(String name) {
+        return NemconDataSource.builder(transactions, registrar, name).url(url).maximumPoolSize(2);
+    }
+
+    @Test
+    void aServerThatCannotPrepareIsTakenAndDecidesBesideOneThatCan() throws Exception {
+        TestPostgres.empty("stock");
+        String stockUrl = TestPostgres.ownerUrl("stock", TestPostgres.port());
+        TestPostgres.execute(stockUrl, ACCOUNTS.toArray(String[]::new));
+        NemconDataSource orders = open("orders");
+        NemconDataSource stock = open(builder("stock").url(stockUrl));
+
+        Transaction transaction = withdrawTen(orders);
+        update(stock, WITHDRAW_TEN);
+        transactions.suspend();
+        Branch decider = transaction.branch("orders");
+        Branch prepared = transaction.branch("stock");
+
+        assertThat(decider.twoPhase()).isFalse();
+        assertThat(decider.canDecide()).isTrue();
+        assertThat(decider.readyToDecide()).isEmpty();
+        assertThat(prepared.prepare().vote()).isEqualTo(Vote.YES);
+        assertThat(decider.decide()).isEqualTo(OnePhaseEnd.COMMITTED);
+        assertThat(prepared.commit()).isEqualTo(BranchEnd.COMMITTED);
+        decider.decisionCarriedOut();
+        decider.release();
+        prepared.release();
+
+        assertThat(TestPostgres.ask(url, "select balance from account where id = 1"))
+                .isEqualTo("90");
+        assertThat(TestPostgres.ask(stockUrl, "select balance from account where id = 1"))
+                .isEqualTo("90");
+    }
+
+    @Test
+    void whoMayNotWriteTheTableIsToldTheGrantAndDecidesNothing() throws Exception {
+        TestPostgres.administer(
+                url,
+                "drop schema if exists nemcon_tx cascade",
+                "drop role if exists clerk",
+                "create role clerk login",
+                "grant all on account to clerk",
+                "grant usage on schema public to clerk");
+        NemconDataSource orders =
+                open(builder("orders").url(TestPostgres.as("clerk", url)).user("clerk"));
+        Transaction transaction = withdrawTen(orders);
+        Branch branch = ending(transaction);
+        assertThat(branch.canDecide()).isTrue();
+
+        assertThat(branch.readyToDecide())
+                .contains(
+                        "resource orders", "nemcon_tx.nemcon_decision", "GRANT SELECT, INSERT, DELETE ON", "TO clerk");
+
+        assertThat(branch.canDecide()).isFalse();
+        assertThat(branch.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED); // alone it goes on
+        branch.release();
+    }
+
+    @Test
+    void anyDataSourceTakesPart() throws Exception {
+        JdbcDataSource own = new JdbcDataSource();
+        own.setURL("jdbc:h2:mem:own;DB_CLOSE_DELAY=-1");
+        try (Connection connection = own.getConnection();
+                Statement statement = connection.createStatement()) {
+            for (String sql : ACCOUNTS) {
+                statement.execute(sql);
+            }
+            NemconDataSource orders = open(
+                    NemconDataSource.builder(transactions, registrar, "orders").dataSource(own));
+            Transaction transaction = withdrawTen(orders);
+            assertThatThrownBy(() -> execute(orders, "create table other (id int)"))
+                    .hasMessageContaining("refused inside a transaction");
+            Branch branch = ending(transaction);
+
+            assertThat(branch.readyToDecide()).isEmpty();
+            assertThat(branch.decide()).isEqualTo(OnePhaseEnd.COMMITTED);
+            branch.decisionCarriedOut();
+            branch.release();
+
+            assertThat(query(orders, "select balance from account where id = 1"))
+                    .isEqualTo("90");
+            assertThat(registrar.resource("orders").decidedToCommit(transaction.gtrid))
+                    .isTrue();
+            assertPoolIsSound(orders);
+            statement.execute("shutdown");
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.nemcon.xa.h2;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.testkit.FakeTransactions.Transaction;
+import io.nemcon.xa.testkit.TestBank;
+import io.nemcon.xa.testkit.TestH2Server;
+import io.nemcon.xa.twophase.TwoPhaseBranch;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Statements at which H2 commits: refused before, or told at once and at the end. */
+class H2HiddenEndIT extends TestBank {
+
+    private static final List<String> STATEMENTS = List.of(
+            "SET REFERENTIAL_INTEGRITY FALSE",
+            "SET REFERENTIAL_INTEGRITY TRUE",
+            "SET MODE REGULAR",
+            "SET IGNORECASE FALSE",
+            "SET DEFAULT_LOCK_TIMEOUT 1000",
+            "SET LOCK_TIMEOUT 1000",
+            "SET SCHEMA PUBLIC",
+            "SET TIME ZONE 'UTC'",
+            "SET @A = 1",
+            "SET DB_CLOSE_DELAY -1",
+            "SET AUTOCOMMIT TRUE",
+            "SET QUERY_TIMEOUT 0",
+            "SET MAX_MEMORY_ROWS 10000",
+            "SET WRITE_DELAY 500",
+            "SET THROTTLE 0",
+            "SET CACHE_SIZE 16384",
+            "REFRESH MATERIALIZED VIEW mv",
+            "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ COMMITTED",
+            "CHECKPOINT",
+            "CHECKPOINT SYNC",
+            "CALL 1",
+            "EXPLAIN ANALYZE SELECT 1",
+            "HELP",
+            "ANALYZE",
+            "BEGIN",
+            "USE PUBLIC",
+            "ALTER SEQUENCE s RESTART WITH 1",
+            "SELECT NEXT VALUE FOR s",
+            "EXECUTE IMMEDIATE 'SET MODE REGULAR'",
+            "EXECUTE IMMEDIATE 'COMMIT'",
+            "SELECT '\\'; COMMIT",
+            "SELECT '\\'; SET MODE REGULAR",
+            "SELECT '\\'; ROLLBACK",
+            "// a comment\nCOMMIT",
+            "--x\rCOMMIT",
+            "/* /* */ */ COMMIT");
+
+    private String url;
+
+    @Override
+    protected NemconDataSourceBuilder builder(String name) {
+        return NemconDataSource.builder(transactions, registrar, name)
+                .url(url)
+                .user("sa")
+                .password("")
+                .examine(false)
+                .maximumPoolSize(2);
+    }
+
+    @AfterEach
+    void close() {
+        closeSources();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatH2CommitsByTheWayIsNeverTakenForRolledBack(boolean server) throws SQLException {
+        url = server ? TestH2Server.url("hidden", TestH2Server.port()) : "jdbc:h2:mem:hidden";
+        try (Connection keeper = DriverManager.getConnection(url, "sa", "");
+                Statement look = keeper.createStatement()) {
+            look.execute("drop all objects");
+            for (String sql : ACCOUNTS) {
+                look.execute(sql);
+            }
+            look.execute("create sequence s");
+            look.execute("create materialized view mv as select count(*) c from account");
+            NemconDataSource orders = open("orders");
+            for (String sql : STATEMENTS) {
+                look.execute("update account set balance = 100");
+                Transaction transaction = withdrawTen(orders);
+                String refusal = "";
+                try {
+                    execute(orders, sql);
+                } catch (SQLException e) {
+                    refusal = e.getMessage();
+                }
+                TwoPhaseBranch branch = (TwoPhaseBranch) ending(transaction);
+                branch.rollback();
+                branch.release();
+                boolean committed = balance(look) == 90;
+                if (committed) {
+                    assertThat(refusal).as(sql).contains("committed");
+                    assertThat(transaction.rollbackOnly).as(sql).isTrue();
+                }
+                assertThat(branch.partCommitted())
+                        .as(sql)
+                        .matches(committed ? ".+ committed.*" : "(.+ may be committed)?"); // H2 does not tell which
+            }
+        }
+    }
+
+    private static int balance(Statement look) throws SQLException {
+        try (ResultSet rows = look.executeQuery("select balance from account where id = 1")) {
+            rows.next();
+            return rows.getInt(1);
+        }
+    }
+}

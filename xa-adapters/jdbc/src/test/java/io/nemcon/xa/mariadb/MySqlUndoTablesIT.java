@@ -1,0 +1,28 @@
+package io.nemcon.xa.mariadb;
+
+import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.testkit.TestMySql;
+import java.util.List;
+
+/** {@link MariaDbUndoTablesIT} with the SQL for MySQL. */
+class MySqlUndoTablesIT extends MariaDbUndoTablesIT {
+
+    @Override
+    int port() {
+        return TestMySql.port();
+    }
+
+    @Override
+    protected NemconDataSourceBuilder builder(String name) {
+        return super.builder(name).url(TestMySql.withMySqlScheme(url));
+    }
+
+    @Override
+    List<String> ownTypes() {
+        return List.of("char(36)", "varchar(39)");
+    }
+
+    /** MySQL has no RETURNING. */
+    @Override
+    void imagesAreCountedRightlyWhereAStatementFailsWhileItsRowsAreRead() {}
+}

@@ -1,0 +1,223 @@
+package io.nemcon.xa.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nemcon.agent.RecoverableResource;
+import io.nemcon.agent.Shipping;
+import io.nemcon.client.branch.Branch;
+import io.nemcon.client.branch.OnePhaseEnd;
+import io.nemcon.core.protocol.Vote;
+import io.nemcon.core.recovery.Listed;
+import io.nemcon.fixtures.database.PgBouncer;
+import io.nemcon.fixtures.database.PgBouncer.PoolMode;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.fixtures.proxy.FaultProxy.Fault;
+import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.testkit.TestPgBouncer;
+import io.nemcon.xa.testkit.TestPostgres;
+import io.nemcon.xa.undo.Undo;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** PgBouncer in transaction mode, where other clients get the backends that Nemcon has just used. */
+class BehindPgBouncerIT extends PostgresTest {
+
+    private static final String STATE = "select concat_ws(' | ', pg_backend_pid(), current_user,"
+            + " nullif(current_setting('nemcon.capture', true), ''),"
+            + " (select string_agg(name || '=' || setting, ',' order by name) from pg_settings where source = 'session'"
+            + " and name not like 'transaction%'" // these end with their transaction, but keep the label
+            + " and name not in ('application_name', 'DateStyle', 'TimeZone', 'client_encoding')),"
+            + " (select string_agg(statement, ',') from pg_prepared_statements),"
+            + " (select string_agg(objid::text, ',') from pg_locks where locktype = 'advisory' and pid = pg_backend_pid()))";
+
+    private PgBouncer pooler;
+
+    private void startPooler(String... settings) throws Exception {
+        pooler = TestPgBouncer.start(TestPostgres.server(), PoolMode.TRANSACTION, settings);
+    }
+
+    @AfterEach
+    void stopPooler() throws SQLException {
+        closeSources();
+        if (pooler != null) {
+            pooler.close();
+        }
+        TestPostgres.administer(url, "drop schema if exists nemcon, nemcon_tx cascade");
+    }
+
+    private String pooled() {
+        return TestPostgres.ownerUrl(DATABASE, pooler.port());
+    }
+
+    private NemconDataSourceBuilder behindPooler(Mode mode) throws SQLException {
+        if (mode == Mode.UNDO) {
+            Undo.in(pooled(), new Properties()).install("account");
+        }
+        return builder("orders").url(pooled()).mode(mode);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "TWO_PHASE, extra_float_digits",
+        "LOCAL, extra_float_digits",
+        "UNDO, extra_float_digits",
+        "UNDO, 'extra_float_digits,options'"
+    })
+    void theOnlyBackendStaysAliveAndKeepsNothingOfOurs(Mode mode, String ignored, @TempDir Path folder)
+            throws Exception {
+        startPooler("default_pool_size = 1", "ignore_startup_parameters = " + ignored);
+        String before = TestPostgres.ask(pooled(), STATE);
+        NemconDataSourceBuilder builder =
+                behindPooler(mode).pool(pool -> pool.setTransactionIsolation("TRANSACTION_REPEATABLE_READ"));
+        NemconDataSource orders =
+                open(mode == Mode.UNDO ? builder.property("nemcon.redo.folder", folder.toString()) : builder);
+
+        for (int i = 0; i < 7; i++) { // the driver names a statement at its fifth execution
+            withdrawTen(orders);
+            assertThat(query(orders, "show transaction_isolation")).isEqualTo("repeatable read");
+            try (Connection connection = orders.getConnection();
+                    PreparedStatement statement = connection.prepareStatement("select id from account")) {
+                statement.setFetchSize(1);
+                assertThat(statement.executeQuery().next()).isTrue();
+            }
+            if (mode == Mode.LOCAL) {
+                assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
+            } else {
+                transactions.commit();
+            }
+            assertThat(registrar.resource("orders").prepared()).isEmpty();
+            registrar.resource("orders").tidy();
+        }
+        if (mode == Mode.UNDO) {
+            try (Shipping shipping = registrar.resource("orders").shipping()) {
+                assertThat(shipping.copy().finished()).hasSize(7);
+            }
+        }
+
+        assertThat(balance(1)).isEqualTo("30");
+        assertThat(TestPostgres.ask(pooled(), STATE)).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = Mode.class,
+            names = {"TWO_PHASE", "UNDO"})
+    void aBackendThatServesAnotherClientByNowIsNotTerminated(Mode mode) throws Exception {
+        startPooler();
+        try (FaultProxy proxy = FaultProxy.start(pooler.port());
+                Connection other = DriverManager.getConnection(pooled() + "&prepareThreshold=0");
+                Statement statement = other.createStatement()) {
+            NemconDataSource orders = open(behindPooler(mode)
+                    .url(TestPostgres.ownerUrl(DATABASE, proxy.port()))
+                    .maximumPoolSize(1)
+                    .answerTimeout(Duration.ofSeconds(3)));
+            var transaction = withdrawTen(orders);
+            String backend = query(orders, "select pg_backend_pid()");
+            Branch branch = ending(transaction);
+            proxy.strike(mode == Mode.UNDO ? "nemcon.vote" : "PREPARE TRANSACTION", Fault.SWALLOW_ANSWER);
+            CompletableFuture<Vote> vote =
+                    CompletableFuture.supplyAsync(() -> branch.prepare().vote());
+            proxy.awaitAnswered();
+            other.setAutoCommit(false);
+            try (ResultSet row = statement.executeQuery("select pg_backend_pid()")) {
+                row.next();
+                assertThat(row.getString(1))
+                        .as("the backend that was free last")
+                        .isEqualTo(backend);
+            }
+            statement.execute("update account set balance = 7 where id = 2");
+
+            assertThat(vote.get()).isEqualTo(Vote.NO);
+
+            branch.release();
+            other.commit();
+            assertThat(balance(1)).isEqualTo("100");
+            assertThat(balance(2)).isEqualTo("7");
+        }
+    }
+
+    @Test
+    void theApplicationStillChoosesTheIsolationLevelWithItsFirstStatement() throws Exception {
+        startPooler();
+        NemconDataSource orders = open(behindPooler(Mode.TWO_PHASE));
+        transactions.begin();
+
+        execute(orders, "set transaction isolation level serializable");
+
+        assertThat(query(orders, "show transaction_isolation")).isEqualTo("serializable");
+        transactions.rollback();
+    }
+
+    private void createRoles() throws SQLException {
+        if (ask("select 1 from pg_roles where rolname = 'app'") == null) {
+            TestPostgres.administer(url, "create role app login");
+        }
+        if (ask("select 1 from pg_roles where rolname = 'tenant_of_app'") == null) {
+            TestPostgres.administer(url, "create role tenant_of_app role app");
+        }
+        TestPostgres.execute(
+                url, "grant usage on schema public to tenant_of_app", "grant all on account to tenant_of_app");
+    }
+
+    private String pooledAsApp() {
+        return pooled().replace("user=" + TestPostgres.OWNER, "user=app");
+    }
+
+    @Test
+    void aBranchThatTookAnotherRoleIsPreparedByTheLogin() throws Exception {
+        createRoles();
+        startPooler();
+        NemconDataSource orders = open(builder("orders").url(pooledAsApp()));
+        transactions.begin();
+        execute(orders, "set local role tenant_of_app");
+        update(orders, WITHDRAW_TEN);
+
+        transactions.commit();
+
+        assertThat(balance(1)).isEqualTo("90");
+    }
+
+    @Test
+    void anAgentTakesNoRoleAndSaysWhatToDoInstead() throws Exception {
+        createRoles();
+        startPooler("default_pool_size = 1");
+        open(builder("orders").url(pooledAsApp()));
+        String before = TestPostgres.ask(pooledAsApp(), STATE);
+        TestPostgres.administer(url, "set role tenant_of_app", "begin", WITHDRAW_TEN, "prepare transaction 'theirs'");
+        RecoverableResource agent = registrar.resource("orders");
+        Listed theirs = agent.prepared().get(0);
+
+        assertThat(agent.commit(theirs)).contains("behind a pooler", "log in as \"tenant_of_app\"");
+
+        assertThat(agent.hindrance()).contains("behind a pooler");
+        assertThat(TestPostgres.ask(pooledAsApp(), STATE)).isEqualTo(before);
+    }
+
+    @Test
+    void aServerThatDoesNotShowItsTransactionsIsRefusedWithTheRemedy() throws Exception {
+        TestPostgres.administer(url, "alter database " + DATABASE + " set track_activities = off");
+        try {
+            startPooler();
+            assertThatThrownBy(() -> open(behindPooler(Mode.TWO_PHASE))).hasMessageContaining("track_activities = on");
+        } finally {
+            TestPostgres.administer(url, "alter database " + DATABASE + " reset track_activities");
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.nemcon.xa.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.testkit.TestPostgres;
+import io.nemcon.xa.undo.Undo;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A process that ends as soon as its commit has returned, and closes nothing. Its agent ends with it. */
+class ExitAfterCommitIT {
+
+    private static final String[] DATABASES = {"exit_orders", "exit_stock"};
+
+    private static String url(String database) {
+        return TestPostgres.ownerUrl(database, TestPostgres.port());
+    }
+
+    @Test
+    void itLeavesNoRowsGuarded(@TempDir Path folder) throws Exception {
+        for (String database : DATABASES) {
+            TestPostgres.empty(database);
+            TestPostgres.execute(
+                    url(database), "create table account (id int primary key)", "insert into account values (1)");
+            Undo.in(url(database), null, null).install("account");
+        }
+        Process process = new ProcessBuilder(
+                        ProcessHandle.current().info().command().orElse("java"),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        ExitAfterCommitIT.class.getName(),
+                        folder.toString(),
+                        url(DATABASES[0]),
+                        url(DATABASES[1]))
+                .redirectErrorStream(true)
+                .start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(process.waitFor()).as(said).isZero();
+        for (String database : DATABASES) {
+            assertThat(TestPostgres.ask(url(database), "select string_agg(state::text, '') from nemcon.branch"))
+                    .as(said)
+                    .isEqualTo("C");
+        }
+    }
+
+    public static void main(String[] args) throws Exception {
+        Nemcon nemcon = Nemcon.open(NemconConfig.embedded(Path.of(args[0])));
+        NemconDataSource orders = open(nemcon, "orders", args[1]);
+        NemconDataSource stock = open(nemcon, "stock", args[2]);
+        nemcon.userTransaction().begin();
+        touch(orders);
+        touch(stock);
+        nemcon.userTransaction().commit();
+        System.exit(0);
+    }
+
+    private static NemconDataSource open(Nemcon nemcon, String name, String url) throws SQLException {
+        return NemconDataSource.builder(nemcon, name)
+                .url(url)
+                .mode(Mode.UNDO)
+                .examine(false)
+                .build();
+    }
+
+    private static void touch(NemconDataSource database) throws SQLException {
+        try (Connection connection = database.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("update account set id = id");
+        }
+    }
+}

@@ -1,0 +1,283 @@
+package io.nemcon.xa.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.agent.DecisionRecords;
+import io.nemcon.agent.ParticipantAgent;
+import io.nemcon.agent.Position;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.client.branch.Branch;
+import io.nemcon.client.branch.BranchEnd;
+import io.nemcon.client.branch.OnePhaseEnd;
+import io.nemcon.core.commit.Ended;
+import io.nemcon.core.id.DeciderTag;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.DecidedBranch;
+import io.nemcon.core.protocol.Witness;
+import io.nemcon.core.recovery.Listed;
+import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.RecoveryRegistrar;
+import io.nemcon.xa.decision.DecisionCheck;
+import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.testkit.FakeRegistrar;
+import io.nemcon.xa.testkit.FakeTransactions;
+import io.nemcon.xa.testkit.FakeTransactions.Transaction;
+import io.nemcon.xa.testkit.TestPostgres;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** The allow-list for last resource commit, and what a deciding PostgreSQL keeps and survives. */
+class LastResourceOnPostgresIT {
+
+    private static final String DATABASE = "last_resource";
+
+    private final String url = TestPostgres.ownerUrl(DATABASE, TestPostgres.port());
+    private final FakeTransactions transactions = new FakeTransactions();
+    private final FakeRegistrar registrar = new FakeRegistrar();
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private int rows;
+
+    @BeforeEach
+    void createTable() throws SQLException {
+        TestPostgres.empty(DATABASE);
+        TestPostgres.execute(url, "drop schema if exists nemcon_tx cascade", "create table item (id int primary key)");
+        transactions.databasesDecide = true;
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (int i = opened.size() - 1; i >= 0; i--) {
+            opened.get(i).close();
+        }
+    }
+
+    private NemconDataSource open(NemconDataSourceBuilder builder) throws SQLException {
+        NemconDataSource source = builder.examine(false).build();
+        opened.add(source);
+        return source;
+    }
+
+    private NemconDataSourceBuilder builder() {
+        return NemconDataSource.builder(transactions, registrar, "orders");
+    }
+
+    private HikariDataSource ownPool(int size) {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setJdbcUrl(url);
+        pool.setMaximumPoolSize(size);
+        opened.add(pool);
+        return pool;
+    }
+
+    private Transaction insert(NemconDataSource source) throws SQLException {
+        Transaction transaction = transactions.begin();
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.executeUpdate("insert into item values (" + ++rows + ")");
+        }
+        transactions.suspend();
+        return transaction;
+    }
+
+    private OnePhaseEnd decide(NemconDataSource source) throws SQLException {
+        Branch branch = insert(source).branch("orders");
+        assertThat(branch.readyToDecide()).isEmpty();
+        OnePhaseEnd end = branch.decide();
+        branch.release();
+        return end;
+    }
+
+    private Finding decidedBy(boolean mustDecide) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url)) {
+            return DecisionCheck.decidedBy(new PostgresDecisionTable(), connection, mustDecide);
+        }
+    }
+
+    @Test
+    void aSingleServerDecidesUntilAStandbyIsPreparedFor() throws Exception {
+        assertThat(decidedBy(false).words()).startsWith("this database");
+        NemconDataSource orders = open(builder().url(url).maximumPoolSize(2));
+        assertThat(decide(orders)).isEqualTo(OnePhaseEnd.COMMITTED);
+
+        TestPostgres.administer(url, "select pg_create_physical_replication_slot('standby')");
+        try {
+            orders.unwrap(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections(); // as a restart does
+            Branch branch = insert(orders).branch("orders");
+
+            assertThat(branch.readyToDecide()).contains("has a standby or a physical replication slot");
+            assertThat(branch.canDecide()).isFalse();
+            assertThat(decidedBy(false).words()).startsWith("the group").contains("standby");
+            assertThat(decidedBy(true).words()).contains("weaker", "asynchronous standby");
+            assertThat(decidedBy(true).verdict()).isEqualTo(Finding.Verdict.NOTE);
+            branch.release();
+        } finally {
+            TestPostgres.administer(url, "select pg_drop_replication_slot('standby')");
+        }
+    }
+
+    @Test
+    void aPreparedBranchKeepsWhoDecidesItThroughACrash() throws Exception {
+        NemconDataSource orders = open(builder().url(url));
+        DeciderTag stock = DeciderTag.of(new ResourceName("stock"));
+        List<DeciderTag> tags = List.of(stock, DeciderTag.GROUP, DeciderTag.UNKNOWN, stock);
+        List<Branch> branches = new ArrayList<>();
+        for (DeciderTag tag : tags) {
+            Branch branch = insert(orders).branch("orders");
+            branch.prepare(tag);
+            branches.add(branch);
+        }
+        assertThat(registrar.resource("orders").prepared())
+                .extracting(Listed::decider)
+                .isEqualTo(tags);
+
+        TestPostgres.crash(url);
+        registrar.resource("orders").close();
+
+        assertThat(registrar.resource("orders").prepared())
+                .extracting(Listed::decider)
+                .isEqualTo(tags);
+        for (Branch branch : branches) {
+            assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
+            branch.release();
+        }
+    }
+
+    @Test
+    void aDecisionKeepsTheOtherBranchesAndRaisesTheMark() throws Exception {
+        Transaction transaction = insert(open(builder().url(url)));
+        Branch branch = transaction.branch("orders");
+        List<DecidedBranch> others = List.of(new DecidedBranch(new ResourceName("stock"), 7, new Witness("731/1")));
+        branch.decide(others);
+        branch.release();
+
+        DecisionRecords.Committed found = (DecisionRecords.Committed)
+                registrar.resource("orders").decisions().ask(transaction.gtrid, true);
+
+        assertThat(found.branches()).isEqualTo(others);
+        assertThat(found.position().number())
+                .isGreaterThan(branch.decisionWitness().withoutTimeline().number());
+    }
+
+    @Test
+    void aDroppedTableRollsOneTransactionBackAndIsCreatedAgain() throws Exception {
+        NemconDataSource orders = open(builder().url(url).maximumPoolSize(1));
+        decide(orders);
+        Branch branch = insert(orders).branch("orders");
+        assertThat(branch.readyToDecide()).isEmpty();
+        TestPostgres.execute(url, "drop schema nemcon_tx cascade");
+
+        assertThat(branch.decide().ended()).isEqualTo(Ended.ROLLED_BACK);
+        branch.release();
+
+        assertThat(decide(orders)).isEqualTo(OnePhaseEnd.COMMITTED);
+        assertThat(TestPostgres.ask(url, "select count(*) from item")).isEqualTo("2");
+    }
+
+    /** An agent took the owner for dead and had the other branches rolled back. The row that says so is gone. */
+    @Test
+    void aPausedOwnerDoesNotCommitIntoATableThatWasCreatedAgain() throws Exception {
+        Transaction transaction = insert(open(builder().url(url)));
+        Branch branch = transaction.branch("orders");
+        assertThat(branch.readyToDecide()).isEmpty();
+        assertThat(registrar.resource("orders").decidedToCommit(transaction.gtrid))
+                .isFalse();
+        TestPostgres.execute(url, "drop schema nemcon_tx cascade", new PostgresDecisionTable().mend("public"));
+
+        assertThat(branch.decide().ended()).isEqualTo(Ended.ROLLED_BACK);
+        branch.release();
+        assertThat(TestPostgres.ask(url, "select count(*) from item")).isEqualTo("0");
+    }
+
+    @Test
+    void overAnOwnPoolNoTransactionFailsForATableThatWasDroppedBeforeItsCommit() throws Exception {
+        NemconDataSource orders = open(builder().dataSource(ownPool(3)).maximumPoolSize(1));
+        decide(orders);
+        TestPostgres.execute(url, "drop schema nemcon_tx cascade");
+
+        assertThat(decide(orders)).isEqualTo(OnePhaseEnd.COMMITTED);
+    }
+
+    @Test
+    void recoveryHasItsConnectionWhileTransactionsHoldAllOthersOfAnOwnPool() throws Exception {
+        NemconDataSource orders = open(builder().dataSource(ownPool(3)));
+        Transaction first = insert(orders);
+        Transaction second = insert(orders);
+        assertThat(first.branch("orders").readyToDecide()).isEmpty();
+        String others =
+                "select count(pg_terminate_backend(pid)) from pg_stat_activity where state = 'idle' and datname ="
+                        + " current_database() and pid <> pg_backend_pid()";
+        assertThat(TestPostgres.ask(url, others)).as("the reserved one breaks").isEqualTo("1");
+
+        await().ignoreExceptions().until(() -> !registrar.resource("orders").decidedToCommit(second.gtrid));
+
+        first.branch("orders").release();
+        second.branch("orders").release();
+    }
+
+    /** Asks as a third database would, which the ledger compares and does not keep. */
+    private static boolean isKnownAs(Nemcon nemcon, ResourceName resource, String database) {
+        Position<RuntimeException> third = new Position<>() {
+            @Override
+            public long take() {
+                return Long.MAX_VALUE;
+            }
+
+            @Override
+            public boolean isLasting() {
+                return false;
+            }
+
+            @Override
+            public String database() {
+                return "a third one";
+            }
+        };
+        return ParticipantAgent.of(nemcon).refusal(resource, third).contains(database);
+    }
+
+    /** As with a throw-away server for tests, and a ledger that is kept. */
+    @Test
+    void anOwnPoolOnAnotherDatabaseThanTheGroupKnowsWorksAndReportsNoNumbers() throws Exception {
+        TestPostgres.empty("known_before");
+        try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory())) {
+            PGSimpleDataSource before = new PGSimpleDataSource();
+            before.setUrl(TestPostgres.ownerUrl("known_before", TestPostgres.port()));
+            try (NemconDataSource first = NemconDataSource.builder(nemcon, "orders")
+                    .dataSource(before)
+                    .build()) {
+                await().until(() -> isKnownAs(nemcon, first.name(), "known_before"));
+            }
+            NemconDataSource orders = open(
+                    NemconDataSource.builder(transactions, RecoveryRegistrar.of(ParticipantAgent.of(nemcon)), "orders")
+                            .dataSource(ownPool(3)));
+            Branch branch = insert(orders).branch("orders");
+
+            assertThat(branch.decide()).isEqualTo(OnePhaseEnd.COMMITTED);
+            assertThat(branch.decisionWitness()).isEqualTo(Witness.NONE);
+            branch.release();
+            orders.close();
+        }
+    }
+
+    @Test
+    void anOwnPoolOfOneConnectionStillServesTransactionsInThatDatabaseAlone() throws Exception {
+        NemconDataSource orders = open(builder().dataSource(ownPool(1)).verifyTimeout(Duration.ofSeconds(1)));
+        Branch branch = insert(orders).branch("orders");
+
+        assertThat(branch.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
+        branch.release();
+    }
+}

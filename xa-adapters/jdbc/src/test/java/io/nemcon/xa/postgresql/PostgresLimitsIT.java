@@ -1,0 +1,60 @@
+package io.nemcon.xa.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nemcon.client.branch.Branch;
+import io.nemcon.client.branch.BranchEnd;
+import io.nemcon.core.protocol.Vote;
+import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.testkit.TestPostgres;
+import org.junit.jupiter.api.Test;
+
+/** Limits of two-phase commit that the manual names, with what to do about each. */
+class PostgresLimitsIT extends PostgresTest {
+
+    @Test
+    void anAdvisoryLockThatAFunctionTakesUnderAMereSelectIsFreeBeforeTheDecision() throws Exception {
+        TestPostgres.execute(
+                url,
+                "create function guard() returns int language plpgsql as"
+                        + " $$ begin perform pg_advisory_xact_lock(7); return 1; end $$");
+        NemconDataSource orders = open("orders");
+        var transaction = transactions.begin();
+        query(orders, "select guard()");
+        Branch branch = ending(transaction);
+        assertThat(lockIsFree()).isFalse();
+
+        assertThat(branch.endReadOnly().vote()).isEqualTo(Vote.READ_ONLY);
+
+        assertThat(lockIsFree()).isTrue();
+        branch.release();
+    }
+
+    private boolean lockIsFree() throws Exception {
+        return "t".equals(TestPostgres.ask(url, "select pg_try_advisory_xact_lock(7)"));
+    }
+
+    @Test
+    void aRowThatIsLockedInOneDatabaseDoesNotGuardAValueInAnother() throws Exception {
+        NemconDataSource guard = open("guard");
+        NemconDataSource value = open("value");
+        var transaction = transactions.begin();
+        query(guard, "select balance from account where id = 2 for update");
+        update(value, "update account set balance = balance - 10 where id = 1");
+        transactions.suspend();
+        Branch guarding = transaction.branch("guard");
+        Branch valued = transaction.branch("value");
+        assertThat(guarding.prepare().vote()).isEqualTo(Vote.YES);
+        assertThat(valued.prepare().vote()).isEqualTo(Vote.YES);
+
+        assertThat(guarding.commit()).isEqualTo(BranchEnd.COMMITTED);
+
+        assertThat(TestPostgres.ask(url, "select balance from account where id = 2 for update nowait"))
+                .as("the next one has the guard")
+                .isEqualTo("100");
+        assertThat(balance(1)).as("and reads what was there before").isEqualTo("100");
+        assertThat(valued.commit()).isEqualTo(BranchEnd.COMMITTED);
+        guarding.release();
+        valued.release();
+    }
+}

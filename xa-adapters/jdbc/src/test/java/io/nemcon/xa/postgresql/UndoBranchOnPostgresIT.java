@@ -1,0 +1,98 @@
+package io.nemcon.xa.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nemcon.client.branch.Branch;
+import io.nemcon.client.branch.BranchEnd;
+import io.nemcon.client.branch.OnePhaseEnd;
+import io.nemcon.core.protocol.Vote;
+import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.testkit.FakeTransactions.Transaction;
+import io.nemcon.xa.twophase.TwoPhaseBranch;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Branches in undo mode on PostgreSQL while nothing fails. */
+class UndoBranchOnPostgresIT extends PostgresUndoTest {
+
+    @Test
+    void workIsCommittedWithTheVoteAndTakenBackByTheRollback() throws SQLException {
+        install();
+        Branch branch = ending(withdrawTen(open("orders")));
+
+        assertThat(branch.prepare().vote()).isEqualTo(Vote.YES);
+        assertThat(balance(1)).isEqualTo("90");
+        assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
+        branch.release();
+        assertThat(balance(1)).isEqualTo("100");
+    }
+
+    @Test
+    void othersCanNotChangeWhatIsNotDecidedAndCanOnceItIs() throws SQLException {
+        install();
+        Branch branch = ending(withdrawTen(open("orders")));
+        branch.prepare();
+
+        assertThatThrownBy(() -> dba("set lock_timeout = '50ms'", "update account set balance = 0 where id = 1"))
+                .isInstanceOf(SQLException.class)
+                .hasMessageContaining("row id=1 of account belongs to transaction")
+                .extracting(e -> ((SQLException) e).getSQLState())
+                .isEqualTo("40001");
+        dba("update account set balance = 50 where id = 2");
+        assertThat(branch.commit()).isEqualTo(BranchEnd.COMMITTED);
+        branch.release();
+        dba("update account set balance = balance - 1 where id = 1");
+
+        assertThat(balance(1)).isEqualTo("89");
+        assertThat(balance(2)).isEqualTo("50");
+    }
+
+    @Test
+    void aCommitInOnePhaseIsNeverUndone() throws SQLException {
+        install();
+        withdrawTen(open("orders"));
+
+        assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
+        dba("update account set balance = balance - 1 where id = 1");
+        assertThat(balance(1)).isEqualTo("89");
+        assertThat(ask("select state::text || one_phase from nemcon.branch")).isEqualTo("Ctrue");
+    }
+
+    /** The scanner of SQL sees none of these. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "select '\\'; commit",
+                "select '\\'; commit; begin",
+                "select '\\'; commit; begin; update account set balance = 7 where id = 2",
+                "select '\\'; commit and chain"
+            })
+    void aHiddenCommitIsToldAtOnceAndAtTheEnd(String sql) throws SQLException {
+        install();
+        NemconDataSource orders = open("orders");
+        Transaction transaction = withdrawTen(orders);
+
+        assertThatThrownBy(() -> execute(orders, sql)).isInstanceOf(SQLException.class);
+
+        TwoPhaseBranch branch = (TwoPhaseBranch) ending(transaction);
+        assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
+        branch.release();
+        boolean committed = balance(1).equals("90");
+        assertThat(branch.partCommitted()).matches(committed ? ".+ committed what was done before it" : "");
+        assertThat(balance(2)).isEqualTo("100");
+    }
+
+    @Test
+    void aDatabaseWithoutTheInstallationIsRefusedWithTheCommandThatMendsIt() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url)) {
+            assertThat(new PostgresUndoLog().damage(connection))
+                    .contains("no undo log in this database")
+                    .contains("nemcon undo install");
+        }
+    }
+}

@@ -1,0 +1,277 @@
+package io.nemcon.xa.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nemcon.client.branch.Branch;
+import io.nemcon.client.branch.BranchEnd;
+import io.nemcon.core.protocol.Vote;
+import io.nemcon.xa.postgresql.undo.PostgresUndoSchema;
+import io.nemcon.xa.testkit.TestPostgres;
+import io.nemcon.xa.undo.Undo;
+import io.nemcon.xa.undo.install.UndoSchema.Capture;
+import io.nemcon.xa.undo.install.UndoSchema.Choice;
+import io.nemcon.xa.undo.install.UndoSchema.Difference;
+import io.nemcon.xa.undo.install.UndoSchema.Script;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Installs the undo log in PostgreSQL: its parts, changes of the schema afterwards, and refusals. */
+class UndoSchemaOnPostgresIT extends PostgresUndoTest {
+
+    private static final String OBJECTS =
+            "select string_agg(o, ',' order by o) from (select tgname from pg_trigger where not"
+                    + " tgisinternal union all select nspname from pg_namespace where nspname like 'nemcon%' union all select"
+                    + " evtname from pg_event_trigger) o (o)";
+
+    private List<Difference> verify() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url)) {
+            return new PostgresUndoSchema().verify(connection);
+        }
+    }
+
+    /** The superuser's installation has event triggers besides. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void readingTheScriptChangesNothingAndUninstallLeavesNothing(boolean bySuperuser) throws SQLException {
+        String empty = ask(OBJECTS);
+        UndoInstallation dba = new UndoInstallation(bySuperuser ? TestPostgres.asAdmin(url) : url);
+
+        Script script = dba.script();
+        assertThat(ask(OBJECTS)).isEqualTo(empty);
+        dba.run(script);
+        assertThat(ask(OBJECTS)).contains("nemcon");
+        assertThat(dba.script().steps()).isEmpty();
+        dba.uninstall();
+        assertThat(ask(OBJECTS)).isEqualTo(empty);
+    }
+
+    @Test
+    void undecidedWorkForbidsToUninstall() throws SQLException {
+        install();
+        Branch branch = ending(withdrawTen(open("orders")));
+        branch.prepare();
+
+        assertThatThrownBy(() -> new UndoInstallation(url).uninstall()).hasMessageContaining("not decided yet");
+
+        assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
+        branch.release();
+        assertThat(balance(1)).isEqualTo("100");
+    }
+
+    /** Only event triggers can refuse these, so the superuser installs. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"alter table account add column more int", "drop table account", "drop schema public cascade"})
+    void changesOfTheSchemaWaitForTheDecision(String change) throws SQLException {
+        installWithEventTriggers();
+        String rows = "select string_agg(a::text, '' order by id) from account a";
+        String before = ask(rows);
+        var source = open("orders");
+        var transaction = transactions.begin();
+        execute(source, "delete from account");
+        Branch branch = ending(transaction);
+        assertThat(branch.prepare().vote()).isEqualTo(Vote.YES);
+        administer("select setval('nemcon.settled_before', nemcon.settled_now())"); // as agents do
+
+        assertThatThrownBy(() -> dba("set lock_timeout = '20ms'", change))
+                .isInstanceOf(SQLException.class)
+                .extracting(e -> ((SQLException) e).getSQLState())
+                .isIn("40001", "55006");
+
+        assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
+        branch.release();
+        assertThat(ask(rows)).isEqualTo(before);
+    }
+
+    @Test
+    void tablesThatCanNotBeGuardedAreRefusedWithWhatToDo() throws SQLException {
+        dba(
+                "create table keyless (a int)",
+                "create unlogged table forgetful (a int primary key)",
+                "create table parent (a int primary key)",
+                "create table heir () inherits (parent)",
+                "create table child (a int primary key, account int references account)");
+        UndoInstallation dba = new UndoInstallation(url);
+
+        assertThat(dba.script("keyless", "forgetful", "parent", "missing").refusals())
+                .extracting(Difference::sentence)
+                .satisfiesExactlyInAnyOrder(
+                        one -> assertThat(one).contains("keyless", "no primary key", "ADD PRIMARY KEY"),
+                        one -> assertThat(one).contains("forgetful", "unlogged", "SET LOGGED"),
+                        one -> assertThat(one).contains("parent", "inherits", "partitions"),
+                        one -> assertThat(one).contains("missing", "no such table"));
+        assertThat(dba.script("account").refusals())
+                .extracting(Difference::sentence)
+                .singleElement()
+                .asString()
+                .contains("child", "foreign key");
+    }
+
+    @Test
+    void aTransactionThatChangedATableWhichIsNotGuardedCanNotVote() throws SQLException {
+        dba("create table note (id int primary key)");
+        install("account");
+        var source = open("orders");
+        var transaction = withdrawTen(source);
+        execute(source, "insert into note values (1)");
+        Branch branch = ending(transaction);
+
+        assertThat(branch.prepare().toString()).contains("table note is not guarded");
+
+        branch.release();
+        assertThat(balance(1)).isEqualTo("100");
+        execute(source, "insert into note values (2)"); // outside of transactions
+        assertThat(ask("select id from note")).isEqualTo("2");
+    }
+
+    @Test
+    void changesOfTheSchemaAreTakenUpInTheirOwnTransaction() throws SQLException {
+        installWithEventTriggers();
+        dba(
+                "alter table account add column owner text default 'me'",
+                "alter table account rename column balance to money",
+                "alter table account alter column money type numeric(20,2)",
+                "create table added (id int primary key, account int references account)",
+                "alter table account disable trigger \"Z_nemcon\"");
+        assertThat(verify()).isEmpty();
+        var source = open("orders");
+        var transaction = transactions.begin();
+        execute(source, "update account set money = 1, owner = 'you'");
+        execute(source, "insert into added values (1, 1)");
+        Branch branch = ending(transaction);
+        branch.prepare();
+
+        assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
+        branch.release();
+
+        assertThat(ask("select string_agg(a::text, '' order by id) from account a"))
+                .isEqualTo("(1,100.00,me)(2,100.00,me)");
+        assertThat(ask("select count(*) from added")).isEqualTo("0");
+        dba("alter table account drop column owner", "drop table added");
+        assertThat(verify()).isEmpty();
+    }
+
+    @Test
+    void anOwnerCanDropAColumnBetweenMakeWayAndUpdate() throws SQLException {
+        dba("alter table account add column junk int");
+        install();
+        Undo undo = Undo.in(url, null, null);
+
+        undo.makeWay();
+        dba("alter table account drop column junk");
+        undo.update();
+
+        assertThat(verify()).isEmpty();
+        assertThat(ask("select count(*) from nemcon_settled.account")).isEqualTo("2");
+    }
+
+    @Test
+    void imagesCanBeRemovedUnderAPublicationOfAllTables() throws SQLException {
+        administer("create publication everything for all tables");
+        try {
+            install();
+            Branch branch = ending(withdrawTen(open("orders")));
+            branch.prepare();
+
+            assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
+            branch.release();
+            dba("select nemcon.remove_images(array(select tx from nemcon.branch))");
+
+            assertThat(ask("select count(*) from nemcon.image_1")).isEqualTo("0");
+        } finally {
+            administer("drop publication everything");
+        }
+    }
+
+    @Test
+    void withoutEventTriggersEachDifferenceIsFoundAndMended() throws SQLException {
+        dba("create table added (id int primary key, a int)", "create table third (id int primary key)");
+        install();
+        dba(
+                "alter table account add column owner text",
+                "alter table added disable trigger \"Z_nemcon\"",
+                "drop trigger \"Z_nemcon\" on third",
+                "create table fourth (id int primary key)",
+                "create unique index on added (a)");
+
+        assertThat(verify())
+                .extracting(Difference::sentence)
+                .satisfiesExactlyInAnyOrder(
+                        one -> assertThat(one).contains("account", "columns", "nemcon undo install"),
+                        one -> assertThat(one).contains("added", "keys"),
+                        one -> assertThat(one).contains("added", "disabled"),
+                        one -> assertThat(one).contains("third", "dropped"),
+                        one -> assertThat(one).contains("fourth", "not guarded"));
+        install();
+        assertThat(verify()).isEmpty();
+    }
+
+    /**
+     * The installer owns the tables and nothing else: no event triggers, and application triggers are kept out of an
+     * undo by a lock.
+     */
+    @Test
+    void anOwnerWithoutOtherRightsCanInstallAndTriggersOfTheApplicationDoNotFireInAnUndo() throws SQLException {
+        dba(
+                "create table item (id int primary key, account int references account on update cascade on delete cascade)",
+                "create table journal (id int generated always as identity primary key, t text)",
+                "insert into item values (1, 1), (2, 2)",
+                "create function journal() returns trigger language plpgsql as $$ begin insert into journal (t) values"
+                        + " (tg_op); return null; end $$",
+                "create trigger journal after insert or update or delete on account for each row execute function journal()");
+        String all =
+                "select (select string_agg(t::text, '' order by id) from account t) || (select string_agg(t::text, ''"
+                        + " order by id) from item t) || (select count(*) from journal)";
+        String before = ask(all);
+        install();
+        var source = open("orders");
+        var transaction = transactions.begin();
+        execute(source, "update account set id = 5 where id = 1");
+        execute(source, "delete from account where id = 2");
+        execute(source, "insert into account values (2, 7)");
+        Branch branch = ending(transaction);
+        assertThat(branch.prepare().vote()).isEqualTo(Vote.YES);
+
+        assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
+        branch.release();
+
+        assertThat(ask(all)).isEqualTo(before);
+        assertThat(ask("select tgenabled from pg_trigger where tgname = 'journal'"))
+                .isEqualTo("O");
+    }
+
+    @Test
+    void theApplicationsRoleNeedsOneRightAndCanNotTouchTheLog() throws SQLException {
+        administer("drop role if exists shopping", "create role shopping login");
+        dba("grant usage on schema public to shopping", "grant select, update on account to shopping");
+        UndoInstallation dba = new UndoInstallation(url);
+        dba.run(dba.script(new Choice(List.of(), Capture.UNDO, List.of("shopping"))));
+        String asShop = TestPostgres.as("shopping", url);
+        var source = open(PostgresUndoTest.builder(transactions, registrar, "orders", asShop));
+        Branch branch = ending(withdrawTen(source));
+        assertThat(branch.prepare().vote()).isEqualTo(Vote.YES);
+
+        for (String forbidden : List.of("select from nemcon.branch", "delete from nemcon.image_1")) {
+            assertThatThrownBy(() -> TestPostgres.execute(asShop, forbidden)).hasMessageContaining("permission denied");
+        }
+
+        assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
+        branch.release();
+        assertThat(balance(1)).isEqualTo("100");
+    }
+
+    /** Most servers would compile each scan of a table with one row, and a commit would take half a second longer. */
+    @Test
+    void whatAvoidsScansIsNotCompiled() throws SQLException {
+        install();
+        assertThat(ask("select string_agg(proname, ' ') from pg_proc where pronamespace = 'nemcon'::regnamespace"
+                        + " and 'enable_seqscan=off' = any (proconfig) and not 'jit=off' = any (proconfig)"))
+                .isNull();
+    }
+}

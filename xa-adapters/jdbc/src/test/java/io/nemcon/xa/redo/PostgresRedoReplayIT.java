@@ -1,0 +1,308 @@
+package io.nemcon.xa.redo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.GroupId;
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.xa.redo.Redo.Presence;
+import io.nemcon.xa.redo.file.ChangedBranch;
+import io.nemcon.xa.redo.file.ChangedRow;
+import io.nemcon.xa.redo.file.ChangedTable;
+import io.nemcon.xa.redo.file.RedoFiles;
+import io.nemcon.xa.redo.file.RedoFolder;
+import io.nemcon.xa.spi.Adapters;
+import io.nemcon.xa.testkit.TestPostgres;
+import io.nemcon.xa.undo.install.UndoSchema;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Committed work goes back into a PostgreSQL that lost it, where the rows are as it had found them. */
+class PostgresRedoReplayIT {
+
+    private static final ChangedTable ACCOUNT =
+            new ChangedTable("public", "account", List.of("id", "owner", "balance", "about"));
+    private static final ChangedTable TRANSFER = new ChangedTable("public", "Transfer", List.of("id", "account", "at"));
+    private final String url = TestPostgres.ownerUrl("redo_put_back", TestPostgres.port());
+
+    @TempDir
+    Path folder;
+
+    /** Putting work back needs this right. */
+    @BeforeAll
+    static void letTheOwnerSilenceTriggers() throws Exception {
+        TestPostgres.letOwnerSilenceTriggers(true);
+    }
+
+    @AfterAll
+    static void takeThatRightBack() throws Exception {
+        TestPostgres.letOwnerSilenceTriggers(false);
+    }
+
+    @BeforeEach
+    void makeTables() throws Exception {
+        TestPostgres.empty("redo_put_back");
+        TestPostgres.execute(
+                url,
+                "drop schema if exists nemcon, nemcon_settled, nemcon_locked cascade",
+                "create table account (id bigint generated always as identity primary key, owner text unique, balance"
+                        + " numeric(12,2) not null, about jsonb)",
+                "create table \"Transfer\" (id bigserial primary key, account bigint references account, at"
+                        + " timestamptz)",
+                "insert into account (owner, balance) values ('ann', 100), ('bob', 50)");
+        try (Connection owner = DriverManager.getConnection(url);
+                Statement statement = owner.createStatement()) {
+            UndoSchema.Choice all = new UndoSchema.Choice(List.of(), UndoSchema.Capture.UNDO, List.of());
+            for (UndoSchema.Step step :
+                    Adapters.forUrl(url).undoSchema().install(owner, all).steps()) {
+                statement.execute(step.sql());
+            }
+        }
+    }
+
+    private static ChangedBranch branch(int number, ChangedRow... rows) {
+        BranchId id =
+                BranchId.of(new Gtrid(new GroupId(7), 1, new SessionId(3), number), new ResourceName("orders"), 1);
+        return new ChangedBranch(id, number, "shop", 1_000L * number, List.of(rows));
+    }
+
+    private static ChangedRow balance(String owner, int id, String found, String left) {
+        return new ChangedRow(
+                ACCOUNT,
+                ChangedRow.values("" + id, owner, found, null),
+                ChangedRow.values("" + id, owner, left, "{\"a\": 1}"));
+    }
+
+    private List<Redo.Result> redo(boolean rehearse, ChangedBranch... branches) throws Exception {
+        try (RedoFolder written = new RedoFolder(folder, "orders", Duration.ofDays(1), Long.MAX_VALUE)) {
+            written.append(List.of(branches), new RedoFolder.Source<IOException>() {
+                @Override
+                public String database() {
+                    return "";
+                }
+
+                @Override
+                public long nowMs() {
+                    return 1;
+                }
+            });
+        }
+        RedoFiles files = RedoFiles.in(List.of(folder), "orders");
+        List<Redo.Result> results = new ArrayList<>();
+        try (Redo redo = new Redo(DriverManager.getConnection(url), url)) {
+            Map<BranchId, Presence> missing =
+                    redo.lost(files, new Redo.Choice(0, null)).branches();
+            redo.putBack(files, missing, 0, rehearse, results::add);
+        }
+        return results;
+    }
+
+    private String balances() throws Exception {
+        return TestPostgres.ask(url, "select string_agg(owner || balance, ' ' order by id) from account");
+    }
+
+    @Test
+    void whatIsMissingIsDoneAgainInItsOrderAndOnceOnly() throws Exception {
+        ChangedRow opened = new ChangedRow(ACCOUNT, ChangedRow.values(), ChangedRow.values("7", "eve", "1.00", null));
+        ChangedRow moved = new ChangedRow(
+                TRANSFER, ChangedRow.values(), ChangedRow.values("12", "7", "2026-12-21 20:00:00.123456+00"));
+        ChangedBranch[] lost = {
+            branch(1, balance("ann", 1, "100.00", "90.00")),
+            branch(2, opened, moved),
+            branch(3, balance("eve", 7, "1.00", "11.00"))
+        };
+
+        assertThat(redo(true, lost)).hasSize(3).allMatch(Redo.Result::isBack);
+        assertThat(balances()).as("after a rehearsal").isEqualTo("ann100.00 bob50.00");
+        assertThat(redo(false, lost)).hasSize(3).allMatch(Redo.Result::isBack);
+        assertThat(balances()).isEqualTo("ann90.00 bob50.00 eve11.00");
+        assertThat(redo(false, lost)).isEmpty();
+
+        TestPostgres.execute(url, "insert into account (owner, balance) values ('new', 0)");
+        assertThat(TestPostgres.ask(url, "select id from account where owner = 'new'"))
+                .isEqualTo("8");
+        assertThat(TestPostgres.ask(url, "select nextval('\"Transfer_id_seq\"')"))
+                .isEqualTo("13");
+        assertThat(TestPostgres.ask(url, "select nextval('nemcon.image_seq')")).isEqualTo("4");
+    }
+
+    /** Such a trigger fires although the others are turned off. */
+    @Test
+    void aBranchStaysOutIfATriggerChangesARowThatWasPutBack() throws Exception {
+        TestPostgres.execute(
+                url,
+                "create or replace function fee() returns trigger language plpgsql as $$ begin"
+                        + " update public.account set balance = balance - 1 where id = new.account; return null; end $$",
+                "create trigger fee after insert on \"Transfer\" for each row execute function fee()",
+                "alter table \"Transfer\" enable always trigger fee");
+        ChangedRow moved = new ChangedRow(TRANSFER, ChangedRow.values(), ChangedRow.values("1", "1", null));
+
+        List<Redo.Result> results = redo(
+                false,
+                branch(1, balance("ann", 1, "100.00", "90.00"), moved),
+                branch(2, balance("bob", 2, "50.00", "60.00")));
+
+        assertThat(results).extracting(Redo.Result::isBack).containsExactly(false, true);
+        assertThat(results.get(0).differences().toString())
+                .contains("public.account id=1: a trigger, a rule or a column's type has altered the row that the"
+                        + " replay wrote")
+                .contains("balance is '89.00', the transaction found '100.00' and left '90.00'");
+        assertThat(balances()).isEqualTo("ann100.00 bob60.00");
+    }
+
+    @Test
+    void sequencesThatNoColumnOwnsContinueAfterTheRowsThatWerePutBack() throws Exception {
+        TestPostgres.execute(
+                url,
+                "drop sequence if exists \"it's next\", countdown cascade",
+                "create sequence \"it's next\"",
+                "create sequence countdown increment by -1",
+                "create table ticket (id int primary key default nextval('\"it''s next\"'),"
+                        + " turn bigint default nextval('countdown'), label text default 'no. ' || nextval('countdown'))");
+        ChangedTable ticket = new ChangedTable("public", "ticket", List.of("id", "turn", "label"));
+
+        assertThat(redo(
+                        false,
+                        branch(1, new ChangedRow(ticket, ChangedRow.values(), ChangedRow.values("1", "-7", "no. -6")))))
+                .allMatch(Redo.Result::isBack);
+
+        assertThat(TestPostgres.ask(url, "select nextval('\"it''s next\"') || ' ' || nextval('countdown')"))
+                .isEqualTo("2 -8");
+    }
+
+    @Test
+    void aRowThatHasMovedOnKeepsAllOfItsBranchOutAndNothingElse() throws Exception {
+        List<Redo.Result> results = redo(
+                false,
+                branch(1, balance("ann", 1, "100.00", "90.00"), balance("bob", 2, "40.00", "50.00")),
+                branch(2, balance("ann", 1, "100.00", "80.00")),
+                branch(3, balance("ann", 1, "90.00", "95.00")));
+
+        assertThat(results).extracting(Redo.Result::isBack).containsExactly(false, true, false);
+        assertThat(results.get(0).differences().toString())
+                .isEqualTo("[public.account id=2: the row has been changed since: balance is '50.00', the transaction"
+                        + " found"
+                        + " '40.00' and left '50.00']");
+        assertThat(balances()).isEqualTo("ann80.00 bob50.00");
+    }
+
+    @Test
+    void ofManyThatGoBackTogetherOnlyTheOneThatHasMovedOnStaysOut() throws Exception {
+        ChangedBranch[] lost = new ChangedBranch[450];
+        int balance = 50;
+        for (int i = 0; i < lost.length; i++) {
+            ChangedRow deposit = new ChangedRow(
+                    ACCOUNT,
+                    ChangedRow.values("2", "bob", balance + ".00", null),
+                    ChangedRow.values("2", "bob", balance + 1 + ".00", null));
+            boolean stays = i == 220;
+            lost[i] = stays ? branch(i + 1, deposit, balance("ann", 1, "1.00", "2.00")) : branch(i + 1, deposit);
+            balance += stays ? 0 : 1;
+        }
+
+        List<Redo.Result> results = redo(false, lost);
+
+        assertThat(results).extracting(one -> one.branch().place()).isSorted().hasSize(lost.length);
+        assertThat(results).filteredOn(one -> !one.isBack()).singleElement().satisfies(one -> assertThat(
+                        one.branch().place())
+                .isEqualTo(221));
+        assertThat(balances()).isEqualTo("ann100.00 bob499.00");
+        assertThat(redo(false, lost)).hasSize(1);
+    }
+
+    @Test
+    void aRowWithoutItsParentIsRefused() throws Exception {
+        ChangedRow lonely = new ChangedRow(TRANSFER, ChangedRow.values(), ChangedRow.values("12", "7", null));
+        ChangedRow parentGoes =
+                new ChangedRow(ACCOUNT, ChangedRow.values("1", "ann", "100.00", null), ChangedRow.values());
+        TestPostgres.execute(url, "insert into \"Transfer\" (account) values (1)");
+
+        List<Redo.Result> results = redo(false, branch(1, lonely), branch(2, parentGoes));
+
+        assertThat(results.get(0).differences().toString())
+                .contains("public.Transfer id=12: foreign key")
+                .contains("is missing");
+        assertThat(results.get(1).differences().toString()).contains("still refer to this row");
+        assertThat(balances()).isEqualTo("ann100.00 bob50.00");
+    }
+
+    @Test
+    void whatTheDatabaseRefusesAndWhatIsThereAlreadyIsSaidInWords() throws Exception {
+        ChangedRow takenName =
+                new ChangedRow(ACCOUNT, ChangedRow.values(), ChangedRow.values("7", "ann", "1.00", null));
+        ChangedRow there = new ChangedRow(ACCOUNT, ChangedRow.values(), ChangedRow.values("1", "ann", "100.00", null));
+        ChangedRow gone = new ChangedRow(ACCOUNT, ChangedRow.values("9", "x", "0.00", null), ChangedRow.values());
+        ChangedRow noTable = new ChangedRow(
+                new ChangedTable("public", "dropped", List.of("id")), ChangedRow.values(), ChangedRow.values("1"));
+
+        assertThat(redo(false, branch(1, takenName), branch(2, there), branch(3, gone), branch(4, noTable)))
+                .extracting(result -> result.differences().toString())
+                .satisfiesExactly(
+                        one -> assertThat(one)
+                                .contains("the database rejected the replayed change")
+                                .contains("account_owner_key"),
+                        one -> assertThat(one)
+                                .contains("the row already exists, exactly as the transaction inserted" + " it"),
+                        one -> assertThat(one).contains("public.account id=9: the row no longer exists"),
+                        one -> assertThat(one).contains("public.dropped: the table no longer exists"));
+    }
+
+    @Test
+    void aDeferrableKeyIsNotBrokenThoughItsTriggersAreSilent() throws Exception {
+        TestPostgres.execute(
+                url,
+                "alter table account drop constraint account_owner_key",
+                "alter table account add constraint one_owner unique (owner) deferrable initially deferred",
+                "select nemcon.note_manifests()");
+        ChangedRow takenName =
+                new ChangedRow(ACCOUNT, ChangedRow.values(), ChangedRow.values("7", "ann", "1.00", null));
+        ChangedRow leaves = new ChangedRow(
+                ACCOUNT, ChangedRow.values("1", "ann", "100.00", null), ChangedRow.values("1", "eve", "100.00", null));
+
+        List<Redo.Result> results = redo(false, branch(1, takenName), branch(2, takenName, leaves));
+
+        assertThat(results.get(0).differences().toString())
+                .isEqualTo("[public.account id=7: another row has the same value for unique key one_owner]");
+        assertThat(results.get(1).differences()).isEmpty();
+    }
+
+    private void insert(ChangedBranch branch, String state) throws Exception {
+        HexFormat hex = HexFormat.of();
+        TestPostgres.execute(
+                url,
+                String.format(
+                        "insert into nemcon.branch (tx, gtrid, bqual, state) values ('%d', '\\x%s', '\\x%s', '%s')",
+                        branch.place(),
+                        hex.formatHex(branch.id().gtrid().toBytes()),
+                        hex.formatHex(branch.id().bqual()),
+                        state));
+    }
+
+    @Test
+    void aBranchThatHadVotedWhenTheBackupWasMadeIsCommitted() throws Exception {
+        ChangedBranch voted = branch(1, balance("ann", 1, "100.00", "90.00"));
+        ChangedBranch undone = branch(2, balance("ann", 1, "90.00", "80.00"));
+        insert(voted, "V");
+        insert(undone, "R");
+
+        assertThat(redo(false, voted, undone)).extracting(Redo.Result::isBack).containsExactly(true, false);
+        assertThat(balances()).isEqualTo("ann100.00 bob50.00");
+        assertThat(TestPostgres.ask(url, "select state from nemcon.branch where tx = '1'"))
+                .isEqualTo("C");
+    }
+}
