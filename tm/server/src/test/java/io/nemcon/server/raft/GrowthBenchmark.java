@@ -7,8 +7,10 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The options are {@code -Dnodes=3} (in each group), {@code -Drounds=5}, {@code -Dtimes=2000} (operations of each
  * client in a round) and {@code -Dsessions=1000} (in the large ledger, and the number of additional clients).
  */
+@Timeout(value = 4, unit = TimeUnit.HOURS)
 class GrowthBenchmark {
 
     private static final int WARM_UPS = 4;

@@ -28,6 +28,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * ledger of {@link ManyOutcomes} is written into a data folder, and a node with a JVM of its own starts from there.
  * {@code -Dbaseline=CLASSPATH} also measures a node with the classes of another build.
  */
+@Timeout(value = 4, unit = TimeUnit.HOURS)
 class OutcomesBenchmark {
 
     private static final long TRANSACTIONS = Long.getLong("transactions", 1_000_000_000);

@@ -33,14 +33,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures how long a node and an embedded ledger take to start after many log entries. Runs only when it is named.
  * {@code -Dentries=N} sets the number of entries.
  */
+@Timeout(value = 4, unit = TimeUnit.HOURS)
 class RestartBenchmark {
 
     private static final long ENTRIES = Long.getLong("entries", 10_000_000);

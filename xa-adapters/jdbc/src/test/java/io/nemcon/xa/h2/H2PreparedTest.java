@@ -2,6 +2,8 @@ package io.nemcon.xa.h2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.mock;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
@@ -9,7 +11,6 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.xa.spi.AdapterSettings;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -54,12 +55,11 @@ class H2PreparedTest {
     /** Returns the other connection, where this happens between its first statement and its second. */
     private Connection afterTheFirstLook(Executable meanwhile) {
         int[] statements = {0};
-        return (Connection) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, args) -> {
+        return mock(Connection.class, call -> {
                     if (++statements[0] == 2) {
                         meanwhile.execute();
                     }
-                    return method.invoke(other, args);
+                    return delegatesTo(other).answer(call);
                 });
     }
 

@@ -2,10 +2,10 @@ package io.nemcon.xa.h2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.mock;
 
 import io.nemcon.xa.spi.Deadline;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -40,17 +40,12 @@ class H2SessionTest {
     /** As if the session, which is ending by itself, were still listed at so many looks. */
     private Connection stillListingIt(int more) {
         int[] left = {more};
-        return (Connection) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, args) -> {
-                    boolean look = args != null && String.valueOf(args[0]).startsWith("SELECT SESSION_ID");
+        return mock(Connection.class, call -> {
+boolean look = call.getArguments().length > 0 && String.valueOf(call.getArguments()[0]).startsWith("SELECT SESSION_ID");
                     if (look && left[0]-- > 0) {
                         return other.prepareStatement("SELECT 1 WHERE ? IS NOT NULL AND ? IS NOT NULL");
                     }
-                    try {
-                        return method.invoke(other, args);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
+                    return delegatesTo(other).answer(call);
                 });
     }
 

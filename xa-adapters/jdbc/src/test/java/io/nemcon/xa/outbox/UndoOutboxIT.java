@@ -3,6 +3,9 @@ package io.nemcon.xa.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.nemcon.agent.outbox.OutboxDelivery;
 import io.nemcon.client.DecidedBy;
@@ -21,7 +24,6 @@ import io.nemcon.xa.undo.install.UndoSchema.Choice;
 import io.nemcon.xa.undo.install.UndoSchema.Script;
 import io.nemcon.xa.undo.install.UndoSchema.Step;
 import jakarta.transaction.RollbackException;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -112,10 +114,9 @@ class UndoOutboxIT {
     }
 
     /** A resource that votes no, after something was done on a thread without a transaction. */
-    private static XAResource refusing(Deed before) {
-        return (XAResource) Proxy.newProxyInstance(
-                XAResource.class.getClassLoader(), new Class<?>[] {XAResource.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("prepare")) {
+    private static XAResource refusing(Deed before) throws XAException {
+XAResource resource = mock(XAResource.class);
+when(resource.prepare(any())).thenAnswer(call -> {
                         Throwable[] failed = new Throwable[1];
                         Thread apart = new Thread(() -> {
                             try {
@@ -130,11 +131,8 @@ class UndoOutboxIT {
                             failed[0].printStackTrace();
                         }
                         throw new XAException(XAException.XA_RBROLLBACK);
-                    }
-                    return method.getReturnType() == boolean.class
-                            ? false
-                            : method.getReturnType() == int.class ? 0 : null;
-                });
+                    });
+return resource;
     }
 
     private static long count(String url, String table) throws SQLException {

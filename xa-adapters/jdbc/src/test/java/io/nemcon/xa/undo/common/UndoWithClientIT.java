@@ -2,6 +2,9 @@ package io.nemcon.xa.undo.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.Nemcon;
@@ -18,7 +21,6 @@ import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.Undo;
 import io.nemcon.xa.undo.UndoRecovery;
 import jakarta.transaction.RollbackException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -104,21 +106,13 @@ class UndoWithClientIT {
     }
 
     /** A resource that does this when it is to prepare, and then votes NO. */
-    private static XAResource refusing(Runnable first) {
-        return (XAResource) Proxy.newProxyInstance(
-                UndoWithClientIT.class.getClassLoader(),
-                new Class<?>[] {XAResource.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "prepare" -> {
-                        first.run();
-                        throw new XAException(XAException.XA_RBROLLBACK);
-                    }
-                    case "isSameRM", "setTransactionTimeout" -> false;
-                    case "getTransactionTimeout" -> 0;
-                    case "hashCode" -> 1;
-                    case "equals" -> proxy == arguments[0];
-                    default -> null;
-                });
+    private static XAResource refusing(Runnable first) throws XAException {
+XAResource resource = mock(XAResource.class);
+when(resource.prepare(any())).thenAnswer(call -> {
+first.run();
+throw new XAException(XAException.XA_RBROLLBACK);
+});
+return resource;
     }
 
     @Test

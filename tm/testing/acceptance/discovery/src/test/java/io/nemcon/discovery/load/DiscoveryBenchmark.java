@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * send heartbeats, and 1,000 clients repeat a blocking query, all at Spring Cloud's default intervals and spread over the
  * nodes. Surefire runs it only if it is named.
  */
+@Timeout(value = 4, unit = TimeUnit.HOURS)
 class DiscoveryBenchmark {
     private static final int NODES = 3;
     private static final int INSTANCES_PER_PROTOCOL = 5_000;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Measures the throughput of a transaction over three Spring Boot services, with Nemcon and with Apache Seata. All
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
  *
  * Each option that begins with {@code -Dseata.} is passed to Seata's server and clients.
  */
+@Timeout(value = 4, unit = TimeUnit.HOURS)
 class SeataBenchmark {
 
     private static final long WARM_UP_STEP_SECONDS = 30;
