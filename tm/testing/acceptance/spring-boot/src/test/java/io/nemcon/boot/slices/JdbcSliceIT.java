@@ -6,13 +6,13 @@ import io.nemcon.client.Nemcon;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringBootConfiguration;
-import org.springframework.boot.test.autoconfigure.jdbc.JdbcIT;
+import org.springframework.boot.test.autoconfigure.jdbc.JdbcTest;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.context.transaction.AfterTransaction;
 import org.springframework.test.context.transaction.BeforeTransaction;
 
 /** A test slice has Nemcon, and its transaction rolls back in the embedded database that replaces the real one. */
-@JdbcIT(
+@JdbcTest(
         properties = {
             "spring.datasource.url=jdbc:postgresql://127.0.0.1:1/never-used",
             "spring.flyway.enabled=false",
