@@ -78,7 +78,11 @@ final class EmbeddedCellRun {
     private boolean drive() throws IOException, InterruptedException {
         WorkKind work = way.work();
         if (work != null) {
-            return orderUntilPassed(work);
+            if (way == Way.NEW_SESSION) {
+                app.start();
+                app.awaitReady();
+            }
+            return orderUntilPassed(work, cell.point(), armed);
         }
         if (way == Way.STOP) {
             app.child().arm(cell.point(), armed);
@@ -86,32 +90,20 @@ final class EmbeddedCellRun {
             app.child().tell(PointApp.STOP);
         } else {
             CrashPoint end = way.endOfMaker();
-            if (end != null) {
-                stopTransferAt(end);
+            if (end != null && !orderUntilPassed(WorkKind.TRANSFER, end, Action.PAUSE)) {
+                throw new IOException("the app that is to leave orphans does not pass " + end);
             }
             app.start(cell.point() + "=" + armed);
         }
         return app.child().awaitPassed(cell.point(), TIMEOUT);
     }
 
-    private void stopTransferAt(CrashPoint point) throws IOException, InterruptedException {
-        app.child().arm(point, Action.PAUSE);
-        subject = world.order(WorkKind.TRANSFER);
-        if (!app.child().awaitPassed(point, TIMEOUT)) {
-            throw new IOException("the app that is to leave orphans does not pass " + point);
-        }
-    }
-
     /** Orders the next transaction only when the last one has ended, so that it is clear which one passes the point. */
-    private boolean orderUntilPassed(WorkKind work) throws IOException, InterruptedException {
-        if (way == Way.NEW_SESSION) {
-            app.start();
-            app.awaitReady();
-        }
-        app.child().arm(cell.point(), armed);
+    private boolean orderUntilPassed(WorkKind work, CrashPoint point, Action action) throws InterruptedException {
+        app.child().arm(point, action);
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         String last = order(work);
-        while (!app.child().awaitPassed(cell.point(), BETWEEN_ORDERS)) {
+        while (!app.child().awaitPassed(point, BETWEEN_ORDERS)) {
             if (System.nanoTime() > deadline) {
                 return false;
             }
