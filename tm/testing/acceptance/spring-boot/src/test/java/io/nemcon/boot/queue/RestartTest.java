@@ -2,9 +2,12 @@ package io.nemcon.boot.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,23 +20,18 @@ class RestartTest {
 
     @Test
     void anApplicationThatDevToolsRestartGoesOnWithItsLedger() throws Exception {
-        Path said = folder.resolve("said.log");
-        Process application = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        RestartingProgram.class.getName(),
-                        "--spring.profiles.active=queue",
-                        "--spring.datasource.url=jdbc:h2:" + folder.resolve("orders"))
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(said.toFile())
-                .start();
-        try {
-            assertThat(application.waitFor(3, TimeUnit.MINUTES)).isTrue();
-        } finally {
-            application.destroyForcibly();
+        // The application creates its ledger in its working directory, and logs to standard output.
+        List<String> inFolder = List.of("sh", "-c", "cd \"$0\" && exec \"$@\" >&2", folder.toString());
+        Path said = folder.resolve("application.log");
+        try (ChildProcess application = ChildProcess.start(
+                "application",
+                said,
+                new JvmLaunch(inFolder, List.of("-XX:TieredStopAtLevel=1")),
+                RestartingProgram.class.getName(),
+                List.of("--spring.profiles.active=queue", "--spring.datasource.url=jdbc:h2:" + folder.resolve("orders")))) {
+            assertThat(application.awaitEnd(Duration.ofMinutes(3)))
+                    .as(application::obituary)
+                    .isTrue();
         }
 
         assertThat(Files.readString(said)).contains(OrderingProgram.ORDERED + RestartingProgram.STARTS);
