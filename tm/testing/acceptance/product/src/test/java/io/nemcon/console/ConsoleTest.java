@@ -24,6 +24,7 @@ import io.nemcon.xa.NemconDataSource;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -605,7 +606,7 @@ class ConsoleTest {
     private static void screenshot(String name) throws Exception {
         Path file = Path.of(System.getProperty("console.screenshots", folder.toString()), name);
         browser.picture(file);
-        assertThat(file).size().isBetween(5_000L, 150_000L);
+        assertThat(Files.size(file)).isBetween(5_000L, 150_000L);
     }
 
     @Test
