@@ -129,6 +129,8 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
+              <!-- So -Dmaven.test.skip.exec=true skips only the tests of the other modules. -->
+              <skipExec>false</skipExec>
               <dependenciesToScan><dependency>org.apache.zookeeper:zookeeper:jar:tests</dependency></dependenciesToScan>
               <includesFile>src/suite/included.txt</includesFile>
               <excludesFile>src/suite/excluded.txt</excludesFile>

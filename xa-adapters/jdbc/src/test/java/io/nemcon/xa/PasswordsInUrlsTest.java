@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.xa.diagnosis.Diagnosis;
 import io.nemcon.xa.doctor.Doctor;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +28,7 @@ class PasswordsInUrlsTest {
 
     @BeforeAll
     static void findPort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            closedPort = socket.getLocalPort();
-        }
+        closedPort = FreePorts.port();
     }
 
     @ParameterizedTest

@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.fixtures.database.PostgresServer;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.FreePorts;
+import io.nemcon.fixtures.process.JvmLaunch;
 import jakarta.jms.Connection;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +42,7 @@ class KilledWhileOrderingIT {
     @TempDir
     Path folder;
 
-    private final List<Process> applications = new ArrayList<>();
+    private final List<ChildProcess> applications = new ArrayList<>();
     private final List<Integer> told = new ArrayList<>();
     private PostgresServer server;
     private JdbcTemplate database;
@@ -57,9 +58,7 @@ class KilledWhileOrderingIT {
         admin.execute("CREATE ROLE app LOGIN");
         admin.execute("CREATE DATABASE orders OWNER app");
         database = new JdbcTemplate(server.dataSource("app", "orders"));
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            brokerUrl = "tcp://127.0.0.1:" + free.getLocalPort();
-        }
+        brokerUrl = "tcp://" + FreePorts.address();
         Configuration configuration = new ConfigurationImpl()
                 .setSecurityEnabled(false)
                 .setPersistenceEnabled(false)
@@ -71,29 +70,20 @@ class KilledWhileOrderingIT {
 
     @AfterEach
     void stop() throws Exception {
-        applications.forEach(Process::destroyForcibly);
+        applications.forEach(ChildProcess::kill);
         broker.stop();
         server.close();
     }
 
-    private Process application(Path said, String... more) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                System.getProperty("java.class.path"),
-                OrderingProgram.class.getName(),
+    private ChildProcess application(Path said, String... more) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of(
+                
                 "--spring.profiles.active=queue",
                 "--spring.datasource.url=jdbc:postgresql://localhost:" + server.port() + "/orders?user=app",
                 "--spring.artemis.mode=native",
                 "--spring.artemis.broker-url=" + brokerUrl));
-        command.addAll(List.of(more));
-        Process started = new ProcessBuilder(command)
-                .directory(folder.toFile()) // where its ledger is
-                .redirectErrorStream(true)
-                .redirectOutput(said.toFile())
-                .start();
+        arguments.addAll(List.of(more));
+        ChildProcess started = ChildProcess.start("application", said, JvmLaunch.SMALL.inFolder(folder), OrderingProgram.class.getName(), arguments);
         applications.add(started);
         return started;
     }
@@ -133,7 +123,7 @@ class KilledWhileOrderingIT {
     /** Runs it until something is prepared, and then no longer. */
     private void killWhileOrdering(int number) throws Exception {
         Path said = folder.resolve("application-" + number + ".log");
-        Process application = application(said, "--first=" + number * APART);
+        ChildProcess application = application(said, "--first=" + number * APART);
         await(said.toString())
                 .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(1))
@@ -141,7 +131,7 @@ class KilledWhileOrderingIT {
                         || preparedInDatabase() + preparedInBroker() > 0
                                 && ordered(said).size() >= ORDERS_BEFORE);
         assertThat(application.isAlive()).as(Files.readString(said)).isTrue();
-        application.destroyForcibly().waitFor();
+        application.kill();
         told.addAll(ordered(said));
     }
 

@@ -19,12 +19,11 @@ class RestartIT {
     @Test
     void anApplicationThatDevToolsRestartGoesOnWithItsLedger() throws Exception {
         // The application creates its ledger in its working directory, and logs to standard output.
-        List<String> inFolder = List.of("sh", "-c", "cd \"$0\" && exec \"$@\" >&2", folder.toString());
         Path said = folder.resolve("application.log");
         try (ChildProcess application = ChildProcess.start(
                 "application",
                 said,
-                new JvmLaunch(inFolder, List.of("-XX:TieredStopAtLevel=1")),
+                JvmLaunch.SMALL.inFolder(folder),
                 RestartingProgram.class.getName(),
                 List.of("--spring.profiles.active=queue", "--spring.datasource.url=jdbc:h2:" + folder.resolve("orders")))) {
             assertThat(application.awaitEnd(Duration.ofMinutes(3)))
