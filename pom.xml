@@ -52,6 +52,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- The JDK that the tests run on. It makes no difference for what is built. -->
     <test.jdk>${java.home}</test.jdk>
+    <!-- What the formatter does in the profile "lint": check or apply. -->
+    <spotless.goal>check</spotless.goal>
     <maven.test.skip>false</maven.test.skip>
     <!-- Jars are made anew at each build, because later plugins change those of libraries. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
@@ -443,7 +445,7 @@
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
             <executions>
-              <execution><goals><goal>check</goal></goals><phase>process-sources</phase></execution>
+              <execution><goals><goal>${spotless.goal}</goal></goals><phase>validate</phase></execution>
             </executions>
           </plugin>
         </plugins>

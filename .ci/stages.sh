@@ -60,7 +60,7 @@ integration_test_files() {
     for module in "$@"; do
         # The modules for Spring Boot 4 compile the sources of those for Spring Boot 3.
         module=${module/%spring-boot-4/spring-boot}
-        git ls-files --cached --others --exclude-standard "${module%-boot-4}/src/test/java/*IT.java"
+        git ls-files --cached --others --exclude-standard "${module%-boot-4}/src/*IT.java"
     done
 }
 

@@ -20,6 +20,8 @@
   <properties>
     <java.version>17</java.version>
     <test.jdk>${java.home}</test.jdk>
+    <!-- What the formatter does in the profile "lint": check or apply. -->
+    <spotless.goal>check</spotless.goal>
     <jvm>${test.jdk}/bin/java</jvm>
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djdk.attach.allowAttachSelf=true</argLine>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -65,7 +67,7 @@
               <java><palantirJavaFormat><version>2.83.0</version></palantirJavaFormat><removeUnusedImports/></java>
             </configuration>
             <executions>
-              <execution><goals><goal>check</goal></goals><phase>process-sources</phase></execution>
+              <execution><goals><goal>${spotless.goal}</goal></goals><phase>validate</phase></execution>
             </executions>
           </plugin>
         </plugins>
