@@ -56,7 +56,10 @@ final class AnswerRules {
                 Result result = ResultCodec.decode(reply);
                 proposed(server, CommandCodec.decode(request), result);
                 if (result instanceof Result.SessionOpened opened) {
-                    leases.heard(server.name(), connection, receivedNs, opened.session());
+                    decisions
+                            .findSession(opened.session())
+                            .ifPresent(session ->
+                                    leases.opened(server.name(), connection, receivedNs, session, scheduler.nowNs()));
                 }
             }
             case LedgerProtocol.COMMIT_JOINED ->

@@ -61,6 +61,17 @@ final class LeaseRules {
                         (old, now) -> now.receivedNs() > old.receivedNs() ? now : old);
     }
 
+    /**
+     * Records the answer to a request that opens a session. It counts as a heartbeat, unless the lease may be over by
+     * now: a repeated request is answered even if the expiry has been proposed. That is safe, because the client counts
+     * its lease from its first attempt.
+     */
+    void opened(String server, Object connection, long receivedNs, LoggedDecisions.Session session, long nowNs) {
+        if (nowNs - lastHeardNs(session) < session.opened.ttlMs() * MILLI * CLOCK_PERCENT / 100) {
+            heard(server, connection, receivedNs, session.id);
+        }
+    }
+
     /** Describes what is wrong with an acknowledged heartbeat; empty if nothing is. */
     String wrongAcknowledgement(String server, long receivedNs, SessionId session) {
         if (elected.equals(server) || electedNs >= receivedNs) {
@@ -94,15 +105,20 @@ final class LeaseRules {
      * acknowledged, or at the first election after it if there was one.
      */
     private long silentSinceNs(LoggedDecisions.Session session, long term) {
-        long heardNs = session.openedNs;
-        for (Map<SessionId, Renewal> ofLeader : renewals.values()) {
-            Renewal renewal = ofLeader.get(session.id);
-            heardNs = renewal == null ? heardNs : Math.max(heardNs, renewal.receivedNs());
-        }
+        long heardNs = lastHeardNs(session);
         long sinceNs = Math.max(heardNs, ledSinceNs.getOrDefault(term, 0L));
         for (long ledNs : ledSinceNs.values()) {
             sinceNs = ledNs >= heardNs ? Math.min(sinceNs, ledNs) : sinceNs;
         }
         return sinceNs;
+    }
+
+    private long lastHeardNs(LoggedDecisions.Session session) {
+        long heardNs = session.openedNs;
+        for (Map<SessionId, Renewal> ofLeader : renewals.values()) {
+            Renewal renewal = ofLeader.get(session.id);
+            heardNs = renewal == null ? heardNs : Math.max(heardNs, renewal.receivedNs());
+        }
+        return heardNs;
     }
 }

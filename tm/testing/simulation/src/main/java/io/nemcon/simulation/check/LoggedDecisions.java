@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -352,6 +353,10 @@ final class LoggedDecisions {
                 }
             }
         }
+    }
+
+    Optional<Session> findSession(SessionId id) {
+        return Optional.ofNullable(sessions.get(id));
     }
 
     private static boolean isSame(Command.OpenSession one, Command.OpenSession other) {
