@@ -12,31 +12,34 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** Reports how many seeds it takes to find each planted bug: a table for people, and one line for programs. */
 final class PlantedReport {
 
-    static final long SEEDS = 500;
+    private static final String ROW = "%-40s %-6s %5s  %-8s %-16s %s%n";
 
     private final PrintWriter out;
     private final boolean json;
+    private final boolean trace;
 
-    PlantedReport(PrintWriter out, boolean json) {
+    PlantedReport(PrintWriter out, boolean json, boolean trace) {
         this.out = out;
         this.json = json;
+        this.trace = trace;
     }
 
     /** Returns the exit code. */
-    int run(@Nullable String only, long firstSeed, long seedsMax) {
+    int run(List<Plant> plants, long firstSeed, long seedsMax) {
         Garden garden = new Garden();
         List<Harvest> harvests = new ArrayList<>();
-        out.printf(Locale.ROOT, "%-40s %-6s %5s  %s%n", "planted", "found", "seeds", "by");
-        for (Plant plant : Plant.values()) {
-            if (only == null || only.equals(plant.name())) {
-                Harvest harvest = garden.harvest(plant, firstSeed, seedsMax);
-                harvests.add(harvest);
-                tell(harvest);
+        out.printf(Locale.ROOT, ROW, "planted", "found", "seeds", "control", "by", "scenario");
+        for (Plant plant : plants) {
+            Harvest harvest = garden.harvest(plant, firstSeed, seedsMax);
+            long lastSeed = firstSeed + harvest.seeds() - 1;
+            harvests.add(harvest);
+            tell(harvest, lastSeed);
+            if (trace) {
+                garden.trace(plant, lastSeed, out::println);
             }
         }
         long found = harvests.stream().filter(Harvest::found).count();
@@ -48,15 +51,21 @@ final class PlantedReport {
         return found == harvests.size() ? 0 : 1;
     }
 
-    private void tell(Harvest harvest) {
+    private void tell(Harvest harvest, long lastSeed) {
         String by = harvest.how().isEmpty() ? "" : harvest.how().split(" ", 2)[0];
         out.printf(
                 Locale.ROOT,
-                "%-40s %-6s %5d  %s%n",
+                ROW,
                 harvest.plant(),
                 harvest.found() ? "yes" : "NO",
                 harvest.seeds(),
-                by);
+                harvest.controlPassed() ? "passed" : "FAILED",
+                by,
+                harvest.scenario());
+        if (!harvest.controlPassed()) {
+            out.println("    without the bug, " + harvest.controlViolation());
+            out.println("    ./nemcon simulate --planted --only " + harvest.plant() + " --trace --seed " + lastSeed);
+        }
         out.flush();
     }
 
@@ -70,6 +79,8 @@ final class PlantedReport {
                 json.writeStringField("name", harvest.plant().name());
                 json.writeBooleanField("found", harvest.found());
                 json.writeNumberField("seeds", harvest.seeds());
+                json.writeBooleanField("controlPassed", harvest.controlPassed());
+                json.writeStringField("scenario", harvest.scenario());
                 json.writeEndObject();
             }
             json.writeEndArray();

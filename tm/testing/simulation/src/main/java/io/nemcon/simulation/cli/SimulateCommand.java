@@ -2,20 +2,25 @@ package io.nemcon.simulation.cli;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.nemcon.simulation.planted.Garden;
+import io.nemcon.simulation.planted.Plant;
 import io.nemcon.simulation.run.Campaign;
 import io.nemcon.simulation.run.SeedRun;
 import io.nemcon.simulation.run.Shrinker;
 import io.nemcon.simulation.world.Scenario;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code nemcon simulate}: runs one world for each seed, for a number of seeds, for some time, or without end. */
@@ -67,7 +72,8 @@ public final class SimulateCommand implements Callable<Integer> {
 
     @Option(
             names = "--planted",
-            description = "Test the simulation: add known bugs one by one, and count the seeds that find each.")
+            description = "Test the simulation: run a directed scenario for each known bug, with and without the bug."
+                    + " Fails unless every bug is found, by default within " + Garden.SEEDS_MAX + " seeds.")
     private boolean planted;
 
     @Option(names = "--only", paramLabel = "NAME", description = "With --planted: only the bug with this name.")
@@ -108,8 +114,14 @@ public final class SimulateCommand implements Callable<Integer> {
         CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
         PrintWriter out = commandLine.getOut();
         PrintWriter talk = commandLine.getErr();
+        if (only != null && !planted) {
+            throw new ParameterException(commandLine, "--only requires --planted");
+        }
+        if (seeds != null && seeds < 1) {
+            throw new ParameterException(commandLine, "--seeds must be at least 1, but is " + seeds);
+        }
         if (planted) {
-            return new PlantedReport(out, json).run(only, firstSeed, seeds == null ? PlantedReport.SEEDS : seeds);
+            return plantedBugs(commandLine);
         }
         if (exhaustive) {
             return new ExhaustiveReport(out, talk, json).run(longOnes, scope);
@@ -119,6 +131,26 @@ public final class SimulateCommand implements Callable<Integer> {
             return oneSeed(one, out);
         }
         return manySeeds(out, talk);
+    }
+
+    private int plantedBugs(CommandLine commandLine) {
+        List<Plant> plants = only == null ? List.of(Plant.values()) : List.of(plantNamed(only, commandLine));
+        PlantedReport report = new PlantedReport(commandLine.getOut(), json, trace);
+        Long one = seed;
+        if (one != null) {
+            return report.run(plants, one, 1);
+        }
+        return report.run(plants, firstSeed, seeds == null ? Garden.SEEDS_MAX : seeds);
+    }
+
+    private static Plant plantNamed(String name, CommandLine commandLine) {
+        List<String> names = Stream.of(Plant.values()).map(Plant::name).sorted().toList();
+        if (!names.contains(name)) {
+            throw new ParameterException(
+                    commandLine,
+                    "There is no planted bug named " + name + ". The names are:\n  " + String.join("\n  ", names));
+        }
+        return Plant.valueOf(name);
     }
 
     private Scenario scenario() {

@@ -9,6 +9,7 @@ import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.simulation.database.DatabaseException.Kind;
 import io.nemcon.simulation.database.DatabaseTap.Hand;
+import io.nemcon.simulation.fault.Trigger;
 import io.nemcon.simulation.machine.Machine;
 import io.nemcon.simulation.machine.Scheduler;
 import io.nemcon.simulation.network.Weather;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +51,7 @@ public final class SimDatabase {
     private final Map<Long, SimBackend> backends = new TreeMap<>();
     private final Map<Integer, Work> locks = new HashMap<>();
     private final List<Waiting> waiting = new ArrayList<>();
+    private BiConsumer<Trigger.Point, Machine> triggerListener = (point, client) -> {};
     private Store store;
     private boolean restoresAtDecision;
     private @Nullable Store backup;
@@ -128,6 +131,15 @@ public final class SimDatabase {
 
     Store store() {
         return store;
+    }
+
+    /** Sets the listener that is called when a client of this database reaches a trigger point. */
+    public void onTriggerPoint(BiConsumer<Trigger.Point, Machine> listener) {
+        triggerListener = listener;
+    }
+
+    void reached(Trigger.Point point, Machine client) {
+        triggerListener.accept(point, client);
     }
 
     // ---- its incarnations

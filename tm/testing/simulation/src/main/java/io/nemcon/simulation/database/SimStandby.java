@@ -18,8 +18,9 @@ public final class SimStandby {
 
     private final SimDatabase database;
     private final DatabaseTap tap;
-    private final boolean exists;
     private final List<Missed> missed = new ArrayList<>();
+
+    private boolean exists;
 
     /** What the standby has; null while it keeps up. */
     private @Nullable Store copy;
@@ -34,6 +35,11 @@ public final class SimStandby {
 
     public boolean exists() {
         return exists;
+    }
+
+    /** Overrides the random choice of whether the database has a standby. To be called before the world runs. */
+    public void setExists(boolean exists) {
+        this.exists = exists;
     }
 
     /** Lets it fall behind, if the database has one. */

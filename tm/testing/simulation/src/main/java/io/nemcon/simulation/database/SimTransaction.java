@@ -3,6 +3,7 @@ package io.nemcon.simulation.database;
 import io.nemcon.client.internal.WaitingBranch;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.node.host.Host;
+import io.nemcon.simulation.fault.Trigger;
 import io.nemcon.simulation.machine.Machine;
 import io.nemcon.xa.engine.ConnectionLease;
 import io.nemcon.xa.engine.LocalTransaction;
@@ -111,6 +112,14 @@ abstract class SimTransaction implements LocalTransaction, ObservedWork, Connect
     }
 
     // ---- commands
+
+    /** Starts the faults that wait for this point. If one pauses the process, the command is sent after the pause. */
+    final void reach(Trigger.Point point) throws DatabaseException {
+        database.reached(point, machine);
+        if (machine.isPaused()) {
+            DatabaseSession.sleep(host, 1);
+        }
+    }
 
     /** Returns the transaction's number; 0 if it has written nothing. */
     final long xid() throws DatabaseException {

@@ -7,6 +7,7 @@ import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.node.host.Host;
+import io.nemcon.simulation.fault.Trigger;
 import io.nemcon.simulation.machine.Machine;
 import io.nemcon.xa.engine.BranchStatus;
 import io.nemcon.xa.engine.Doubt;
@@ -53,6 +54,7 @@ final class SqlTransaction extends SimTransaction implements TwoPhasePort, LastR
 
     @Override
     public void commitOnePhase() throws SQLException {
+        reach(Trigger.Point.ONE_PHASE_COMMIT);
         commitLocally();
     }
 
@@ -65,12 +67,14 @@ final class SqlTransaction extends SimTransaction implements TwoPhasePort, LastR
 
     @Override
     public Optional<Witness> prepare(DeciderTag decider) throws SQLException {
+        reach(Trigger.Point.PREPARE);
         xid = session.ask(() -> "PREPARE " + Gids.message(id), backend -> database.prepare(backend, Gids.of(id)));
         return xid == 0 ? Optional.empty() : Optional.of(new Witness(Long.toString(xid)));
     }
 
     @Override
     public BranchStatus commitPrepared() throws SQLException {
+        reach(Trigger.Point.COMMIT_PREPARED);
         return finish(session, Decision.COMMIT);
     }
 
@@ -118,6 +122,7 @@ final class SqlTransaction extends SimTransaction implements TwoPhasePort, LastR
     @Override
     public Witness decide(List<DecidedBranch> prepared) throws SQLException {
         standStill.accept(SELDOM);
+        reach(Trigger.Point.LAST_RESOURCE_COMMIT);
         try {
             xid = session.ask(() -> "DECIDE " + Gids.message(id), backend -> database.decisions()
                     .decide(backend, prepared));

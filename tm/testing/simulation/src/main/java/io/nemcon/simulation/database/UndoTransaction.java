@@ -3,6 +3,7 @@ package io.nemcon.simulation.database;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.host.Host;
+import io.nemcon.simulation.fault.Trigger;
 import io.nemcon.simulation.machine.Machine;
 import io.nemcon.xa.engine.BranchStatus;
 import io.nemcon.xa.engine.Inspector;
@@ -35,6 +36,7 @@ final class UndoTransaction extends SimTransaction implements UndoLogPort {
     @Override
     public Witness vote() throws SQLException {
         beforeVote.run();
+        reach(Trigger.Point.UNDO_VOTE);
         vote(false);
         return Witness.UNDO;
     }

@@ -41,7 +41,7 @@ public record Scope(
     public static final Scope AGENTS =
             new Scope("two agents step by step", 1, List.of(0, 1), 0, false, true, false, false);
 
-    /** Scopes that continuous integration searches completely. */
+    /** Scopes that are searched by default, and before a release. */
     public static final List<Scope> SHORT = List.of(ONE, UNDO, AGENTS, TRANSACTIONS);
 
     /** Further scopes, for when there is time. */

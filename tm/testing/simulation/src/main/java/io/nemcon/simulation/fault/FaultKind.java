@@ -72,5 +72,54 @@ public enum FaultKind {
      * Makes the tree of a node throw at one of its next changes. If {@code amount} is even, the node is restarted after
      * the fault's time; otherwise only when all transactions are resolved.
      */
-    TREE_FAILS
+    TREE_FAILS;
+
+    /** What the {@code target} of a fault selects. */
+    public enum Target {
+        APPLICATION,
+        DATABASE,
+        OTHER
+    }
+
+    public Target target() {
+        return switch (this) {
+            case KILL_APP,
+                    KILL_APP_AT_STEP,
+                    FAIL_APP_AT_POINT,
+                    KILL_APP_FOR_GOOD,
+                    PAUSE_APP,
+                    ISOLATE_APP,
+                    ISOLATE_DATABASE,
+                    CUT -> Target.APPLICATION;
+            case DATABASE_CRASH,
+                    DATABASE_CRASH_AT_COMMAND,
+                    DATABASE_BLINKS,
+                    DATABASE_CONNECTIONS,
+                    DATABASE_LOST_BEFORE,
+                    DATABASE_LOST_AFTER,
+                    DATABASE_LATE,
+                    DATABASE_REFUSED,
+                    DATABASE_SLOW,
+                    DATABASE_RESTORED,
+                    STANDBY_LAGS,
+                    STANDBY_PROMOTED,
+                    PERSON_COMMITS,
+                    PERSON_ROLLS_BACK -> Target.DATABASE;
+            case KILL_NODE,
+                    KILL_NODE_AT_STEP,
+                    FAIL_NODE_AT_POINT,
+                    PAUSE_NODE,
+                    BLOCK_ONE_WAY,
+                    ISOLATE_NODE,
+                    LOSE,
+                    REPEAT,
+                    REORDER,
+                    SLOW_NETWORK,
+                    DEPOSE,
+                    STALE_LEADER,
+                    SNAPSHOT,
+                    WALL_CLOCK,
+                    TREE_FAILS -> Target.OTHER;
+        };
+    }
 }

@@ -1,6 +1,5 @@
 package io.nemcon.simulation.planted;
 
-import io.nemcon.simulation.world.Scenario;
 import org.jspecify.annotations.Nullable;
 
 /** Bugs of the kind that coordinators have had, or that their authors were tempted by. One is active at a time. */
@@ -122,40 +121,27 @@ public enum Plant {
     NOT_PREPARED_IS_COMMITTED("a branch that is not prepared any more is taken for committed (XAER_NOTA)"),
 
     // the tree of ZooKeeper's clients
-    UNANSWERED_WRITES_ARE_SENT_AGAIN(Scenario.TREE, "a follower forwards writes again whose outcome is unknown"),
-    FORWARDED_WRITES_OVERTAKE(Scenario.TREE, "a follower forwards writes while earlier ones wait for their retry"),
-    FORMER_CONNECTION_COUNTS(Scenario.TREE, "a session takes commands of a connection that it has left"),
-    SYNC_ASKS_NOBODY(Scenario.TREE, "a sync is answered without a read index"),
-    ATTACH_RENEWS_NOTHING(Scenario.TREE, "the timeout of a session goes on when it attaches again"),
-    RENEWAL_WITHOUT_MAJORITY(Scenario.TREE, "a leader acknowledges renewals without confirming that it leads"),
-    EPHEMERALS_OUTLIVE_THEIR_SESSION(Scenario.TREE, "the end of a session leaves its ephemeral nodes"),
-    SEQUENCE_COUNTS_CHILDREN(Scenario.TREE, "a sequential node gets the number of its siblings, so numbers come again"),
-    PINNED_NODE_IS_REMOVED(Scenario.TREE, "a delete or an expiry does not look at the pins"),
-    NODE_OUTLIVES_ITS_PIN(Scenario.TREE, "a node that waited for its pin stays when the pin is gone"),
-    RESTORED_TREE_HAS_NO_PINS(
-            Scenario.TREE, "a tree that is read from a snapshot does not get the pins from the ledger"),
-    TREE_SNAPSHOT_JUMPS_THE_QUEUE(
-            Scenario.TREE, "a snapshot takes the tree before that has applied the entries that wait for it"),
-    FAILED_TREE_IS_LEFT_OUT(Scenario.TREE, "a node whose tree has failed takes snapshots without it"),
-    FAILED_TREE_STOPS_THE_LEDGER(Scenario.TREE, "an entry for a failed tree throws on the ledger's thread");
+    UNANSWERED_WRITES_ARE_SENT_AGAIN("a follower forwards writes again whose outcome is unknown"),
+    FORWARDED_WRITES_OVERTAKE("a follower forwards writes while earlier ones wait for their retry"),
+    FORMER_CONNECTION_COUNTS("a session takes commands of a connection that it has left"),
+    SYNC_ASKS_NOBODY("a sync is answered without a read index"),
+    ATTACH_RENEWS_NOTHING("the timeout of a session goes on when it attaches again"),
+    RENEWAL_WITHOUT_MAJORITY("a leader acknowledges renewals without confirming that it leads"),
+    EPHEMERALS_OUTLIVE_THEIR_SESSION("the end of a session leaves its ephemeral nodes"),
+    SEQUENCE_COUNTS_CHILDREN("a sequential node gets the number of its siblings, so numbers come again"),
+    PINNED_NODE_IS_REMOVED("a delete or an expiry does not look at the pins"),
+    NODE_OUTLIVES_ITS_PIN("a node that waited for its pin stays when the pin is gone"),
+    RESTORED_TREE_HAS_NO_PINS("a tree that is read from a snapshot does not get the pins from the ledger"),
+    TREE_SNAPSHOT_JUMPS_THE_QUEUE("a snapshot takes the tree before that has applied the entries that wait for it"),
+    FAILED_TREE_IS_LEFT_OUT("a node whose tree has failed takes snapshots without it"),
+    FAILED_TREE_STOPS_THE_LEDGER("an entry for a failed tree throws on the ledger's thread");
 
     private static volatile @Nullable Plant active;
 
-    private final Scenario scenario;
     private final String message;
 
     Plant(String message) {
-        this(Scenario.TRANSACTIONS, message);
-    }
-
-    Plant(Scenario scenario, String message) {
-        this.scenario = scenario;
         this.message = message;
-    }
-
-    /** Returns the kind of worlds that show this bug. */
-    public Scenario scenario() {
-        return scenario;
     }
 
     public String message() {

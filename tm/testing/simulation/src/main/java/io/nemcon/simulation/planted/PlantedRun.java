@@ -1,12 +1,16 @@
 package io.nemcon.simulation.planted;
 
+import io.nemcon.simulation.check.Rule;
+import io.nemcon.simulation.check.Violation;
 import io.nemcon.simulation.machine.Crew;
-import io.nemcon.simulation.run.SeedRun;
-import io.nemcon.simulation.world.Scenario;
+import io.nemcon.simulation.machine.Trace;
+import io.nemcon.simulation.world.World;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs worlds with one planted bug. It is loaded with the woven classes, and called from outside by its one static
- * method.
+ * Runs the scenario of a planted bug. It is loaded with the woven classes, and called from outside by its one static
+ * method, which therefore takes only types of the JDK.
  */
 public final class PlantedRun {
 
@@ -15,23 +19,29 @@ public final class PlantedRun {
     private PlantedRun() {}
 
     /**
-     * Returns the number of seeds, a blank, and the violation of the first seed that finds the bug; empty if none does.
+     * Runs one world. Returns the violation, which starts with the name of its rule; empty if there is none.
+     *
+     * @param active false for the control, which runs the same world without the bug
+     * @param events gets one line for each event; null if they are not wanted
      */
-    public static String find(String plant, long firstSeed, long seedsMax) {
-        Plant.grow(plant.isEmpty() ? null : Plant.valueOf(plant));
-        Scenario scenario =
-                plant.isEmpty() ? Scenario.TRANSACTIONS : Plant.valueOf(plant).scenario();
+    public static String run(String name, boolean active, long seed, @Nullable Consumer<String> events) {
+        Plant plant = Plant.valueOf(name);
+        Trace trace = new Trace(events != null);
+        Plant.grow(active ? plant : null);
         try {
-            for (long seed = firstSeed; seed < firstSeed + seedsMax; seed++) {
-                Throwable violation =
-                        SeedRun.of(scenario, seed, null, CREW, false).violation();
-                if (violation != null) {
-                    return seed - firstSeed + 1 + " " + violation.getMessage();
-                }
+            Throwable failure = new World(Catalogue.scenarioOf(plant), seed, null, CREW, trace).run();
+            if (events != null) {
+                trace.lines().forEach(events);
             }
-            return "";
+            return failure == null ? "" : describe(failure);
         } finally {
             Plant.grow(null);
         }
+    }
+
+    private static String describe(Throwable failure) {
+        return failure instanceof Violation
+                ? String.valueOf(failure.getMessage())
+                : Rule.SOUND + " is violated: " + failure;
     }
 }

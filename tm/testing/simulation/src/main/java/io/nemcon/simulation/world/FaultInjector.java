@@ -4,6 +4,8 @@ import io.nemcon.simulation.database.Mischief;
 import io.nemcon.simulation.database.SimDatabase;
 import io.nemcon.simulation.database.SimStandby;
 import io.nemcon.simulation.fault.Fault;
+import io.nemcon.simulation.fault.FaultKind;
+import io.nemcon.simulation.fault.Trigger;
 import io.nemcon.simulation.machine.Machine;
 import io.nemcon.simulation.network.Path;
 import java.util.ArrayList;
@@ -21,15 +23,58 @@ final class FaultInjector {
     /** Paths that faults block now. */
     private final List<Path> blocked = new ArrayList<>();
 
+    /** Faults whose time has come, and that wait for their trigger. */
+    private final List<Fault> armed = new ArrayList<>();
+
     FaultInjector(World world) {
         this.world = world;
+        for (int i = 0; i < world.resources().size(); i++) {
+            int database = i;
+            databaseAt(i).onTriggerPoint((point, client) -> onTriggerPoint(point, client, database));
+        }
     }
 
     void schedule(Fault fault) {
         world.scheduler().after(fault.atNs() - world.scheduler().nowNs(), () -> {
-            world.scheduler().trace("fault", fault::toString);
-            begin(fault);
+            if (fault.trigger() == null) {
+                begin(fault);
+            } else {
+                armed.add(fault);
+            }
         });
+    }
+
+    private void onTriggerPoint(Trigger.Point point, Machine client, int database) {
+        for (Fault fault : List.copyOf(armed)) {
+            Trigger trigger = fault.trigger();
+            if (trigger != null && trigger.point() == point) {
+                armed.remove(fault);
+                int app = world.apps().stream().map(SimProcess::name).toList().indexOf(client.name());
+                fire(fault, trigger.delayNs(), app, database);
+            }
+        }
+    }
+
+    /** Aims the fault at this application and database, and shortens it so that it ends with all others. */
+    private void fire(Fault fault, long delayNs, int app, int database) {
+        long atNs = world.scheduler().nowNs() + delayNs;
+        long forNs = Math.min(fault.forNs(), world.plan().businessNs() - atNs);
+        if (forNs <= 0) {
+            return;
+        }
+        int target =
+                switch (fault.kind().target()) {
+                    case APPLICATION -> app;
+                    case DATABASE -> database;
+                    case OTHER -> fault.target();
+                };
+        int other = fault.kind() == FaultKind.ISOLATE_DATABASE ? database : fault.other();
+        Fault aimed = new Fault(fault.kind(), atNs, forNs, target, other, fault.amount());
+        if (delayNs == 0) {
+            begin(aimed);
+        } else {
+            schedule(aimed);
+        }
     }
 
     /** Ends all faults, and repairs everything that is still wrong. */
@@ -54,6 +99,7 @@ final class FaultInjector {
     }
 
     private void begin(Fault fault) {
+        world.scheduler().trace("fault", fault::toString);
         switch (fault.kind()) {
             case KILL_NODE -> killFor(node(fault), fault);
             case KILL_APP -> killFor(app(fault), fault);

@@ -46,7 +46,15 @@ public record Plan(
         boolean reads,
         int undoDatabases,
         boolean databasesDecide,
-        boolean plainDatabase) {
+        boolean plainDatabase,
+        Standbys standbys) {
+
+    /** Which databases have a synchronous standby. */
+    public enum Standbys {
+        NONE,
+        RANDOM,
+        ALL
+    }
 
     private static final long MILLI = 1_000_000;
     private static final long HOUR_MS = 3_600_000;
@@ -79,7 +87,8 @@ public record Plan(
                 random.nextInt(3) == 0,
                 random.nextInt(3) == 0 ? 1 + random.nextInt(databases) : 0,
                 random.nextInt(2) == 0,
-                random.nextInt(4) == 0);
+                random.nextInt(4) == 0,
+                Standbys.RANDOM);
     }
 
     /** Returns the plan of a world with the tree. It has few other transactions, so that more seeds can be run. */
@@ -106,7 +115,8 @@ public record Plan(
                 false,
                 random.nextInt(3) == 0 ? 1 : 0,
                 random.nextInt(2) == 0,
-                false);
+                false,
+                Standbys.RANDOM);
     }
 
     /** Returns the plan of a world with two accounts in each database, and threads that hardly pause. */
@@ -133,7 +143,8 @@ public record Plan(
                 false,
                 random.nextInt(3) == 0 ? 1 : 0,
                 random.nextBoolean(),
-                false);
+                false,
+                Standbys.RANDOM);
     }
 
     /** Returns how the database with this number, from 1, is used. */

@@ -3,8 +3,8 @@ package io.nemcon.simulation.world;
 import io.nemcon.simulation.fault.FaultSchedule;
 import java.util.SplittableRandom;
 
-/** The kinds of worlds. Each has its own series of seeds. */
-public enum Scenario {
+/** The kinds of random worlds. Each has its own series of seeds. */
+public enum Scenario implements WorldSource {
     /** Applications use everything but the tree. */
     TRANSACTIONS,
 
@@ -13,7 +13,8 @@ public enum Scenario {
     /** Applications contend for very few accounts, so that their transactions deadlock across databases. */
     CONTENDED;
 
-    Plan plan(SplittableRandom random) {
+    @Override
+    public Plan plan(SplittableRandom random) {
         return switch (this) {
             case TRANSACTIONS -> Plan.of(random);
             case TREE -> Plan.withTree(random);
@@ -21,7 +22,13 @@ public enum Scenario {
         };
     }
 
-    FaultSchedule faults(SplittableRandom random, long untilNs) {
+    @Override
+    public boolean hasTree() {
+        return this == TREE;
+    }
+
+    @Override
+    public FaultSchedule faults(SplittableRandom random, long untilNs) {
         return this == TREE ? FaultSchedule.withTree(random, untilNs) : FaultSchedule.of(random, untilNs);
     }
 }

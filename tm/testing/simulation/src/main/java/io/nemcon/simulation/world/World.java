@@ -40,7 +40,7 @@ public final class World {
     private static final long BALANCE = 1_000;
 
     private final SplittableRandom random;
-    private final Scenario scenario;
+    private final WorldSource source;
     private final Plan plan;
     private final Scheduler scheduler;
     private final Weather weather;
@@ -54,12 +54,12 @@ public final class World {
     private final FaultSchedule schedule;
     private boolean open = true;
 
-    public World(Scenario scenario, long seed, @Nullable FaultSchedule faults, Crew crew, Trace trace) {
+    public World(WorldSource source, long seed, @Nullable FaultSchedule faults, Crew crew, Trace trace) {
         this.random = new SplittableRandom(seed);
-        this.scenario = scenario;
-        this.plan = scenario.plan(random.split());
+        this.source = source;
+        this.plan = source.plan(random.split());
         SplittableRandom ofFaults = random.split();
-        this.schedule = faults == null ? scenario.faults(ofFaults, plan.businessNs()) : faults;
+        this.schedule = faults == null ? source.faults(ofFaults, plan.businessNs()) : faults;
         this.scheduler = new Scheduler(crew, trace);
         this.weather = new Weather(random.split());
         this.invariants = new Invariants(scheduler, GRACE.toNanos(), plan.embedded());
@@ -67,6 +67,9 @@ public final class World {
         for (int i = 1; i <= plan.databases(); i++) {
             SimDatabase database =
                     new SimDatabase("db" + i, scheduler, weather, random.split(), plan.accounts(), BALANCE, invariants);
+            if (plan.standbys() != Plan.Standbys.RANDOM) {
+                database.standby().setExists(plan.standbys() == Plan.Standbys.ALL);
+            }
             resources.add(new Resource(database, plan.accessOf(i)));
         }
         List<String> names = new ArrayList<>();
@@ -215,7 +218,7 @@ public final class World {
     }
 
     boolean hasTree() {
-        return scenario == Scenario.TREE;
+        return source.hasTree();
     }
 
     Plan plan() {

@@ -2,66 +2,40 @@ package io.nemcon.simulation.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.simulation.planted.Plant;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import org.junit.jupiter.api.Tag;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** The command line of the simulation, run in this process. */
-@Tag("long")
+/** Usage errors of the command line. {@link SimulateCommandIT} runs simulations with it. */
 class SimulateCommandTest {
 
-    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
 
     private int run(String... arguments) {
         CommandLine command = SimulateCommand.commandLine();
-        command.setOut(new PrintWriter(out, true));
-        command.setErr(new PrintWriter(new StringWriter(), true));
+        command.setErr(new PrintWriter(err, true));
         return command.execute(arguments);
     }
 
     @Test
-    void theLastLineIsForPrograms() {
-        assertThat(run("--seeds", "3", "--first-seed", "7", "--json")).isZero();
+    void anUnknownBugIsAUsageErrorThatListsTheNames() {
+        assertThat(run("--planted", "--only", "NO_SUCH_BUG")).isEqualTo(CommandLine.ExitCode.USAGE);
 
-        String[] lines = out.toString().strip().split("\\R");
-        assertThat(lines[lines.length - 1])
-                .startsWith("{\"seeds\":3,\"violations\":0,\"speedup\":")
-                .contains("\"faults\":{\"KILL_NODE\":")
-                .endsWith("\"failingSeeds\":[]}");
+        assertThat(err.toString())
+                .contains("NO_SUCH_BUG")
+                .contains(Stream.of(Plant.values()).map(Plant::name).toList());
     }
 
     @Test
-    void aSeedIsShownEventByEvent() {
-        assertThat(run("--seed", "7", "--trace")).isZero();
-
-        assertThat(out.toString())
-                .contains("tm1    starts")
-                .contains("DECIDE COMMIT")
-                .contains("all faults are over")
-                .contains("seed 7: nothing violated");
+    void namingABugWithoutPlantingItIsAUsageError() {
+        assertThat(run("--only", "NO_GRACE")).isEqualTo(CommandLine.ExitCode.USAGE);
     }
 
     @Test
-    void aPlantedBugIsTold() {
-        assertThat(run("--planted", "--only", "COMMITS_BEFORE_DECIDE", "--seeds", "20", "--json"))
-                .isZero();
-
-        assertThat(out.toString())
-                .contains("1 of 1 found within 20 seeds each")
-                .contains("{\"planted\":[{\"name\":\"COMMITS_BEFORE_DECIDE\",\"found\":true,\"seeds\":");
-    }
-
-    @Test
-    void aSmallScopeIsGoneThroughToItsEnd() {
-        assertThat(run("--exhaustive", "--scope", "one transaction", "--json")).isZero();
-
-        assertThat(out.toString())
-                .contains("one transaction: ")
-                .contains("gone through to the end, nothing was violated")
-                .contains("a repeated DECIDE is answered with what is decided already")
-                .contains("{\"scopes\":[{\"name\":\"one transaction\",\"states\":")
-                .contains("\"violations\":0,\"steps\":[]}]}");
+    void aRunWithoutSeedsIsAUsageError() {
+        assertThat(run("--seeds", "0")).isEqualTo(CommandLine.ExitCode.USAGE);
     }
 }
