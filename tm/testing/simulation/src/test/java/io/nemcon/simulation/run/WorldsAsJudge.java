@@ -7,7 +7,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Some seconds of worlds, by which the profile {@code mutation} judges changes of the core that the core's own tests do
- * not notice. No build runs it by itself: {@link SimulationTest} lives these seeds and many more. Each change takes up
+ * not notice. No build runs it by itself: {@link SimulationIT} runs these seeds too. Each change takes up
  * to two minutes:
  *
  * <pre>

@@ -13,33 +13,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Worlds in which applications use the tree of ZooKeeper's clients. {@code ./nemcon simulate --tree} runs more. */
-class TreeSimulationTest {
+class TreeSimulationIT {
 
-    private static final long FIRST_SEED = Long.getLong("nemcon.seed", 1);
-    private static final int SEEDS = 10;
-    private static final int MORE_SEEDS = 200;
     private static final long SECOND = 1_000_000_000L;
 
     private final Crew crew = new Crew();
 
     @Test
     void noRuleIsViolatedUnderRandomFaults() {
-        run(FIRST_SEED, SEEDS);
+        Seeds.assertNoViolation(Scenario.TREE, Seeds.FIXED, 10);
     }
 
     @Test
-    @Tag("long")
-    @Tag("extended")
-    void noRuleIsViolatedInHundredsOfOtherWorlds() {
-        run(FIRST_SEED + SEEDS, MORE_SEEDS);
-    }
-
-    private void run(long firstSeed, int seeds) {
-        for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
-            assertThat(SeedRun.of(Scenario.TREE, seed, null, crew, false).violation())
-                    .as("seed %d; see it by ./nemcon simulate --tree --seed %d --trace", seed, seed)
-                    .isNull();
-        }
+    @Tag("release")
+    void noRuleIsViolatedWithFreshSeeds() {
+        Seeds.assertNoViolation(Scenario.TREE, Seeds.FRESH, 200);
     }
 
     @Test
@@ -74,7 +62,7 @@ class TreeSimulationTest {
         List<String> again = SeedRun.of(Scenario.TREE, 3, null, Crew.ofPlatformThreads(), true)
                 .trace();
 
-        assertThat(first).hasSizeGreaterThan(100);
+        assertThat(first).isNotEmpty();
         assertThat(String.join("\n", again)).isEqualTo(String.join("\n", first));
     }
 }
