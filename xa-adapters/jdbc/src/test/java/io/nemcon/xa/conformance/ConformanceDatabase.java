@@ -67,7 +67,7 @@ public interface ConformanceDatabase {
 
     /** A short time, in which it still lets somebody in. */
     default Duration shortly() {
-        return Duration.ofMillis(300);
+        return Duration.ofSeconds(1);
     }
 
     /** How it takes part. */

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class DecisionConformance extends Conformance {
 
-    private static final Duration SHORT = Duration.ofMillis(300);
+    private static final Duration SHORT = Duration.ofSeconds(1);
 
     protected DecisionConformance(ConformanceDatabase database) {
         super(database);

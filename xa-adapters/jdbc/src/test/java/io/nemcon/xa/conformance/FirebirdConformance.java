@@ -11,7 +11,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -221,12 +220,6 @@ final class FirebirdConformance extends VendorConformance {
             case ROLLBACK_PREPARED -> 7;
             case PREPARE, COMMIT_ONE_PHASE, ROLLBACK -> 0;
         };
-    }
-
-    /** A connection takes it longer than others. */
-    @Override
-    public Duration shortly() {
-        return Duration.ofSeconds(1);
     }
 
     @Override

@@ -6,9 +6,10 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.doctor.Doctor;
 import io.nemcon.xa.spi.AdapterSettings;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A Firebird server, by the whole suite. */
+/** A Firebird server, by the whole suite. Derby tests the same adapter, so most of it runs only before a release. */
 class FirebirdConformanceIT {
 
     private static final ConformanceDatabase DATABASE = new FirebirdConformance();
@@ -39,6 +40,7 @@ class FirebirdConformanceIT {
     }
 
     @Nested
+    @Tag("release")
     class Work extends WorkConformance {
         Work() {
             super(DATABASE);
@@ -46,6 +48,7 @@ class FirebirdConformanceIT {
     }
 
     @Nested
+    @Tag("release")
     class Ambiguity extends AmbiguityConformance {
         Ambiguity() {
             super(DATABASE);
@@ -60,6 +63,7 @@ class FirebirdConformanceIT {
     }
 
     @Nested
+    @Tag("release")
     class Identity extends IdentityConformance {
         Identity() {
             super(DATABASE);
@@ -67,6 +71,7 @@ class FirebirdConformanceIT {
     }
 
     @Nested
+    @Tag("release")
     class Pool extends PoolConformance {
         Pool() {
             super(DATABASE);
@@ -74,6 +79,7 @@ class FirebirdConformanceIT {
     }
 
     @Nested
+    @Tag("release")
     class Client extends ClientConformance {
         Client() {
             super(DATABASE);
@@ -81,6 +87,7 @@ class FirebirdConformanceIT {
     }
 
     @Nested
+    @Tag("release")
     class ErrorCodes extends ErrorCodeConformance {
         ErrorCodes() {
             super(DATABASE);

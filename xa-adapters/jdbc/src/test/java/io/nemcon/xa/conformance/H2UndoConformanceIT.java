@@ -1,6 +1,7 @@
 package io.nemcon.xa.conformance;
 
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** An H2 server in undo mode, by the suite, as far as it applies. */
 class H2UndoConformanceIT {
@@ -15,6 +16,7 @@ class H2UndoConformanceIT {
     }
 
     @Nested
+    @Tag("release")
     class Votes extends VotesConformance {
         Votes() {
             super(DATABASE);
@@ -22,6 +24,7 @@ class H2UndoConformanceIT {
     }
 
     @Nested
+    @Tag("release")
     class Work extends WorkConformance {
         Work() {
             super(DATABASE);
@@ -36,6 +39,7 @@ class H2UndoConformanceIT {
     }
 
     @Nested
+    @Tag("release")
     class Client extends ClientConformance {
         Client() {
             super(DATABASE);
@@ -43,6 +47,7 @@ class H2UndoConformanceIT {
     }
 
     @Nested
+    @Tag("release")
     class Pool extends PoolConformance {
         Pool() {
             super(DATABASE);

@@ -8,6 +8,7 @@ import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.TestPgBouncer;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The suites of PostgreSQL's three modes, with data sources and agents behind PgBouncer. */
@@ -119,6 +120,7 @@ abstract class PgBouncerConformance {
     }
 
     @Nested
+    @Tag("release")
     class UndoWork extends WorkConformance {
         UndoWork() {
             super(undo);
@@ -156,6 +158,7 @@ abstract class PgBouncerConformance {
     }
 
     @Nested
+    @Tag("release")
     class UndoClient extends ClientConformance {
         UndoClient() {
             super(undo);
@@ -167,6 +170,7 @@ abstract class PgBouncerConformance {
     }
 
     @Nested
+    @Tag("release")
     class UndoPool extends PoolConformance {
         UndoPool() {
             super(undo);

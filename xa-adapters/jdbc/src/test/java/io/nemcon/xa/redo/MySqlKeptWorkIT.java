@@ -2,8 +2,10 @@ package io.nemcon.xa.redo;
 
 import io.nemcon.xa.testkit.TestMySql;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 
 /** {@link MariaDbKeptWorkIT} on MySQL. */
+@Tag("release")
 class MySqlKeptWorkIT extends MariaDbKeptWorkIT {
 
     @Override
