@@ -35,8 +35,7 @@ class DamagedNodeTest {
                 Map.of(),
                 Stream.concat(
                                 Stream.of(
-                                        "node.listen=" + FreePorts.address(),
-                                        "data.folder=" + parent.resolve("node")),
+                                        "node.listen=" + FreePorts.address(), "data.folder=" + parent.resolve("node")),
                                 Stream.of(more))
                         .toList());
     }

@@ -39,9 +39,7 @@ class OlderReleaseTest {
     @Test
     void aSnapshotOfALaterVersionIsRefusedAtTheStartWithWhatToDo() throws Exception {
         NodeConfig config = NodeConfig.read(
-                null,
-                Map.of(),
-                List.of("node.listen=" + FreePorts.address(), "data.folder=" + folder.resolve("node")));
+                null, Map.of(), List.of("node.listen=" + FreePorts.address(), "data.folder=" + folder.resolve("node")));
         int ours = LedgerVersions.OURS.newest();
         LedgerVersions later = new LedgerVersions(ours + 1, command -> 1);
         try (TmServer node = new TmServer(Host.real(), config, "later", later)) {

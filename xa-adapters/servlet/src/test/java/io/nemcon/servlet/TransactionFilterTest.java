@@ -141,8 +141,8 @@ class TransactionFilterTest {
     @Test
     void aServletCanNotLeaveTheTransactionByGoingOnAsynchronously() {
         FilterChain goesOn = goesOn(() -> propagation.done.add("more"));
-        assertThatThrownBy(() ->
-                        TransactionFilter.required(propagation).doFilter(asyncRequest(CONTEXT), response, goesOn))
+        assertThatThrownBy(
+                        () -> TransactionFilter.required(propagation).doFilter(asyncRequest(CONTEXT), response, goesOn))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("/take can't continue asynchronously")
                 .hasMessageContaining("allowingAsync()");

@@ -60,7 +60,9 @@ class ConfigCommandTest {
 
     @Test
     void theCheckSaysWhatTheSharedSecretAndEachCredentialAllow() throws Exception {
-        String[] node = {node(FreePorts.find(1).get(0)), "http.listen=off", "data.folder=data", "security.secret=correct horse"};
+        String[] node = {
+            node(FreePorts.find(1).get(0)), "http.listen=off", "data.folder=data", "security.secret=correct horse"
+        };
         assertThat(run("check", file(node).toString())).as("%s", out).isZero();
         assertThat(out.toString())
                 .contains("whoever has the shared secret can resolve transactions", "security.credentialsFile");
@@ -112,7 +114,11 @@ class ConfigCommandTest {
     void mistakesInTheFileAndSecretsThatOthersCanReadAreFound() throws Exception {
         Path secret = Files.writeString(folder.resolve("group.secret"), "correct-horse-battery\n");
         Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-r--r--"));
-        Path file = file(node(FreePorts.find(1).get(0)), "http.listen=off", "data.folder=data", "security.secretFile=group.secret");
+        Path file = file(
+                node(FreePorts.find(1).get(0)),
+                "http.listen=off",
+                "data.folder=data",
+                "security.secretFile=group.secret");
 
         assertThat(run("check", file.toString())).as("%s", out).isZero();
         assertThat(out.toString()).contains("warning  every user of this machine can read " + secret);

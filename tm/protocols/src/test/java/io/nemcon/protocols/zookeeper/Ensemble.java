@@ -79,8 +79,8 @@ public final class Ensemble extends InProcessGroup<Ensemble.Member> {
     }
 
     public Ensemble awaitAvailable() {
-        soon().until(() -> running().stream()
-                .allMatch(member -> member.node().tree().isAvailable()));
+        soon().until(() ->
+                running().stream().allMatch(member -> member.node().tree().isAvailable()));
         return this;
     }
 

@@ -79,8 +79,7 @@ final class DamagedFolderIT {
         folder = parent.resolve("node");
         copy(config.folder(), folder);
         node = new TestNode(
-                RaftLogConfig.of(config.group(), config.self(), config.voters(), List.of(), folder),
-                network);
+                RaftLogConfig.of(config.group(), config.self(), config.voters(), List.of(), folder), network);
         return node;
     }
 

@@ -57,7 +57,9 @@ class EarlyElectionTest {
     @Test
     void aLeaderWhoseProcessEndsIsReplacedBeforeAnyTimeout() throws Exception {
         RaftTimings patient = new RaftTimings(
-                TestGroup.TIMEOUT.multipliedBy(10), Duration.ofSeconds(1), RaftTimings.standard().rpcTimeout());
+                TestGroup.TIMEOUT.multipliedBy(10),
+                Duration.ofSeconds(1),
+                RaftTimings.standard().rpcTimeout());
         try (TestGroup group = new TestGroup(
                 folder, 3, 0, config -> config.self().equals(config.voters().get(0)) ? config : config.with(patient))) {
             group.start();

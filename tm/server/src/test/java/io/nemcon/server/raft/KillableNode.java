@@ -31,8 +31,7 @@ final class KillableNode {
         List<WireEndpoint> voters =
                 Stream.of(arguments).skip(2).map(WireEndpoint::parse).toList();
         TestNode node = new TestNode(
-                RaftLogConfig.of(TestGroup.GROUP, self, voters, List.of(), Path.of(arguments[0])),
-                new Network());
+                RaftLogConfig.of(TestGroup.GROUP, self, voters, List.of(), Path.of(arguments[0])), new Network());
         node.start();
         PrintStream out = new PrintStream(System.out, true, UTF_8);
         Thread proposing = new Thread(() -> propose(node, self.port() + "-" + System.nanoTime() + "-", out));

@@ -38,7 +38,8 @@ final class RaftLogKillIT {
 
         private Child(WireEndpoint self) throws IOException {
             String name = "node-" + self.port();
-            List<String> arguments = new ArrayList<>(List.of(folder.resolve(name).toString(), self.toString()));
+            List<String> arguments =
+                    new ArrayList<>(List.of(folder.resolve(name).toString(), self.toString()));
             voters.forEach(voter -> arguments.add(voter.toString()));
             process = ChildProcess.start(
                     name, folder, JvmLaunch.SMALL, KillableNode.class, arguments.toArray(String[]::new));

@@ -32,11 +32,11 @@ final class TestGroup implements AutoCloseable {
         List<WireEndpoint> addresses = addresses(voters + observers);
         for (WireEndpoint self : addresses) {
             RaftLogConfig config = RaftLogConfig.of(
-                            GROUP,
-                            self,
-                            addresses.subList(0, voters),
-                            addresses.subList(voters, addresses.size()),
-                            folderOf(self));
+                    GROUP,
+                    self,
+                    addresses.subList(0, voters),
+                    addresses.subList(voters, addresses.size()),
+                    folderOf(self));
             nodes.add(new TestNode(change.apply(config), network));
         }
     }

@@ -52,8 +52,7 @@ final class FailoverBenchmark extends Benchmark {
         say("Starting two PostgreSQL servers and " + NODES + " nodes, in " + scratch + " ...");
         BankServers servers =
                 BankServers.start(DatabaseKind.POSTGRESQL, scratch, CONNECTIONS, Duration.ZERO, false, teardown);
-        GroupLaunch launch = GroupLaunch.of(NODES)
-                .with(isShort() ? JvmLaunch.SMALL : JvmLaunch.NODE);
+        GroupLaunch launch = GroupLaunch.of(NODES).with(isShort() ? JvmLaunch.SMALL : JvmLaunch.NODE);
         TmGroup group = teardown.add(TmGroup.start(scratch, launch));
         FailoverRun run = new FailoverRun(servers, group, THREADS, CALM, scratch, this::say);
         List<FailoverRow> rows = new ArrayList<>();

@@ -110,8 +110,8 @@ final class Healing {
             prepared = quiet();
         }
         Backlog ledger = await(LEADER_TIMEOUT, world::ledger, Optional::isPresent)
-                .orElseThrow(() -> new IOException(
-                        "the ledger does not answer " + LEADER_TIMEOUT.toSeconds() + " s after everything was healed and quiet"));
+                .orElseThrow(() -> new IOException("the ledger does not answer " + LEADER_TIMEOUT.toSeconds()
+                        + " s after everything was healed and quiet"));
         List<String> locks = await(LOCKS_TIMEOUT, world::locks, List::isEmpty); // those of ended sessions become free
         return new Aftermath(idle, prepared, hidden, ledger.unfinished(), ledger.incidentsOpen(), locks);
     }

@@ -112,7 +112,7 @@ final class MatrixRun {
     }
 
     private String again() {
-        return AGAIN + (embedded ? " --setup " + Setup.EMBEDDED : "") + (mode == Mode.UNDO ? " --mode undo" : "") + (db == Db.postgres ? "" : " --db " + db)
-                + " --cells";
+        return AGAIN + (embedded ? " --setup " + Setup.EMBEDDED : "") + (mode == Mode.UNDO ? " --mode undo" : "")
+                + (db == Db.postgres ? "" : " --db " + db) + " --cells";
     }
 }

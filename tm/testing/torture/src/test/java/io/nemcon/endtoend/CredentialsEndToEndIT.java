@@ -172,9 +172,7 @@ class CredentialsEndToEndIT extends EndToEnd {
                         secret("watcher", "secret of watcher").toString())
                 .expect(0, "incident", "list", "--check");
         for (TmNodeProcess node : group.nodes()) {
-            assertThat(node.log())
-                    .content()
-                    .doesNotContain("credential 'shop'", "credential 'bank-", "secret of");
+            assertThat(node.log()).content().doesNotContain("credential 'shop'", "credential 'bank-", "secret of");
         }
     }
 }

@@ -269,7 +269,7 @@ class DeadlocksIT {
     @Test
     void aDeadlockIsFoundBehindATransactionPooler() throws Exception {
         PostgresBankServer postgres = PostgresBankServer.of(server("postgresql"));
-PgBouncer pooler = ofTest.add(postgres.startPooler( PgBouncer.PoolMode.TRANSACTION));
+        PgBouncer pooler = ofTest.add(postgres.startPooler(PgBouncer.PoolMode.TRANSACTION));
 
         transferInOppositeDirections(postgres.loginThrough(pooler, "deadlocks", pooler.port()), login("mariadb"));
     }

@@ -100,7 +100,8 @@ class PlantedFaultsIT {
      * A run that could not commit anything, or broke off for any reason but a process that gave up, has seen nothing.
      */
     private static boolean sees(int exit, CommandRun torture) {
-        boolean judged = torture.out().contains("\"ok\":false") && !torture.out().contains("\"committed\":0,");
+        boolean judged =
+                torture.out().contains("\"ok\":false") && !torture.out().contains("\"committed\":0,");
         boolean gaveUp = torture.err().contains(Torture.ENDED_BY_ITSELF);
         return exit != 0 && (judged || gaveUp);
     }

@@ -79,7 +79,8 @@ class TortureCommandTest {
 
     @Test
     void anEmbeddedLedgerHasOnlyTheCellsOfOneProcess() {
-        assertThat(torture.expect(0, "--matrix", "--setup", "embedded", "--list").lines())
+        assertThat(torture.expect(0, "--matrix", "--setup", "embedded", "--list")
+                        .lines())
                 .contains("CLIENT_DECIDED/crash/app", "NODE_APPLIED/crash/leader", "AGENT_COMMITTED/crash/decider")
                 .noneMatch(line -> line.matches(".*(RAFT|/pause/|/follower|/joined).*"));
     }

@@ -56,11 +56,11 @@ class H2PreparedTest {
     private Connection afterTheFirstLook(Executable meanwhile) {
         int[] statements = {0};
         return mock(Connection.class, call -> {
-                    if (++statements[0] == 2) {
-                        meanwhile.execute();
-                    }
-                    return delegatesTo(other).answer(call);
-                });
+            if (++statements[0] == 2) {
+                meanwhile.execute();
+            }
+            return delegatesTo(other).answer(call);
+        });
     }
 
     @Test

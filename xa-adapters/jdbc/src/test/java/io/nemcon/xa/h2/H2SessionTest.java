@@ -41,12 +41,13 @@ class H2SessionTest {
     private Connection stillListingIt(int more) {
         int[] left = {more};
         return mock(Connection.class, call -> {
-boolean look = call.getArguments().length > 0 && String.valueOf(call.getArguments()[0]).startsWith("SELECT SESSION_ID");
-                    if (look && left[0]-- > 0) {
-                        return other.prepareStatement("SELECT 1 WHERE ? IS NOT NULL AND ? IS NOT NULL");
-                    }
-                    return delegatesTo(other).answer(call);
-                });
+            boolean look = call.getArguments().length > 0
+                    && String.valueOf(call.getArguments()[0]).startsWith("SELECT SESSION_ID");
+            if (look && left[0]-- > 0) {
+                return other.prepareStatement("SELECT 1 WHERE ? IS NOT NULL AND ? IS NOT NULL");
+            }
+            return delegatesTo(other).answer(call);
+        });
     }
 
     private static Deadline in(Duration time) {

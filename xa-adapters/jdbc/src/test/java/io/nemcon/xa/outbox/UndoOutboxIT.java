@@ -115,24 +115,24 @@ class UndoOutboxIT {
 
     /** A resource that votes no, after something was done on a thread without a transaction. */
     private static XAResource refusing(Deed before) throws XAException {
-XAResource resource = mock(XAResource.class);
-when(resource.prepare(any())).thenAnswer(call -> {
-                        Throwable[] failed = new Throwable[1];
-                        Thread apart = new Thread(() -> {
-                            try {
-                                before.run();
-                            } catch (Exception | AssertionError e) {
-                                failed[0] = e;
-                            }
-                        });
-                        apart.start();
-                        apart.join();
-                        if (failed[0] != null) {
-                            failed[0].printStackTrace();
-                        }
-                        throw new XAException(XAException.XA_RBROLLBACK);
-                    });
-return resource;
+        XAResource resource = mock(XAResource.class);
+        when(resource.prepare(any())).thenAnswer(call -> {
+            Throwable[] failed = new Throwable[1];
+            Thread apart = new Thread(() -> {
+                try {
+                    before.run();
+                } catch (Exception | AssertionError e) {
+                    failed[0] = e;
+                }
+            });
+            apart.start();
+            apart.join();
+            if (failed[0] != null) {
+                failed[0].printStackTrace();
+            }
+            throw new XAException(XAException.XA_RBROLLBACK);
+        });
+        return resource;
     }
 
     private static long count(String url, String table) throws SQLException {

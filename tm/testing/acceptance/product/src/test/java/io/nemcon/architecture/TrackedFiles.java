@@ -58,7 +58,7 @@ record TrackedFiles(Path root, List<Path> paths) {
     /** Returns the text files. As in git, a file that contains a NUL byte counts as binary. */
     List<Content> contents() {
         /** Returns the text files. As in git, a file that contains a NUL byte counts as binary. */
-    List<Content> contents = new ArrayList<>();
+        List<Content> contents = new ArrayList<>();
         for (Path path : paths) {
             try {
                 String text = Files.readString(root.resolve(path), StandardCharsets.ISO_8859_1);

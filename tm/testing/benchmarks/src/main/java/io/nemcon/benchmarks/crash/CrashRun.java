@@ -49,8 +49,7 @@ public record CrashRun(
         long term = 0;
         String endpoints = null;
         if (crash.system().needsGroup()) {
-            group = teardown.add(TmGroup.start(
-                    folder, GroupLaunch.of(NODES).with(JvmLaunch.NODE)));
+            group = teardown.add(TmGroup.start(folder, GroupLaunch.of(NODES).with(JvmLaunch.NODE)));
             term = group.term();
             endpoints = group.endpoints();
             // Before the kill: somebody else is there already.

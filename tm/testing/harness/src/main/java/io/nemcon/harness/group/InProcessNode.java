@@ -19,7 +19,8 @@ public final class InProcessNode {
     private InProcessNode() {}
 
     /** @param address {@code host:port} on which it listens */
-    public static TmServer start(Host machine, String address, Path data, String... settings) throws ConfigException, LogException {
+    public static TmServer start(Host machine, String address, Path data, String... settings)
+            throws ConfigException, LogException {
         List<String> all = new ArrayList<>(List.of("node.listen=" + address, "data.folder=" + data));
         all.addAll(List.of(settings));
         TmServer server = new TmServer(machine, NodeConfig.read(null, Map.of(), all), "test");

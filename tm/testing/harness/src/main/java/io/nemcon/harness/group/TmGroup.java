@@ -87,7 +87,8 @@ public final class TmGroup implements AutoCloseable {
             }
             if (!node.process().isAlive() || System.nanoTime() > deadline) {
                 throw new IOException("a coordinator node did not reach the expected status; it reported "
-                        + (status == null ? "nothing" : status) + "; " + node.process().obituary());
+                        + (status == null ? "nothing" : status) + "; "
+                        + node.process().obituary());
             }
             Thread.sleep(ASK_AGAIN.toMillis());
         }

@@ -9,7 +9,14 @@ import org.jspecify.annotations.Nullable;
  * @param forNs how long it lasts, if its kind lasts
  * @param trigger the step for which it waits from {@code atNs} on; null if it begins at that time
  */
-public record Fault(FaultKind kind, long atNs, long forNs, int target, int other, int amount, @Nullable Trigger trigger) {
+public record Fault(
+        FaultKind kind,
+        long atNs,
+        long forNs,
+        int target,
+        int other,
+        int amount,
+        @Nullable Trigger trigger) {
 
     private static final double NANOS_A_SECOND = 1e9;
 

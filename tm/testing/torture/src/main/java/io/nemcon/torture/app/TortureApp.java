@@ -104,7 +104,7 @@ public final class TortureApp {
                 .decidedBy(config.decidedBy());
         GroupChannel group = ledger == null
                 ? HostedClient.connect(
-                host, client, new WireLines(config.name(), WireSecurity.none(), WireLimits.defaults()))
+                        host, client, new WireLines(config.name(), WireSecurity.none(), WireLimits.defaults()))
                 : EmbeddedGroup.open(host, config.name(), ledger, NemconConfig.REQUEST_TIMEOUT);
         return HostedClient.open(host, client, new HeardGroup(group, claims));
     }

@@ -33,9 +33,8 @@ public record Choice(Pattern pattern, int oneIn, long seed, int pausesMax) {
 
     /** Selects among these cells, and returns them in the same order as {@link #cells}. */
     public List<Cell> among(List<Cell> all) {
-        List<Cell> matching = new ArrayList<>(all.stream()
-                .filter(cell -> pattern.matcher(cell.name()).find())
-                .toList());
+        List<Cell> matching = new ArrayList<>(
+                all.stream().filter(cell -> pattern.matcher(cell.name()).find()).toList());
         List<Cell> chosen = matching;
         if (oneIn > 1) {
             Collections.shuffle(matching, new Random(seed));

@@ -124,7 +124,8 @@ final class EmbeddedCellRun {
 
     private void restartWhenEnded() throws IOException, InterruptedException {
         if (!app.child().process().awaitEnd(TIMEOUT)) {
-            throw new IOException("the app does not end: " + app.child().process().obituary());
+            throw new IOException(
+                    "the app does not end: " + app.child().process().obituary());
         }
         app.start();
     }

@@ -90,8 +90,7 @@ final class Judge {
     }
 
     private Expectation expectationOf(MatrixTransaction entry, Cell cell, @Nullable String order) {
-        MatrixTransaction subject =
-                order == null ? null : world.book().of(order);
+        MatrixTransaction subject = order == null ? null : world.book().of(order);
         if (subject == null || !subject.gtrid().equals(entry.gtrid())) {
             return Expectation.ofAnyOther();
         }

@@ -52,13 +52,15 @@ public final class Matrix {
         CellReport report = new CellReport(progress, againCommand, cells.size());
         Deque<Cell> left = new ArrayDeque<>(cells);
         for (int world = 1; !left.isEmpty(); world++) {
-            String processes = embedded ? "an app with an embedded ledger" : "three coordinator nodes, two apps, an agent";
-            progress.accept("Starting " + processes + ", and "
-                    + DatabaseKind.describe(first, second) + " ...");
+            String processes =
+                    embedded ? "an app with an embedded ledger" : "three coordinator nodes, two apps, an agent";
+            progress.accept("Starting " + processes + ", and " + DatabaseKind.describe(first, second) + " ...");
             Path own = Files.createDirectory(folder.resolve("world-" + world));
             try (Teardown ofWorld = new Teardown()) {
                 DecidedBy decidedBy = left.element().role().decidedBy();
-                CellRunner runner = embedded ? startEmbedded(ofWorld, own, decidedBy) : new GroupRunner(new MatrixWorld(ofWorld, own, mode, decidedBy, first, second));
+                CellRunner runner = embedded
+                        ? startEmbedded(ofWorld, own, decidedBy)
+                        : new GroupRunner(new MatrixWorld(ofWorld, own, mode, decidedBy, first, second));
                 runInOneWorld(left, runner, report);
             }
         }

@@ -125,12 +125,7 @@ final class MatrixWorld implements JudgedWorld {
         List<WireEndpoint> group = WireEndpoints.free(3);
         for (WireEndpoint endpoint : group) {
             String name = "tm-" + (nodes.size() + 1);
-            Path config = NodeFile.write(
-                    folder,
-                    name,
-                    endpoint,
-                    group,
-                    "group.name=matrix");
+            Path config = NodeFile.write(folder, name, endpoint, group, "group.name=matrix");
             MatrixProcess.Launch launch = (incarnation, armed) -> {
                 List<String> arguments = new ArrayList<>(List.of(config.toString()));
                 arguments.addAll(armed);

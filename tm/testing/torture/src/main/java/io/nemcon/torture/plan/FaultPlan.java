@@ -178,7 +178,9 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
                 case DATABASE_RESTART, DATABASE_CRASH, DATABASE_PAUSE -> one(cast.databases());
                 case DATABASES_CRASH -> PlannedFault.several(cast.databases());
                 case CLOCK_AHEAD, CLOCK_BACK ->
-                    cast.nodes().isEmpty() || random.nextInt(CLOCK_OF_APP_ONE_IN) == 0 ? one(cast.clients()) : leaderOrAnyNode();
+                    cast.nodes().isEmpty() || random.nextInt(CLOCK_OF_APP_ONE_IN) == 0
+                            ? one(cast.clients())
+                            : leaderOrAnyNode();
                 case LOCK_TAKEN -> PlannedFault.LOCK;
                 case STANDBY_AWAY,
                         STANDBY_AWAY_PROMOTED,

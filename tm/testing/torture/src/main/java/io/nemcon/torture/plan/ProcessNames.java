@@ -39,6 +39,8 @@ public record ProcessNames(List<String> nodes, List<String> apps, String agent, 
 
     /** Returns the apps, and then the agent if there is one. */
     public List<String> clients() {
-        return agent.isEmpty() ? apps : Stream.concat(apps.stream(), Stream.of(agent)).toList();
+        return agent.isEmpty()
+                ? apps
+                : Stream.concat(apps.stream(), Stream.of(agent)).toList();
     }
 }

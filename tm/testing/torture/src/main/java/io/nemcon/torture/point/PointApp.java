@@ -132,8 +132,7 @@ public final class PointApp {
         NemconConfig config = ledger == null
                 ? NemconConfig.group(settings.endpoints()).sessionTtl(SESSION_TTL)
                 : NemconConfig.embedded(ledger);
-        return config
-                .name(settings.name())
+        return config.name(settings.name())
                 .transactionTimeout(TRANSACTION_TIMEOUT)
                 .closeTimeout(CLOSE_TIMEOUT)
                 .decidedBy(settings.decidedBy());

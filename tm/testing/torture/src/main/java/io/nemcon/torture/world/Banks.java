@@ -80,7 +80,8 @@ public final class Banks {
         Setup setup = setting.round().setup();
         if (setup.hasPooler()) {
             PoolMode mode = setup == Setup.PGBOUNCER_SESSION ? PoolMode.SESSION : PoolMode.TRANSACTION;
-            PgBouncer pooler = teardown.add(PostgresBankServer.of(banks.subject()).startPooler(mode));
+            PgBouncer pooler =
+                    teardown.add(PostgresBankServer.of(banks.subject()).startPooler(mode));
             banks.pooler = pooler;
             banks.seats.put(
                     ProcessNames.POOLER, new ServerSeat(ProcessNames.POOLER, pooler.process(), pooler::startAgain));

@@ -67,7 +67,8 @@ final class Failovers implements AutoCloseable {
             case STANDBY_AWAY_PROMOTED -> new Blow(victim, this::cutOff, () -> promoteSynchronous(apps));
             case STANDBY_AWAY_CRASH_PROMOTED -> new Blow(victim, this::cutOffAndCrash, () -> promoteSynchronous(apps));
             case LAGGING_STANDBY_PROMOTED -> new Blow(victim, this::cutOff, () -> promoteLagging(apps));
-            case BACKUP_RESTORED -> new Blow(victim, () -> backup = BaseBackup.take(server.postgres()), () -> restore(apps));
+            case BACKUP_RESTORED ->
+                new Blow(victim, () -> backup = BaseBackup.take(server.postgres()), () -> restore(apps));
             default -> throw new IllegalArgumentException(fault.kind() + " is no failover");
         };
     }

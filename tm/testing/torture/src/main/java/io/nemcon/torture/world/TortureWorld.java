@@ -90,7 +90,8 @@ public final class TortureWorld {
         for (int i = 0; i < own.size(); i++) {
             proxies.put(
                     cast.nodes().get(i),
-                    teardown.add(FaultProxy.ofFrames(new NemconFraming(), own.get(i).port())));
+                    teardown.add(
+                            FaultProxy.ofFrames(new NemconFraming(), own.get(i).port())));
         }
         List<WireEndpoint> group = cast.nodes().stream().map(this::proxyOfNode).toList();
         for (int i = 0; i < own.size(); i++) {

@@ -46,7 +46,8 @@ class MembersEndToEndIT extends EndToEnd {
             CommittingClient before = new CommittingClient(teardown.add(GroupClients.connect(List.of(voter))));
             before.commit();
             TmNodeProcess observer = group.startJoiningNode();
-            assertThat(refused(voter.address(), "member", "promote", observer.address())).contains("add it with 'nemcon member add'");
+            assertThat(refused(voter.address(), "member", "promote", observer.address()))
+                    .contains("add it with 'nemcon member add'");
             assertThat(done(voter.address(), "member", "add", observer.address()))
                     .contains("observer")
                     .contains("Voters that can fail without losing the majority: 0");
@@ -83,16 +84,22 @@ class MembersEndToEndIT extends EndToEnd {
             try (AutoCloseable work = shop.commitAllTheTime()) {
                 done(any, "member", "add", next.address(), "--who", "ann", "--reason", "one more");
                 done(any, "member", "promote", next.address());
-                assertThat(done(any, "member", "remove", old.address(), "--dry-run")).contains("nothing was changed");
-                assertThat(done(any, "member", "remove", old.address())).contains(next.address()).doesNotContain(old.address());
+                assertThat(done(any, "member", "remove", old.address(), "--dry-run"))
+                        .contains("nothing was changed");
+                assertThat(done(any, "member", "remove", old.address()))
+                        .contains(next.address())
+                        .doesNotContain(old.address());
                 old.process().close();
-                assertThat(done(any, "transfer-leader", "--to", next.address())).contains(next.address() + " is the leader");
+                assertThat(done(any, "transfer-leader", "--to", next.address()))
+                        .contains(next.address() + " is the leader");
                 group.awaitStatus(next, status -> status.role() == Role.LEADER);
             }
             shop.commit();
 
-            assertThat(refused(any, "member", "remove", old.address())).contains(old.address() + " is not a member of this group");
-            assertThat(CommittingClient.outcomes(get(teardown.add(GroupClients.connect(List.of(next))).query(shop.latest()))))
+            assertThat(refused(any, "member", "remove", old.address()))
+                    .contains(old.address() + " is not a member of this group");
+            assertThat(CommittingClient.outcomes(get(
+                            teardown.add(GroupClients.connect(List.of(next))).query(shop.latest()))))
                     .containsOnly(Outcome.COMMITTED);
             assertThat(done(next.address(), "audit", "list").lines().skip(1).map(row -> row.replaceAll(" +", " ")))
                     .satisfiesExactly(
@@ -110,9 +117,8 @@ class MembersEndToEndIT extends EndToEnd {
             TmNodeProcess leader = group.awaitLeader();
             CommittingClient shop = new CommittingClient(teardown.add(GroupClients.connect(List.of(leader))));
             shop.commit();
-            List<TmNodeProcess> others = group.nodes().stream()
-                    .filter(node -> !node.equals(leader))
-                    .toList();
+            List<TmNodeProcess> others =
+                    group.nodes().stream().filter(node -> !node.equals(leader)).toList();
             TmNodeProcess wiped = others.get(0);
             wiped.process().close();
             RunFolder.delete(wiped.dataFolder());
@@ -120,11 +126,16 @@ class MembersEndToEndIT extends EndToEnd {
             group.awaitStatus(wiped);
 
             await().atMost(TIMEOUT).untilAsserted(() -> {
-                assertThat(refused(leader.address(), "member", "remove", others.get(1).address()))
+                assertThat(refused(
+                                leader.address(),
+                                "member",
+                                "remove",
+                                others.get(1).address()))
                         .contains("2 voters, of which 1 answer")
                         .contains("restart or remove " + wiped.address());
             });
-            assertThat(done(leader.address(), "member", "add", wiped.address())).contains("is a voter already. If it lost its disk");
+            assertThat(done(leader.address(), "member", "add", wiped.address()))
+                    .contains("is a voter already. If it lost its disk");
             done(leader.address(), "member", "remove", wiped.address());
             done(leader.address(), "member", "add", wiped.address());
             assertThat(done(leader.address(), "member", "promote", wiped.address()))

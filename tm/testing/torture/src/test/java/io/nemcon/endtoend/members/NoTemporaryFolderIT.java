@@ -18,7 +18,8 @@ class NoTemporaryFolderIT extends EndToEnd {
     void aNodeWorksWithoutOne() throws Exception {
         JvmLaunch launch = JvmLaunch.SMALL.with("-Djava.io.tmpdir=" + folder.resolve("none"));
         TmGroup group = teardown.add(TmGroup.start(folder, GroupLaunch.of(1).with(launch)));
-        try (var client = GroupClients.connect(TIMEOUT, List.of(group.awaitLeader().endpoint()))) {
+        try (var client =
+                GroupClients.connect(TIMEOUT, List.of(group.awaitLeader().endpoint()))) {
             CommittingClient shop = new CommittingClient(client);
             shop.commit();
             assertThat(CommittingClient.outcomes(get(client.query(shop.latest()))))

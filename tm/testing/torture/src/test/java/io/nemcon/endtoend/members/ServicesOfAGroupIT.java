@@ -38,9 +38,7 @@ class ServicesOfAGroupIT extends EndToEnd {
     }
 
     private Nemcon client(String name) {
-        return Nemcon.open(NemconConfig.group(group.endpoints())
-                .name(name)
-                .requestTimeout(GroupClients.TIMEOUT));
+        return Nemcon.open(NemconConfig.group(group.endpoints()).name(name).requestTimeout(GroupClients.TIMEOUT));
     }
 
     /** Every change that was told, and the state again if anything may have been missed. */

@@ -28,7 +28,9 @@ public final class VersionedNode {
 
     /** Returns the launch of three such nodes. Versions 1 and 2 differ only in locks; later ones are the real ones. */
     static GroupLaunch launch(int version) {
-        return GroupLaunch.of(3).withMain(VersionedNode.class).with(JvmLaunch.SMALL.with("-D" + VERSION + "=" + version));
+        return GroupLaunch.of(3)
+                .withMain(VersionedNode.class)
+                .with(JvmLaunch.SMALL.with("-D" + VERSION + "=" + version));
     }
 
     /** @param arguments the last one is the node's properties file */

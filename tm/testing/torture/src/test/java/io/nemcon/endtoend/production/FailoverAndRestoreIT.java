@@ -69,7 +69,8 @@ class FailoverAndRestoreIT extends Comparison {
         compare(NOT_ORDERS, run -> {
             Database orders = run.postgres("orders");
             Database stock = run.postgres("stock");
-            Standby standby = run.closeLater(Standby.asynchronous(orders.server().postgres()));
+            Standby standby =
+                    run.closeLater(Standby.asynchronous(orders.server().postgres()));
             Application app = run.application().open(orders, stock);
             app.transfer(1, orders, stock);
             run.expect(FIRST_COMMITTED);
@@ -138,7 +139,8 @@ class FailoverAndRestoreIT extends Comparison {
         runUnderAuto(run -> {
             Database orders = run.postgres("orders");
             Database stock = run.postgres("stock");
-            Standby standby = run.closeLater(Standby.asynchronous(orders.server().postgres()));
+            Standby standby =
+                    run.closeLater(Standby.asynchronous(orders.server().postgres()));
             Application app = run.application().openOwnPool(orders, "").open(stock);
             app.dieAt(CrashPoint.CLIENT_COMMITTED);
             app.begin().insert(1, orders, stock).commitUntilVoted();
@@ -160,7 +162,8 @@ class FailoverAndRestoreIT extends Comparison {
         runUnderAuto(run -> {
             Database orders = run.postgres("orders");
             Database stock = run.postgres("stock");
-            Standby standby = run.closeLater(Standby.asynchronous(orders.server().postgres()));
+            Standby standby =
+                    run.closeLater(Standby.asynchronous(orders.server().postgres()));
             Application app = run.application().openOwnPool(orders, "").open(stock);
             standby.awaitCaughtUp();
             standby.cutOff();

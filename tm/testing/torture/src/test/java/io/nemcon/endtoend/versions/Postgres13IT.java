@@ -39,7 +39,8 @@ class Postgres13IT {
 
     /** Its binaries are in no class path, for those of the usual version have the same name there. */
     private static InputStream binaries() throws IOException {
-        URL archive = URI.create("jar:" + Path.of("target", "postgres13.jar").toUri() + "!/postgres-linux-x86_64.txz").toURL();
+        URL archive = URI.create("jar:" + Path.of("target", "postgres13.jar").toUri() + "!/postgres-linux-x86_64.txz")
+                .toURL();
         return archive.openStream();
     }
 
@@ -52,7 +53,6 @@ class Postgres13IT {
                         throw new UncheckedIOException(e);
                     }
                 })
-                
                 .setting("max_prepared_transactions", "10")
                 .start(folder, name);
     }
@@ -99,9 +99,7 @@ class Postgres13IT {
     /** Creates a database whose owner is no superuser, and logs in as that role. */
     private static DataSource ownedDatabase(PostgresServer server) throws SQLException {
         PlainSql.execute(
-                server.admin(),
-                "CREATE ROLE " + OWNER + " LOGIN",
-                "CREATE DATABASE " + DATABASE + " OWNER " + OWNER);
+                server.admin(), "CREATE ROLE " + OWNER + " LOGIN", "CREATE DATABASE " + DATABASE + " OWNER " + OWNER);
         return server.dataSource(OWNER, DATABASE);
     }
 

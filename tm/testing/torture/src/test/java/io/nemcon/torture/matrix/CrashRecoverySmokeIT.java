@@ -68,7 +68,8 @@ class CrashRecoverySmokeIT {
             app.awaitReady();
             app.child().arm(CrashPoint.CLIENT_DECIDED, Action.PAUSE);
             String interrupted = world.order(WorkKind.TRANSFER);
-            assertThat(app.child().awaitPassed(CrashPoint.CLIENT_DECIDED, TIMEOUT)).isTrue();
+            assertThat(app.child().awaitPassed(CrashPoint.CLIENT_DECIDED, TIMEOUT))
+                    .isTrue();
             app.kill();
             assertThat(databases.prepared()).as("branches in doubt").isEqualTo(2);
 
@@ -81,7 +82,8 @@ class CrashRecoverySmokeIT {
             for (BankDatabase bank : databases.both()) {
                 assertThat(bank.transfers())
                         .containsExactlyInAnyOrder(
-                                world.book().of(interrupted).gtrid(), world.book().of(next).gtrid());
+                                world.book().of(interrupted).gtrid(),
+                                world.book().of(next).gtrid());
             }
             assertThat(databases.money()).isEqualTo(money);
             assertThat(world.ledger().map(Backlog::incidentsOpen)).contains(0);

@@ -51,7 +51,8 @@ class RoundTest {
 
     @Test
     void aRoundWithAnEmbeddedLedgerKillsItsAppAndStrikesNoNodeOrAgent() {
-        assertThat(new Round(3, 5, Setup.EMBEDDED, true).plan("bank-a").counts()).containsKey(PlannedFaultKind.APP_KILL);
+        assertThat(new Round(3, 5, Setup.EMBEDDED, true).plan("bank-a").counts())
+                .containsKey(PlannedFaultKind.APP_KILL);
         assertThat(new Round(3, 600, Setup.EMBEDDED, true).plan("bank-a").faults())
                 .extracting(PlannedFault::victim)
                 .containsOnly("app-1", "bank-a", "bank-b", "bank-a+bank-b", "app-1>bank-a", "app-1>bank-b");

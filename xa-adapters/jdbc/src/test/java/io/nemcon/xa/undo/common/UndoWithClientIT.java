@@ -107,12 +107,12 @@ class UndoWithClientIT {
 
     /** A resource that does this when it is to prepare, and then votes NO. */
     private static XAResource refusing(Runnable first) throws XAException {
-XAResource resource = mock(XAResource.class);
-when(resource.prepare(any())).thenAnswer(call -> {
-first.run();
-throw new XAException(XAException.XA_RBROLLBACK);
-});
-return resource;
+        XAResource resource = mock(XAResource.class);
+        when(resource.prepare(any())).thenAnswer(call -> {
+            first.run();
+            throw new XAException(XAException.XA_RBROLLBACK);
+        });
+        return resource;
     }
 
     @Test

@@ -29,15 +29,15 @@ final class Applications {
 
     private static PostgresServer startServer() {
         PostgresServer server = PostgresServer.builder()
-                    .setting("max_connections", "100")
-                    .setting("max_prepared_transactions", "100")
-                    .start();
-            JdbcTemplate admin = new JdbcTemplate(server.admin());
-            admin.execute("create role shop login");
-            for (String name : List.of("first_true", "first_false", "second_true", "second_false")) {
-                admin.execute("create database " + name + " owner shop");
-            }
-            return server;
+                .setting("max_connections", "100")
+                .setting("max_prepared_transactions", "100")
+                .start();
+        JdbcTemplate admin = new JdbcTemplate(server.admin());
+        admin.execute("create role shop login");
+        for (String name : List.of("first_true", "first_false", "second_true", "second_false")) {
+            admin.execute("create database " + name + " owner shop");
+        }
+        return server;
     }
 
     static ConfigurableApplicationContext start(Class<?> application, boolean nemcon, String... properties) {

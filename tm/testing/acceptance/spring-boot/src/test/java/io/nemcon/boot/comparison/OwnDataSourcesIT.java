@@ -285,8 +285,7 @@ class OwnDataSourcesIT {
             strings = {"running hikari", "tomcat with an interceptor", "jndi", "driver", "lazy", "routing", "dynamic"})
     void aMethodThatFailsIsRolledBackAsWithoutNemcon(String kind) {
         try (Comparison both = Comparison.of(OnePool.class, Applications.WITHOUT_JPA, "kind=" + kind)) {
-            both.expect(
-                    ArithmeticException.class, List.of("1:0", "2:0"), OwnDataSourcesIT::commitOneAndFailInTheNext);
+            both.expect(ArithmeticException.class, List.of("1:0", "2:0"), OwnDataSourcesIT::commitOneAndFailInTheNext);
         }
     }
 
@@ -294,8 +293,7 @@ class OwnDataSourcesIT {
     @ValueSource(strings = {"tomcat", "druid", "dbcp", "c3p0", "driver's own"})
     void aDataSourceWhoseSettingsCanBeReadKeepsThemAndCanPrepare(String kind) throws SQLException {
         try (Comparison both = Comparison.of(OnePool.class, Applications.WITHOUT_JPA, "kind=" + kind)) {
-            both.expect(
-                    ArithmeticException.class, List.of("1:0", "2:0"), OwnDataSourcesIT::commitOneAndFailInTheNext);
+            both.expect(ArithmeticException.class, List.of("1:0", "2:0"), OwnDataSourcesIT::commitOneAndFailInTheNext);
             both.expect("till 5MB", List.of(), run -> run.transaction().execute(status -> run.jdbc()
                     .queryForObject(
                             "select current_setting('application_name') || ' ' || current_setting('work_mem')",

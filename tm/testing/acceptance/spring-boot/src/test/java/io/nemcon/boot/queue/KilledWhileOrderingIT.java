@@ -77,13 +77,13 @@ class KilledWhileOrderingIT {
 
     private ChildProcess application(Path said, String... more) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(
-                
                 "--spring.profiles.active=queue",
                 "--spring.datasource.url=jdbc:postgresql://localhost:" + server.port() + "/orders?user=app",
                 "--spring.artemis.mode=native",
                 "--spring.artemis.broker-url=" + brokerUrl));
         arguments.addAll(List.of(more));
-        ChildProcess started = ChildProcess.start("application", said, JvmLaunch.SMALL.inFolder(folder), OrderingProgram.class.getName(), arguments);
+        ChildProcess started = ChildProcess.start(
+                "application", said, JvmLaunch.SMALL.inFolder(folder), OrderingProgram.class.getName(), arguments);
         applications.add(started);
         return started;
     }

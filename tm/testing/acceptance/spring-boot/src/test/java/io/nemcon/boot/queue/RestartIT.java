@@ -25,7 +25,9 @@ class RestartIT {
                 said,
                 JvmLaunch.SMALL.inFolder(folder),
                 RestartingProgram.class.getName(),
-                List.of("--spring.profiles.active=queue", "--spring.datasource.url=jdbc:h2:" + folder.resolve("orders")))) {
+                List.of(
+                        "--spring.profiles.active=queue",
+                        "--spring.datasource.url=jdbc:h2:" + folder.resolve("orders")))) {
             assertThat(application.awaitEnd(Duration.ofMinutes(3)))
                     .as(application::obituary)
                     .isTrue();
