@@ -16,8 +16,8 @@
     <module.name>io.nemcon.simulation</module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- The options that ./nemcon simulate uses, and explains. -->
-    <argLine>-XX:+UseSerialGC -Xmn64m -XX:FreqInlineSize=50 --add-opens java.base/java.lang=ALL-UNNAMED</argLine>
+    <!-- With options that ./nemcon simulate uses, and explains. -->
+    <argLine>${test.options} -Xmn64m --add-opens java.base/java.lang=ALL-UNNAMED</argLine>
   </properties>
 
   <dependencies>

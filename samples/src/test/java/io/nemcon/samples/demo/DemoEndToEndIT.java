@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,7 @@ class DemoEndToEndIT {
     }
 
     @Test
+    @Tag("release")
     void theSameHoldsOnMySql() {
         assertThat(System.getenv("NEMCON_MYSQL"))
                 .withFailMessage("this test needs MySQL. Set NEMCON_MYSQL to the folder where it is installed")
@@ -70,6 +72,7 @@ class DemoEndToEndIT {
     /** No database prepares anything, so H2 bears a killed app too. */
     @ParameterizedTest
     @ValueSource(strings = {"h2", "postgresql", "mariadb"})
+    @Tag("release")
     void theSameHoldsInUndoModeAndNoRowStaysGuarded(String db) {
         int exit = demo.run("--seconds", "8", "--db", db, "--mode", "undo", "--json");
 

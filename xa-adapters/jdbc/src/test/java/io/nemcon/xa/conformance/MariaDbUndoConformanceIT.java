@@ -2,6 +2,7 @@ package io.nemcon.xa.conformance;
 
 import java.util.Set;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** MariaDB in undo mode, by the suite. */
 class MariaDbUndoConformanceIT {
@@ -45,6 +46,7 @@ class MariaDbUndoConformanceIT {
     }
 
     @Nested
+    @Tag("release")
     class Work extends WorkConformance {
         Work() {
             super(DATABASE);
@@ -73,6 +75,7 @@ class MariaDbUndoConformanceIT {
     }
 
     @Nested
+    @Tag("release")
     class Client extends ClientConformance {
         Client() {
             super(DATABASE);
@@ -80,6 +83,7 @@ class MariaDbUndoConformanceIT {
     }
 
     @Nested
+    @Tag("release")
     class Pool extends PoolConformance {
         Pool() {
             super(DATABASE);

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.testkit.TestMySql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@link MariaDbUndoSchemaIT} with the SQL for MySQL. */
+@Tag("release")
 class MySqlUndoSchemaIT extends MariaDbUndoSchemaIT {
 
     @Override

@@ -3,8 +3,10 @@ package io.nemcon.xa.mariadb;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.testkit.TestMySql;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** {@link MariaDbUndoTablesIT} with the SQL for MySQL. */
+@Tag("release")
 class MySqlUndoTablesIT extends MariaDbUndoTablesIT {
 
     @Override

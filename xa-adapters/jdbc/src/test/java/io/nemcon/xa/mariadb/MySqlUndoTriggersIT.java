@@ -2,8 +2,10 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.testkit.TestMySql;
+import org.junit.jupiter.api.Tag;
 
 /** {@link MariaDbUndoTriggersIT} with the SQL for MySQL. */
+@Tag("release")
 class MySqlUndoTriggersIT extends MariaDbUndoTriggersIT {
 
     @Override

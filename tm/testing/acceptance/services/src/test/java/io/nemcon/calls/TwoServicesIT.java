@@ -234,6 +234,7 @@ class TwoServicesIT {
     @Tag("killed")
     @ParameterizedTest
     @EnumSource(names = {"REST_CLIENT", "GRPC", "DUBBO"})
+    @Tag("release")
     void aServiceIsKilledBeforeItsVote(CalledBy way) throws Exception {
         int order = order(way);
         kill(way);

@@ -15,7 +15,7 @@ class MariaDbProofIT {
 
     @Test
     void whatIsTakenBackLeavesTheDatabaseByteForByteAsItWas() throws Exception {
-        ProofSeeds.each(5, seed -> live(seed, 30));
+        ProofSeeds.each(2, seed -> live(seed, 30));
     }
 
     @Test

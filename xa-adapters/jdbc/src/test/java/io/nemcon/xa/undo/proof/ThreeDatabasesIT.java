@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,7 +76,13 @@ class ThreeDatabasesIT {
 
     @Test
     void whatKilledOwnersLeftIsEndedTheSameWayEverywhere() throws Exception {
-        killOften(6);
+        killOften(2);
+}
+
+@Test
+@Tag("release")
+void whatKilledOwnersLeftIsEndedTheSameWayAfterManyKills() throws Exception {
+killOften(6);
     }
 
     private void killOften(int times) throws Exception {

@@ -24,6 +24,7 @@ import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -126,10 +127,9 @@ class KilledWhileOrderingIT {
         ChildProcess application = application(said, "--first=" + number * APART);
         await(said.toString())
                 .atMost(TIMEOUT)
-                .pollInterval(Duration.ofMillis(1))
+                .pollInterval(Duration.ofMillis(20))
                 .until(() -> !application.isAlive()
-                        || preparedInDatabase() + preparedInBroker() > 0
-                                && ordered(said).size() >= ORDERS_BEFORE);
+                        || ordered(said).size() >= ORDERS_BEFORE && preparedInDatabase() + preparedInBroker() > 0);
         assertThat(application.isAlive()).as(Files.readString(said)).isTrue();
         application.kill();
         told.addAll(ordered(said));
@@ -143,6 +143,7 @@ class KilledWhileOrderingIT {
     }
 
     @Test
+    @Tag("release")
     void eachOrderIsInTheDatabaseAndInTheQueueOrInNeither() throws Exception {
         for (int kill = 1; kill <= KILLS; kill++) {
             killWhileOrdering(kill);
