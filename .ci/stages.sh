@@ -41,10 +41,10 @@ build() {
     echo "$sources" >"$results/built"
 }
 
-# Builds unless the sources are unchanged, and no other run of Maven has replaced a class since.
+# Builds unless the sources are unchanged, and nothing that goes into a jar has been written since.
 build_if_necessary() {
     if [ "$(cat "$results/built" 2>/dev/null)" != "$(checksum_of_sources)" ] ||
-        [ -n "$(find . -path ./target -prune -o -path '*/target/classes/*' -newer "$results/built" -print -quit)" ]; then
+        [ -n "$(find . -path ./target -prune -o \( -name pom.xml -o -path '*/target/classes/*' \) -newer "$results/built" -print -quit)" ]; then
         build
     fi
 }
