@@ -42,10 +42,10 @@ from_conda_forge NEMCON_MYSQL mysql-server=8.4.2 bin/mysqld
 from_conda_forge NEMCON_CONSUL consul=1.7.3 bin/consul
 from_conda_forge ACTIONLINT actionlint bin/actionlint
 
-# Some tests run once more on a JDK with virtual threads.
-for jdk in "${JAVA_HOME_25_X64:-}" "${JAVA_HOME_21_X64:-}" /usr/lib/jvm/*; do
-    if [ -x "$jdk/bin/java" ] && grep -Eqs '^JAVA_VERSION="(2[1-9]|[3-9][0-9])' "$jdk/release"; then
-        : "${NEWER_JDK:=$jdk}"
+# Some tests run once more on a JDK that has virtual threads and can deny access to Unsafe.
+for jdk in "${JAVA_HOME_25_X64:-}" /usr/lib/jvm/*; do
+    if [ -x "$jdk/bin/java" ] && grep -Eqs '^JAVA_VERSION="(2[4-9]|[3-9][0-9])' "$jdk/release"; then
+        export NEWER_JDK=${NEWER_JDK:-$jdk}
     fi
 done
-from_conda_forge NEWER_JDK openjdk=21 lib/jvm
+from_conda_forge NEWER_JDK openjdk=25 lib/jvm

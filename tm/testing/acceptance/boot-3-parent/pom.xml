@@ -23,7 +23,7 @@
     <!-- What the formatter does in the profile "lint": check or apply. -->
     <spotless.goal>check</spotless.goal>
     <jvm>${test.jdk}/bin/java</jvm>
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djdk.attach.allowAttachSelf=true</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <failsafe.includes>**/*SmokeIT.java</failsafe.includes>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -21,7 +21,7 @@
     <java.version>17</java.version>
     <test.jdk>${java.home}</test.jdk>
     <jvm>${test.jdk}/bin/java</jvm>
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djdk.attach.allowAttachSelf=true</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <failsafe.includes>**/*SmokeIT.java</failsafe.includes>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -69,6 +69,7 @@ class SpringBootLibrariesIT {
     /** This one first, and then those where Linux has them. */
     private static Stream<Path> jdks() throws IOException {
         List<Path> all = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"))));
+        Stream.ofNullable(System.getenv("NEWER_JDK")).map(Path::of).forEach(all::add);
         Path installed = Path.of("/usr/lib/jvm");
         if (Files.isDirectory(installed)) {
             try (Stream<Path> found = Files.list(installed)) {

@@ -1,6 +1,7 @@
 package io.nemcon.boot.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.springframework.transaction.TransactionDefinition.ISOLATION_SERIALIZABLE;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NESTED;
@@ -98,10 +99,10 @@ class JdbcTransactionsIT {
                 "done",
                 List.of("1:0", "3:0", "4:0"),
                 run -> run.in(PROPAGATION_REQUIRED, outer -> {
-                    catchThrowable(() -> failIn(run, PROPAGATION_NESTED, 0));
+                    assertThatThrownBy(() -> failIn(run, PROPAGATION_NESTED, 0));
                     run.sell(1);
-                    catchThrowable(() -> run.in(PROPAGATION_NESTED, nested -> run.sell(1)));
-                    catchThrowable(() -> run.in(PROPAGATION_NESTED, nested -> failIn(run, PROPAGATION_REQUIRED, 2)));
+                    assertThatThrownBy(() -> run.in(PROPAGATION_NESTED, nested -> run.sell(1)));
+                    assertThatThrownBy(() -> run.in(PROPAGATION_NESTED, nested -> failIn(run, PROPAGATION_REQUIRED, 2)));
                     run.in(PROPAGATION_NESTED, nested -> run.sell(3));
                     run.sell(4);
                 }));
@@ -112,7 +113,7 @@ class JdbcTransactionsIT {
         both.expect(List.of(2, UnexpectedRollbackException.class), List.of(), run -> {
             List<Object> seen = new ArrayList<>();
             Throwable end = catchThrowable(() -> run.in(PROPAGATION_REQUIRED, outer -> {
-                catchThrowable(() -> failIn(run, PROPAGATION_REQUIRED, 1));
+                assertThatThrownBy(() -> failIn(run, PROPAGATION_REQUIRED, 1));
                 run.sell(2);
                 seen.add(run.jdbc().queryForObject("select count(*) from sale", Integer.class));
             }));

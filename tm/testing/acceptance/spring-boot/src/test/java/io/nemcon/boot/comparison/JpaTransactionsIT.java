@@ -146,7 +146,7 @@ class JpaTransactionsIT {
             both.expect(1L, List.of(), run -> run.transaction().execute(test -> {
                 test.setRollbackOnly();
                 entities(run).persist(new Sale(1));
-                catchThrowable(() -> run.in(PROPAGATION_REQUIRED, inner -> {
+                assertThatThrownBy(() -> run.in(PROPAGATION_REQUIRED, inner -> {
                     throw new ArithmeticException();
                 }));
                 return entities(run).createQuery("select count(s) from Sale s").getSingleResult();
@@ -185,7 +185,7 @@ class JpaTransactionsIT {
                     both.with(),
                     run -> run.in(
                             PROPAGATION_REQUIRED,
-                            outer -> catchThrowable(() -> run.in(PROPAGATION_NESTED, nested -> {
+                            outer -> assertThatThrownBy(() -> run.in(PROPAGATION_NESTED, nested -> {
                                 entities(run).persist(new Sale(1));
                                 throw new ArithmeticException();
                             }))));
@@ -238,13 +238,14 @@ class JpaTransactionsIT {
                 "nemcon.datasource.second.url=${second.url}")) {
             Applications.outside(shop, "second").update("insert into sale (id) values (2)");
             for (int id : new int[] {1, 2}) {
-                catchThrowable(() -> new Run(shop).in(PROPAGATION_REQUIRED, status -> {
+                Throwable failure = catchThrowable(() -> new Run(shop).in(PROPAGATION_REQUIRED, status -> {
                     for (String unit : List.of("firstUnit", "secondUnit")) {
                         SharedEntityManagerCreator.createSharedEntityManager(
                                         shop.getBean(unit, EntityManagerFactory.class))
                                 .persist(new Sale(id));
-                    }
-                }));
+}
+}));
+assertThat(failure == null).as("whether sale %d is committed: %s", id, failure).isEqualTo(id == 1);
             }
 
             assertThat(Applications.sales(shop, "first")).containsExactly("1:0");

@@ -11,7 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 /** Snapshots: when they are taken, what they replace, and what a crash in one leaves. */
-class SnapshotTest {
+class SnapshotIT {
 
     private final SimulatedDisk disk = new SimulatedDisk();
     private final List<String> committed = new ArrayList<>();
@@ -114,7 +114,7 @@ class SnapshotTest {
     void aPowerCutAtEveryStepOfASnapshotLeavesTheOldOneOrTheNew() throws Exception {
         for (int step = 1; step <= 30; step++) {
             for (int seed = 0; seed < 5; seed++) {
-                new SnapshotTest().crashInSnapshot(step, new Random(seed));
+                new SnapshotIT().crashInSnapshot(step, new Random(seed));
             }
         }
     }

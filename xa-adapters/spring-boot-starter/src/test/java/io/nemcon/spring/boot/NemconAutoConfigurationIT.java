@@ -52,7 +52,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-class NemconAutoConfigurationTest {
+class NemconAutoConfigurationIT {
 
     @TempDir
     Path folder;

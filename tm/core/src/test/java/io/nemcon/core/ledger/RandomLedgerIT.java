@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
  * The ledger against {@link NaiveLedger} over random logs: every result, every outcome, every list, and what must
  * always hold, after every entry. How to rerun a seed or run more of them: {@link Seeds}.
  */
-class RandomLedgerTest {
+class RandomLedgerIT {
 
     private static final int ENTRIES = 600;
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Calls, answers, pushes and their limits over a network that works. */
-class WireCallTest {
+class WireCallIT {
 
     private final Wires wires = new Wires();
 

@@ -8,16 +8,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the same seeded operations against a real ZooKeeper server and against Nemcon, and compares every reply, Stat
- * and watch event. The system properties {@code operations} and {@code seed} make it longer or different.
+ * and watch event. The system properties {@code operations} and {@code seed} make the long run longer or different.
  */
-class DifferentialTest {
+class DifferentialIT {
 
     private static final int OPERATIONS = Integer.getInteger("operations", 5_000);
     private static final long SEED = Long.getLong("seed", 1);
@@ -27,6 +30,18 @@ class DifferentialTest {
 
     @Test
     void theSameOperationsGiveTheSameRepliesAndEvents() throws Exception {
+        assertThat(compare(1_000)).as("what the script has reached").isNotEmpty();
+    }
+
+    @Test
+    @Tag("release")
+    @Timeout(value = 2, unit = TimeUnit.HOURS)
+    void aLongRunReachesEveryOutcomeWithTheSameRepliesAndEvents() throws Exception {
+        assertThat(compare(OPERATIONS)).as("what the script has reached").containsOnlyKeys(RandomScript.OUTCOMES);
+    }
+
+    /** Asserts that each step has the same result, and returns how often each outcome has occurred. */
+    private Map<String, Integer> compare(int operations) throws Exception {
         System.setProperty("zookeeper.extendedTypesEnabled", "true");
         System.setProperty("zookeeper.forceSync", "no");
         Path data = Files.createDirectory(folder.resolve("zookeeper"));
@@ -37,7 +52,7 @@ class DifferentialTest {
         try (Ensemble nemcon = new Ensemble(folder, 1, 0, "zookeeper.cleanUpInterval=30d").start();
                 RandomScript expected = new RandomScript("127.0.0.1:" + real.getLocalPort(), SEED);
                 RandomScript actual = new RandomScript(nemcon.addresses(), SEED)) {
-            for (int step = 1; step <= OPERATIONS; step++) {
+            for (int step = 1; step <= operations; step++) {
                 String wanted = expected.next();
                 assertThat(actual.next()).as("step %d of seed %d", step, SEED).isEqualTo(wanted);
                 RandomScript.OUTCOMES.stream()
@@ -47,6 +62,6 @@ class DifferentialTest {
         } finally {
             real.shutdown();
         }
-        assertThat(outcomes).as("what the script has reached").containsOnlyKeys(RandomScript.OUTCOMES);
+        return outcomes;
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which entries a log has lost is told before anybody goes on with the rest of them. */
-final class RocksDbLogTest {
+final class RocksDbLogIT {
 
     private static final int ENTRIES = 40;
 
