@@ -77,12 +77,12 @@ class ThreeDatabasesIT {
     @Test
     void whatKilledOwnersLeftIsEndedTheSameWayEverywhere() throws Exception {
         killOften(2);
-}
+    }
 
-@Test
-@Tag("release")
-void whatKilledOwnersLeftIsEndedTheSameWayAfterManyKills() throws Exception {
-killOften(6);
+    @Test
+    @Tag("release")
+    void whatKilledOwnersLeftIsEndedTheSameWayAfterManyKills() throws Exception {
+        killOften(6);
     }
 
     private void killOften(int times) throws Exception {

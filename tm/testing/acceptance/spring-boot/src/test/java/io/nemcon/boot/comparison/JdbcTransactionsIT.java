@@ -102,7 +102,8 @@ class JdbcTransactionsIT {
                     assertThatThrownBy(() -> failIn(run, PROPAGATION_NESTED, 0));
                     run.sell(1);
                     assertThatThrownBy(() -> run.in(PROPAGATION_NESTED, nested -> run.sell(1)));
-                    assertThatThrownBy(() -> run.in(PROPAGATION_NESTED, nested -> failIn(run, PROPAGATION_REQUIRED, 2)));
+                    assertThatThrownBy(
+                            () -> run.in(PROPAGATION_NESTED, nested -> failIn(run, PROPAGATION_REQUIRED, 2)));
                     run.in(PROPAGATION_NESTED, nested -> run.sell(3));
                     run.sell(4);
                 }));

@@ -243,9 +243,11 @@ class JpaTransactionsIT {
                         SharedEntityManagerCreator.createSharedEntityManager(
                                         shop.getBean(unit, EntityManagerFactory.class))
                                 .persist(new Sale(id));
-}
-}));
-assertThat(failure == null).as("whether sale %d is committed: %s", id, failure).isEqualTo(id == 1);
+                    }
+                }));
+                assertThat(failure == null)
+                        .as("whether sale %d is committed: %s", id, failure)
+                        .isEqualTo(id == 1);
             }
 
             assertThat(Applications.sales(shop, "first")).containsExactly("1:0");
