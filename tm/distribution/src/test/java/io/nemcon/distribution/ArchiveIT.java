@@ -75,7 +75,7 @@ class ArchiveIT {
                         .contains(name.replaceFirst("^(nemcon|netty|logback)-.*", "$1")
                                 .replaceFirst("-\\d.*", "")
                                 .replace("nemcon", "Nemcon")));
-        assertThat(files("demo")).hasSize(2).allMatch(name -> name.matches("nemcon-(samples|harness).*"));
+        assertThat(files("demo")).hasSize(3).allMatch(name -> name.matches("nemcon-(samples|harness|fixtures).*"));
     }
 
     private static List<String> files(String of) throws IOException {

@@ -2,6 +2,7 @@ package io.nemcon.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
@@ -203,7 +204,7 @@ class TwoServicesIT {
         execute(application.getBean("stock", DataSource.class), "INSERT INTO taken VALUES (" + order + ")");
 
         // The call ends with an error, or with an answer if the caller's rollback frees the row first.
-        assertThatThrownBy(() -> CalledBy.REST_CLIENT.take(order, port, application));
+        Throwable unused = catchThrowable(() -> CalledBy.REST_CLIENT.take(order, port, application));
         Transaction own = application.getBean(Nemcon.class).transactionManager().getTransaction();
         await().atMost(TIMEOUT).until(() -> own.getStatus() == Status.STATUS_ROLLEDBACK);
 
