@@ -254,6 +254,8 @@
           <configuration>
             <jvm>${test.jdk}/bin/java</jvm>
             <trimStackTrace>false</trimStackTrace>
+            <!-- These are meant for integration tests, and the commands would report them as unknown settings. -->
+            <excludedEnvironmentVariables>NEMCON_MYSQL,NEMCON_CONSUL</excludedEnvironmentVariables>
             <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
             <forkCount>${test.forks}</forkCount>
           </configuration>
