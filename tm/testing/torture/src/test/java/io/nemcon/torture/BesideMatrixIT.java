@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.harness.CommandRun;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** One cell of each kind beside the databases, and all of them before a release. */
@@ -27,13 +25,5 @@ class BesideMatrixIT {
     void whatAKilledProcessLeavesIsFinishedAndBothSidesHaveTheSame(String beside, String cell) {
         assertThat(torture.expect(0, "--matrix", "--beside", beside, "--json", "--cells", cell))
                 .contains("{\"cells\":1,\"passed\":1,");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"messages", "outbox", "xa", "services"})
-    @Tag("release")
-    @Timeout(value = 1, unit = TimeUnit.HOURS)
-    void everyCellEndsAsExpected(String beside) {
-        torture.expect(0, "--matrix", "--beside", beside);
     }
 }

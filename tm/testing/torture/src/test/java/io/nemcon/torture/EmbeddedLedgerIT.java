@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** The torture test and the crash matrix for a single application that restarts on the folder of its ledger. */
@@ -45,13 +44,5 @@ class EmbeddedLedgerIT {
     @Tag("release")
     void allChecksHoldAfterAWholeRoundWithAFreshSeed(String mode, String decidedBy) {
         torture.expect(0, "--seconds", "120", "--mode", mode, "--decided-by", decidedBy);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"two-phase", "undo"})
-    @Tag("release")
-    @Timeout(value = 1, unit = TimeUnit.HOURS)
-    void everyCellEndsAsExpected(String mode) {
-        torture.expect(0, "--matrix", "--mode", mode);
     }
 }

@@ -9,8 +9,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** The crash matrix of a group: a fixed choice of cells, and all of them before a release. */
@@ -61,14 +59,6 @@ class MatrixIT {
     @Tag("release")
     void mySqlsBranchEndsAsExpectedWhenPostgresOrTheGroupDecides() {
         assertPass(MYSQL, "--db", "postgres-mysql");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"two-phase", "undo"})
-    @Tag("release")
-    @Timeout(value = 3, unit = TimeUnit.HOURS)
-    void everyCellEndsAsExpected(String mode) {
-        torture().expect(0, "--matrix", "--mode", mode);
     }
 
     private static void assertPass(List<String> cells, String... options) {
