@@ -33,10 +33,15 @@ checksum_of_sources() { checksum '*/src/*' '*pom.xml' .mvn; }
 
 # Builds all modules and their tests, and runs no test.
 build() {
-    local sources
+    local sources options=()
     sources=$(checksum_of_sources)
-    rm -rf "$results/built" "$results/archive"
-    maven -Pclients -Dmaven.test.skip.exec=true "$@" verify
+    if [ "$(cat "$results/verified" 2>/dev/null)" = "$sources" ]; then
+        # The stage "verify" has compiled all but the acceptance tests. Maven would do it again, because the jars are new.
+        rm -rf "$acceptance"/*/target/{classes,test-classes}
+        options=(-Dmaven.compiler.useIncrementalCompilation=false)
+    fi
+    rm -rf "$results"/{verified,built,archive}
+    maven -Pclients -Dmaven.test.skip.exec=true "${options[@]}" verify
     .ci/archive-classes "$results/archive" || fail "the demo or the class archive failed; the logs are in $results/archive"
     echo "$sources" >"$results/built"
 }
@@ -87,13 +92,12 @@ check_every_test_has_a_stage() {
 
 report_folders() { find . -path ./target -prune -o -type d \( -name surefire-reports -o -name failsafe-reports \) -print -prune; }
 
-# Runs a stage, and moves its test reports and logs to target/ci/NAME.
+# run_stage NAME FOLDER   Runs a stage, and leaves its output, its exit code and its times in that folder.
 run_stage() {
-    local name=$1 folder=$results/$2 began=$SECONDS before status reports
-    echo "==== Stage $name"
+    local name=$1 folder=$2 began before status
+    began=$(date +%s)
     rm -rf "$folder"
     mkdir -p "$folder"
-    report_folders | xargs rm -rf
     before=$(checksum)
     set +e # A condition around the subshell would make it go on after errors.
     (
@@ -103,15 +107,34 @@ run_stage() {
     status=$?
     set -e
     if [ "$(checksum)" != "$before" ]; then
-        echo "The stage $name has changed files of the checkout:"
+        echo "Files of the checkout have changed during the stage $name:"
         git status --short
         status=1
     fi
+    echo "$status $began $(date +%s)" >"$folder/status"
+}
+
+# Like run_stage, and moves the reports and logs of the tests into the folder too.
+run_in_foreground() {
+    local reports
+    echo "==== Stage $1"
+    report_folders | xargs rm -rf
+    run_stage "$@"
     for reports in $(report_folders); do
-        mkdir -p "$folder/${reports%/target/*}"
-        mv "$reports" "$folder/${reports%/target/*}"
+        mkdir -p "$2/${reports%/target/*}"
+        mv "$reports" "$2/${reports%/target/*}"
     done
-    echo "$status $((SECONDS - began))" >"$folder/status"
+}
+
+# Starts a stage without tests at the lowest priority. Its output appears in one piece when it has ended.
+start_in_background() {
+    echo "==== Stage $1 starts in the background"
+    (
+        trap - INT # Otherwise a command in the background ignores Ctrl-C.
+        renice -n 19 -p "$BASHPID" >/dev/null
+        output=$(run_stage "$@")
+        printf '==== Stage %s\n%s\n==== End of stage %s\n' "$1" "$output" "$1"
+    ) &
 }
 
 stage_test() { failsafe -Dit.test="$selected_tests" -Dfailsafe.failIfNoSpecifiedTests=false "${maven_options[@]}"; }
@@ -131,7 +154,12 @@ main() {
     # shellcheck source=.ci/prerequisites.sh
     source .ci/prerequisites.sh
     for name in "${chosen[@]}"; do
-        run_stage "$name" "$prefix$name"
+        if [ "$name" = "${background_stage-}" ] && [ "$name" != "${chosen[-1]}" ]; then
+            start_in_background "$name" "$results/$prefix$name"
+        else
+            run_in_foreground "$name" "$results/$prefix$name"
+        fi
     done
+    wait
     .ci/report "${whole[@]}" "${chosen[@]/#/$results/$prefix}"
 }
