@@ -18,6 +18,9 @@ import org.slf4j.Logger;
  */
 final class MavenFolder {
 
+    /** Options for a JVM that ends before the work of the second JIT compiler would pay. */
+    static final String QUICK_START = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+
     private static final long GENEROUS_MINUTES = 15;
 
     private final Path folder;
@@ -62,11 +65,16 @@ final class MavenFolder {
         run(project, command);
     }
 
+    static String mavenOptions() {
+        return QUICK_START + " " + System.getenv().getOrDefault("MAVEN_OPTS", "");
+    }
+
     /** What it prints; fails with that if its exit code is not 0. */
     static String run(Path where, List<String> command) throws IOException, InterruptedException {
         File said = File.createTempFile("said", ".txt");
-        Process process = new ProcessBuilder(command)
-                .directory(where.toFile())
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().put("MAVEN_OPTS", mavenOptions());
+        Process process = builder.directory(where.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(said)
                 .start();

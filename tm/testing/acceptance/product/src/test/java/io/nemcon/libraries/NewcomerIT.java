@@ -36,7 +36,7 @@ class NewcomerIT {
     @TempDir
     static Path machine;
 
-    /** Has the commands {@code mvn} and {@code nemcon} of that machine. */
+    /** Has the commands {@code mvn}, {@code java} and {@code nemcon} of that machine. */
     private static Path commands;
 
     private final Map<String, Integer> ports = new HashMap<>();
@@ -57,6 +57,7 @@ class NewcomerIT {
         String mvn = MavenFolder.run(machine, List.of("bash", "-c", "command -v mvn"))
                 .strip();
         command("mvn", "'" + mvn + "' -B -ntp -s '" + machine.resolve("settings.xml") + "'");
+        command("java", "'" + Path.of(System.getProperty("java.home"), "bin", "java") + "' " + MavenFolder.QUICK_START);
         command("nemcon", "java -cp '" + System.getProperty("java.class.path") + "' " + NemconCommand.class.getName());
     }
 
@@ -155,6 +156,7 @@ class NewcomerIT {
                 .redirectOutput(output.toFile());
         Path java = Path.of(System.getProperty("java.home"), "bin");
         shell.environment().merge("PATH", commands + ":" + java, (old, ours) -> ours + ":" + old);
+        shell.environment().put("MAVEN_OPTS", MavenFolder.mavenOptions());
         shells.add(shell.start());
         return shells.get(shells.size() - 1);
     }
