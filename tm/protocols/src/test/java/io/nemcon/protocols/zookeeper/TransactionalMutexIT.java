@@ -4,6 +4,8 @@ import static io.nemcon.protocols.InProcessGroup.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.RETURNS_DEFAULTS;
+import static org.mockito.Mockito.mock;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
@@ -11,13 +13,11 @@ import io.nemcon.client.lock.LockLostException;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.curator.TransactionalMutex;
 import jakarta.transaction.RollbackException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAResource;
-import javax.transaction.xa.Xid;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
@@ -127,21 +127,12 @@ class TransactionalMutexIT {
     }
 
     static XAResource resource(Runnable onCommit) {
-        return (XAResource) Proxy.newProxyInstance(
-                XAResource.class.getClassLoader(), new Class<?>[] {XAResource.class}, (self, method, with) -> {
-                    if (method.getName().equals("commit")) {
-                        onCommit.run();
-                    }
-                    return switch (method.getName()) {
-                        case "prepare", "getTransactionTimeout" -> XAResource.XA_OK;
-                        case "hashCode" -> System.identityHashCode(self);
-                        case "isSameRM", "equals" -> self == with[0];
-                        case "setTransactionTimeout" -> false;
-                        case "recover" -> new Xid[0];
-                        case "toString" -> "a resource";
-                        default -> null;
-                    };
-                });
+        return mock(XAResource.class, call -> {
+            if (call.getMethod().getName().equals("commit")) {
+                onCommit.run();
+            }
+            return RETURNS_DEFAULTS.answer(call);
+        });
     }
 
     @Test

@@ -1,13 +1,12 @@
 package io.nemcon.server.raft;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
+import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
 /** Runs a part of a benchmark in a JVM of its own. */
 final class BenchmarkJvm {
@@ -19,16 +18,11 @@ final class BenchmarkJvm {
     /** Waits until the main method has ended successfully, and returns the lines that it has printed. */
     static List<String> run(List<String> options, String classPath, Class<?> main, String... arguments)
             throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(options);
-        command.addAll(List.of("-cp", classPath, main.getName()));
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().putAll(Map.of("MALLOC_ARENA_MAX", "2", "MALLOC_TRIM_THRESHOLD_", "131072"));
-        Process process = builder.start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
-        return output.lines().toList();
+        JvmLaunch launch = new JvmLaunch(
+                List.of("env", "MALLOC_ARENA_MAX=2", "MALLOC_TRIM_THRESHOLD_=131072"),
+                options,
+                Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList());
+        return ChildProcess.start(main.getSimpleName(), Path.of("target"), launch, main, arguments)
+                .awaitSuccess();
     }
 }

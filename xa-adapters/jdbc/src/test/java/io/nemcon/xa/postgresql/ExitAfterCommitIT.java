@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.TestPostgres;
 import io.nemcon.xa.undo.Undo;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -33,23 +34,14 @@ class ExitAfterCommitIT {
                     url(database), "create table account (id int primary key)", "insert into account values (1)");
             Undo.in(url(database), null, null).install("account");
         }
-        Process process = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        ExitAfterCommitIT.class.getName(),
-                        folder.toString(),
-                        url(DATABASES[0]),
-                        url(DATABASES[1]))
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String[] arguments = {folder.resolve("ledger").toString(), url(DATABASES[0]), url(DATABASES[1])};
 
-        assertThat(process.waitFor()).as(said).isZero();
+        ChildProcess application = ChildProcess.start("application", folder, JvmLaunch.SMALL, ExitAfterCommitIT.class, arguments);
+        application.awaitSuccess();
+
         for (String database : DATABASES) {
             assertThat(TestPostgres.ask(url(database), "select string_agg(state::text, '') from nemcon.branch"))
-                    .as(said)
+                    .as(application::obituary)
                     .isEqualTo("C");
         }
     }

@@ -2,6 +2,7 @@ package io.nemcon.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.process.ChildProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,23 +40,17 @@ class SpringBootLibrariesIT {
             System.out.println(getClass().getSimpleName() + " leaves out JDKs that deny Unsafe: " + reason);
             Assumptions.abort(reason);
         }
-        Path said = folder.resolve("said.txt");
-        Process process = new ProcessBuilder(
+        List<String> command = List.of(
                         java.get().toString(),
                         "--sun-misc-unsafe-memory-access=deny",
                         "-cp",
                         System.getProperty("java.class.path"),
                         NodeAndClient.class.getName(),
-                        folder.resolve("node").toString())
-                .redirectErrorStream(true)
-                .redirectOutput(said.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor()).as(() -> read(said)).isZero();
-        } finally {
-            process.destroyForcibly();
-        }
-        assertThat(read(said)).contains("10.0.0.7:8080");
+                        folder.resolve("node").toString());
+
+        ChildProcess process = ChildProcess.startProgram("node", folder.resolve("node.log"), command);
+
+        assertThat(process.awaitSuccess()).contains("10.0.0.7:8080");
     }
 
     private static String read(Path file) {

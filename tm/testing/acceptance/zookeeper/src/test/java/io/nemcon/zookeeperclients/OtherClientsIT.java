@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;
 import io.nemcon.harness.group.TmNodeProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.apache.zookeeper.ZooKeeperMain;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,10 +30,13 @@ class OtherClientsIT {
 
     private static TmGroup group;
 
-    /** These clients do not repeat a request, so a busy machine must not cause an election. */
+    /**
+     * These clients do not repeat a request, so there is a single voter, which a busy machine cannot depose. The observer
+     * forwards writes to it as a follower would.
+     */
     @BeforeAll
     static void start() throws Exception {
-        group = TmGroup.start(folder, Groups.THREE_NODES.withSettings(node -> Map.of("raft.electionTimeout", "5s")));
+        group = TmGroup.start(folder, GroupLaunch.of(1).withObservers(1).withZooKeeperPorts());
         for (TmNodeProcess node : group.nodes()) {
             Groups.awaitServing(node);
         }

@@ -3,11 +3,11 @@ package io.nemcon.xa.undo.proof;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.xa.undo.install.UndoSchema.Capture;
 import io.nemcon.xa.undo.install.UndoSchema.Choice;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,33 +99,20 @@ class ThreeDatabasesIT {
     }
 
     /** How many transactions were told to be done. */
-    private int workUntilKilled(int transactions, int microsMore) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(List.of(
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Teller.class.getName(),
-                        folder.resolve("ledger").toString(),
-                        postgres.url(DATABASE),
-                        mariaDb.url(DATABASE),
-                        h2Url()))
-                .redirectErrorStream(true)
-                .start();
-        StringBuilder said = new StringBuilder();
-        int done = 0;
-        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = out.readLine(); line != null; line = out.readLine()) {
-                said.append(line).append('\n');
-                if (line.equals(Teller.DONE) && ++done == transactions) {
-                    TimeUnit.MICROSECONDS.sleep(microsMore); // somewhere in the next transactions
-                    process.toHandle().destroyForcibly(); // and what it has said is still to be read
+    private int workUntilKilled(int transactions, int microsMore) throws IOException {
+        String[] arguments = {folder.resolve("ledger").toString(), postgres.url(DATABASE), mariaDb.url(DATABASE), h2Url()};
+        AtomicInteger done = new AtomicInteger();
+        try (ChildProcess teller = ChildProcess.start("teller", folder, JvmLaunch.SMALL, Teller.class, arguments)) {
+            teller.readOutput(line -> {
+                if (line.equals(Teller.DONE) && done.incrementAndGet() == transactions) {
+                    LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(microsMore)); // into the next transactions
+                    // Unlike kill(), this leaves the rest of its output to be read.
+                    ProcessHandle.of(teller.pid()).ifPresent(ProcessHandle::destroyForcibly);
                 }
-            }
+            });
+            assertThat(done.get()).as(teller::obituary).isGreaterThanOrEqualTo(transactions);
         }
-        assertThat(done).as(said.toString()).isGreaterThanOrEqualTo(transactions);
-        return done;
+        return done.get();
     }
 
     /** The balance that all three have once the agents of another process have ended what was left. Adds one more. */
