@@ -50,6 +50,12 @@ final class Book {
         return gtrid == null ? null : entries.get(gtrid);
     }
 
+    /** Whether the transaction of this order has an outcome, or could not be begun. */
+    synchronized boolean hasEnded(String order) {
+        MatrixTransaction entry = of(order);
+        return entry == null ? notBegun.containsKey(order) : entry.told() != null;
+    }
+
     synchronized boolean awaitBegun(String order, long timeoutMs) throws InterruptedException {
         long deadline = System.nanoTime() + timeoutMs * 1_000_000;
         while (of(order) == null) {

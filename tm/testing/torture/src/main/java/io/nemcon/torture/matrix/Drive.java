@@ -174,33 +174,49 @@ final class Drive {
         return cell.point() + "=" + cell.action();
     }
 
-    /** Orders transactions one after the other, so that the last one is the one that has passed the point. */
     private void order(MatrixProcess seat) throws InterruptedException {
         arm(seat);
-        while (!left().isZero()) {
-            WorkKind kind = way.work() == null ? WorkKind.TRANSFER : way.work();
-            for (int i = way == Way.LOCK_PASSED_ON ? WAITERS : 0; i > 0; i--) {
-                orders.order(world.mate(), kind);
-            }
-            for (int i = way == Way.SEVERAL ? SEVERAL : 1; i > 1; i--) {
-                orders.order(world.app(), kind);
-            }
-            String before = subject;
-            String id = orders.order(world.app(), kind);
-            subject = way == Way.SEVERAL ? null : id; // any of them
-            world.askAll();
-            if (awaitPassed(seat, least(BETWEEN_ORDERS))) {
-                if (before != null && cell.isPassedAfterTheEnd() && !isTold(id)) {
-                    subject = before;
-                }
-                return;
-            }
-        }
+        orderUntilPassed(seat, cell.point(), cell.isPassedAfterTheEnd());
     }
 
-    private boolean isTold(String id) {
-        MatrixTransaction entry = world.book().of(id);
-        return entry != null && entry.told() != null;
+    /**
+     * Orders transactions until the process passes the point, and returns whether it did in time. Not every transaction
+     * takes the same path: for example, the group decides for a second after a last resource could not be registered.
+     * The next one is ordered only when the last has ended, so that it is clear which one has passed the point.
+     *
+     * @param afterTheEnd whether a transaction passes the point after its app was told the outcome
+     */
+    private boolean orderUntilPassed(MatrixProcess seat, CrashPoint point, boolean afterTheEnd)
+            throws InterruptedException {
+        String before = null;
+        String last = orderWork();
+        while (!seat.child().awaitPassed(point, least(BETWEEN_ORDERS))) {
+            if (left().isZero()) {
+                return false;
+            }
+            if (world.book().hasEnded(last)) {
+                before = last;
+                last = orderWork();
+            }
+        }
+        if (way != Way.SEVERAL) { // Of several, it can be any.
+            subject = before != null && afterTheEnd && !world.book().hasEnded(last) ? before : last;
+        }
+        return true;
+    }
+
+    /** Orders the cell's transaction and those that have to run beside it. Returns the id of the former. */
+    private String orderWork() {
+        WorkKind kind = way.work() == null ? WorkKind.TRANSFER : way.work();
+        for (int i = way == Way.LOCK_PASSED_ON ? WAITERS : 0; i > 0; i--) {
+            orders.order(world.mate(), kind);
+        }
+        for (int i = way == Way.SEVERAL ? SEVERAL : 1; i > 1; i--) {
+            orders.order(world.app(), kind);
+        }
+        String id = orders.order(world.app(), kind);
+        world.askAll();
+        return id;
     }
 
     /**
@@ -292,8 +308,7 @@ final class Drive {
         if (end != null) {
             maker.child().arm(end, Action.CRASH);
             maker.child().process().expectEnd();
-            subject = orders.order(maker, WorkKind.TRANSFER);
-            if (!maker.child().awaitPassed(end, least(PASS_TIMEOUT))) {
+            if (!orderUntilPassed(maker, end, way == Way.ORPHANS_COMMITTED)) {
                 throw new IOException("the app that is to leave orphans does not pass " + end);
             }
             if (way == Way.BY_HAND) {
