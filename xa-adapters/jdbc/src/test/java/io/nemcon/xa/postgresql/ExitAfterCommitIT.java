@@ -36,7 +36,8 @@ class ExitAfterCommitIT {
         }
         String[] arguments = {folder.resolve("ledger").toString(), url(DATABASES[0]), url(DATABASES[1])};
 
-        ChildProcess application = ChildProcess.start("application", folder, JvmLaunch.SMALL, ExitAfterCommitIT.class, arguments);
+        ChildProcess application =
+                ChildProcess.start("application", folder, JvmLaunch.SMALL, ExitAfterCommitIT.class, arguments);
         application.awaitSuccess();
 
         for (String database : DATABASES) {

@@ -41,12 +41,12 @@ class SpringBootLibrariesIT {
             Assumptions.abort(reason);
         }
         List<String> command = List.of(
-                        java.get().toString(),
-                        "--sun-misc-unsafe-memory-access=deny",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        NodeAndClient.class.getName(),
-                        folder.resolve("node").toString());
+                java.get().toString(),
+                "--sun-misc-unsafe-memory-access=deny",
+                "-cp",
+                System.getProperty("java.class.path"),
+                NodeAndClient.class.getName(),
+                folder.resolve("node").toString());
 
         ChildProcess process = ChildProcess.startProgram("node", folder.resolve("node.log"), command);
 

@@ -100,7 +100,9 @@ class ThreeDatabasesIT {
 
     /** How many transactions were told to be done. */
     private int workUntilKilled(int transactions, int microsMore) throws IOException {
-        String[] arguments = {folder.resolve("ledger").toString(), postgres.url(DATABASE), mariaDb.url(DATABASE), h2Url()};
+        String[] arguments = {
+            folder.resolve("ledger").toString(), postgres.url(DATABASE), mariaDb.url(DATABASE), h2Url()
+        };
         AtomicInteger done = new AtomicInteger();
         try (ChildProcess teller = ChildProcess.start("teller", folder, JvmLaunch.SMALL, Teller.class, arguments)) {
             teller.readOutput(line -> {
