@@ -51,19 +51,20 @@ class AsyncPhaseTwoTest {
 
     @Test
     void theNextVoteTakesThemAlongSoManyAsItCan() {
-        log.beforeCommit = () -> await().until(() -> ends.size() == 2); // on the thread that takes what is left
-        BranchId first = decided(1);
-        BranchId second = decided(2);
-        BranchId third = decided(3);
+        try (Settler slow = new Settler(FakeUndoLog.settings(Duration.ofSeconds(30)), log, Duration.ofHours(1))) {
+            slow.late().take(0);
+            BranchId first = decided(slow.late(), 1);
+            BranchId second = decided(slow.late(), 2);
+            BranchId third = decided(slow.late(), 3);
 
-        AsyncPhaseTwo.Riders riders = late.take(2);
-        if (riders.branches().size() == 2) { // else that thread was faster, as on a busy machine
+            AsyncPhaseTwo.Riders riders = slow.late().take(2);
+            slow.late().committed(riders, false);
+            slow.settle();
+
             assertThat(riders.branches()).containsExactly(first, second);
+            assertThat(log.commits).containsExactly(List.of(third));
+            assertThat(ends.values()).hasSize(3).containsOnly(BranchEnd.COMMITTED);
         }
-        late.committed(riders, false);
-        log.beforeCommit = () -> {};
-        await().until(() -> ends.containsKey(third));
-        assertThat(ends.values()).containsOnly(BranchEnd.COMMITTED);
     }
 
     /** An application with one transaction at a time would wait for what its votes do for others. */
