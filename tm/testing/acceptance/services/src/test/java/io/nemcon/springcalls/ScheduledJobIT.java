@@ -3,7 +3,6 @@ package io.nemcon.springcalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.fixtures.process.JvmLaunch;
@@ -24,9 +23,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,16 +42,10 @@ class ScheduledJobIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @TempDir
-    private static Path shared;
-
-    private static Teardown servers;
-    private static TmGroup group;
-    private static BankServer postgres;
-
-    @TempDir
     private Path folder;
 
     private final Teardown teardown = new Teardown();
+    private TmGroup group;
     private BankServer server;
     private JdbcTemplate database;
 
@@ -74,27 +65,16 @@ class ScheduledJobIT {
         }
     }
 
-    @BeforeAll
-    static void startServers() throws Exception {
-        servers = new Teardown();
-        group = servers.add(TmGroup.start(shared, 1));
-        postgres = servers.add(DatabaseKind.POSTGRESQL.start("jobs", shared, 30));
-    }
-
-    @AfterAll
-    static void stopServers() {
-        servers.close();
-    }
-
     @AfterEach
-    void stopInstances() {
+    void stopEverything() {
         teardown.close();
     }
 
-    private void use(BankServer chosen) {
-        server = chosen;
-        database = new JdbcTemplate(chosen.bank().plain());
-        database.execute("DROP TABLE IF EXISTS bill, scheduled_once");
+    /** Each test has its own, since the last instance that it kills can leave a prepared branch and the job's lock. */
+    private void startServers(DatabaseKind kind) throws Exception {
+        group = teardown.add(TmGroup.start(folder, 1));
+        server = teardown.add(kind.start("jobs", folder, 30));
+        database = new JdbcTemplate(server.bank().plain());
         database.execute("CREATE TABLE bill (id SERIAL PRIMARY KEY, due BIGINT, instance VARCHAR(20))");
     }
 
@@ -156,7 +136,7 @@ class ScheduledJobIT {
 
     @Test
     void anotherInstanceTakesOverFromOneThatIsPausedOrKilledInTheMiddleOfARun() throws Exception {
-        use(postgres);
+        startServers(DatabaseKind.POSTGRESQL);
         Instance first = start("first", JvmLaunch.SMALL);
         Instance second = start("second", JvmLaunch.SMALL);
         first.awaitSaid(JobProgram.READY);
@@ -202,7 +182,7 @@ class ScheduledJobIT {
 
     @Test
     void clocksThatAreAYearAheadOrBehindChangeNothing() throws Exception {
-        use(postgres);
+        startServers(DatabaseKind.POSTGRESQL);
         Instant begin = Instant.now();
         Instance ahead = start("ahead", offBy("+365"));
         Instance behind = start("behind", offBy("-365"));
@@ -228,14 +208,7 @@ class ScheduledJobIT {
     @ParameterizedTest
     @ValueSource(strings = {"POSTGRESQL", "MARIADB", "MYSQL"})
     void aJobRunsInEachDatabaseAndInUndoModeOnlyIfItsTableHasAnUndoLog(DatabaseKind kind) throws Exception {
-        try {
-            use(teardown.add(kind.start("jobs-" + kind.ordinal(), folder, 30)));
-        } catch (IOException failed) {
-            if (kind == DatabaseKind.MYSQL) {
-                abort(failed.getMessage());
-            }
-            throw failed;
-        }
+        startServers(kind);
         Instant begin = Instant.now();
         ConfigurableApplicationContext twoPhase = teardown.add(startHere("two-phase"));
         awaitMoreRuns();
@@ -252,15 +225,11 @@ class ScheduledJobIT {
     }
 
     @Test
-    void theTableIsLeftToAnAdministratorWhereSubscribersWouldLackIt() {
-        use(postgres);
-        JdbcTemplate admin = new JdbcTemplate(server.admin());
-        admin.execute("CREATE PUBLICATION everything FOR ALL TABLES");
-        try {
-            assertThatThrownBy(() -> startHere("published"))
-                    .hasStackTraceContaining("an administrator has to run CREATE TABLE");
-        } finally {
-            admin.execute("DROP PUBLICATION everything");
-        }
+    void theTableIsLeftToAnAdministratorWhereSubscribersWouldLackIt() throws Exception {
+        startServers(DatabaseKind.POSTGRESQL);
+        new JdbcTemplate(server.admin()).execute("CREATE PUBLICATION everything FOR ALL TABLES");
+
+        assertThatThrownBy(() -> startHere("published"))
+                .hasStackTraceContaining("an administrator has to run CREATE TABLE");
     }
 }
