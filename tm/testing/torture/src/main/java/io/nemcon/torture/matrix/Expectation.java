@@ -37,6 +37,10 @@ record Expectation(There there, Set<ObservedOutcome> told) {
         if (cell.role() == MatrixRole.DECIDER && action == Action.PAUSE) {
             return ofPausedDecider(cell.point());
         }
+        if (cell.point() == CrashPoint.CLIENT_BEFORE_JOIN && action == Action.PAUSE) {
+            // The session that ends has no part in the transaction yet, and the process can join with its next one.
+            return new Expectation(There.EITHER, DEFINITE);
+        }
         return switch (TransactionStage.of(cell.point())) {
             // A pause is longer than the lease: the group ends the session and aborts its undecided transactions.
             case WORKING -> new Expectation(There.NOTHING, ROLLED_BACK);

@@ -80,6 +80,19 @@ class JudgeTest {
     }
 
     @Test
+    void aPauseBeforeTheJoinAllowsACommitAndOneAfterItDoesNot() {
+        Cell before = new Cell(CrashPoint.CLIENT_BEFORE_JOIN, Action.PAUSE, MatrixRole.JOINED);
+        Cell after = new Cell(CrashPoint.CLIENT_JOINED, Action.PAUSE, MatrixRole.JOINED);
+
+        assertThat(faults(before, WorkKind.JOINED, ObservedOutcome.COMMITTED, THERE, THERE))
+                .isEmpty();
+        assertThat(faults(before, WorkKind.JOINED, ObservedOutcome.COMMITTED, THERE, ABSENT))
+                .isNotEmpty();
+        assertThat(faults(after, WorkKind.JOINED, ObservedOutcome.COMMITTED, THERE, THERE))
+                .isNotEmpty();
+    }
+
+    @Test
     void anAppThatIsToldWhatIsNotSoIsAFault() {
         assertThat(faults(CrashPoint.CLIENT_BEFORE_HEARTBEAT, Action.ERROR, ObservedOutcome.COMMITTED, ABSENT, ABSENT))
                 .singleElement()
