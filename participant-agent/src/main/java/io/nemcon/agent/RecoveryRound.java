@@ -1,10 +1,12 @@
 package io.nemcon.agent;
 
 import io.nemcon.client.AgentPort;
+import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
+import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.QueryCodec;
@@ -20,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,7 +102,9 @@ final class RecoveryRound {
         } else if (step instanceof RecoveryStep.Inquire inquire) {
             group.inquire(inquire.gtrids());
         } else if (step instanceof RecoveryStep.Report report) {
-            report(report.command());
+            if (!isExplainedAlready(report.command())) {
+                report(report.command());
+            }
         } else if (step instanceof RecoveryStep.Forget forget) {
             forget(forget.ended());
         } else if (step instanceof RecoveryStep.RoundEnded ended) {
@@ -177,6 +182,22 @@ final class RecoveryRound {
                 .map(DecidedBranch::witness)
                 .findFirst()
                 .orElse(ask.witness());
+    }
+
+    /**
+     * Whether this would report a branch as lost although an open incident says that it was rolled back. A database
+     * remembers a rollback only for a limited time, which may end before an operator closes that incident.
+     */
+    private boolean isExplainedAlready(SessionCommand command) throws GroupUnreachableException, InterruptedException {
+        if (!(command instanceof SessionCommand.OpenIncident lost) || lost.kind() != IncidentKind.LOST_BRANCH) {
+            return false;
+        }
+        BranchId branch = Objects.requireNonNull(BranchId.parse(lost.branch()));
+        Query transaction = new Query.Transaction(branch.gtrid());
+        return group.query(transaction, Answer.TransactionDetail.class).incidents().stream()
+                .anyMatch(known -> known.kind() == IncidentKind.HEURISTIC_ROLLBACK
+                        && known.closing() == null
+                        && known.branch().equals(lost.branch()));
     }
 
     void report(SessionCommand command) throws GroupUnreachableException, InterruptedException {

@@ -318,6 +318,29 @@ class ParticipantAgentIT {
         awaitIncident(IncidentKind.HEURISTIC_ROLLBACK, branch.toString());
     }
 
+    /** The undo log removes the row of an undone branch after a minute. Another agent may have taken over by then. */
+    @Test
+    void aHeuristicRollbackThatTheDatabaseForgetsIsNotAlsoReportedAsLost() throws Exception {
+        BranchId branch = branch(owner.gtrid(1));
+        orders.settle(branch, Testimony.ROLLED_BACK);
+        Process.get(owner.commit(owner.gtrid(1), orders));
+        owner.kill();
+        agent.register(orders);
+        awaitIncident(IncidentKind.HEURISTIC_ROLLBACK, branch.toString());
+        agent.close();
+
+        orders.settle(branch, Testimony.UNKNOWN);
+        int before = orders.listings.get();
+        agent = ParticipantAgent.of(other);
+        agent.register(orders);
+        eventually().until(() -> orders.listings.get() > before + 2); // the second round reports what is lost
+
+        assertThat(other.incidents())
+                .extracting(Answer.IncidentInfo::kind)
+                .containsExactly(IncidentKind.HEURISTIC_ROLLBACK);
+        assertThat(other.unfinished(orders.name())).hasSize(1);
+    }
+
     /** Other transaction managers' and other groups' branches are reported, and never touched. */
     @Test
     void foreignBranchesAreReportedAndNeverTouched() throws Exception {
