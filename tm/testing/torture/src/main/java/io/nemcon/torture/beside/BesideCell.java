@@ -40,16 +40,16 @@ public record BesideCell(Enum<?> point, BesideRole role, DecidedBy decidedBy) {
     }
 
     /**
-     * Whether a person may have to look: a broker can't prove a commit that the group does not know of when the
-     * application dies.
+     * Whether an operator may have to check: a broker can't prove a commit that the application did not report before it
+     * died. That holds for a last resource commit too, because its decision lists the broker's branch. If the group
+     * decides, the broker may already commit while the database's branch is still before its commit.
      */
     boolean mayStayUnproved() {
         boolean withBroker = role == BesideRole.CONSUMER || role == BesideRole.SENDER;
-        return withBroker
-                && decidedBy == DecidedBy.GROUP
-                && (point == CrashPoint.CLIENT_BEFORE_COMMIT
-                        || point == CrashPoint.CLIENT_COMMITTED
-                        || point == CrashPoint.CLIENT_BEFORE_FINISHED_REPORTED);
+        boolean brokerMayHaveCommitted = point == CrashPoint.CLIENT_COMMITTED
+                || point == CrashPoint.CLIENT_BEFORE_FINISHED_REPORTED
+                || (point == CrashPoint.CLIENT_BEFORE_COMMIT && decidedBy == DecidedBy.GROUP);
+        return withBroker && brokerMayHaveCommitted;
     }
 
     @Override
