@@ -28,8 +28,11 @@
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-services</artifactId><optional>true</optional></dependency>
     <dependency>
       <groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-server</artifactId><version>${artemis.version}</version><optional>true</optional>
-      <!-- The version that Nemcon's server needs serves both. -->
-      <exclusions><exclusion><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId></exclusion></exclusions>
+      <!-- The versions that Nemcon's server needs serve both. -->
+      <exclusions>
+        <exclusion><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId></exclusion>
+        <exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <dependency><groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-client</artifactId><version>${artemis.version}</version><optional>true</optional></dependency>
     <dependency><groupId>org.apache.derby</groupId><artifactId>derbynet</artifactId><version>${derby.version}</version><optional>true</optional></dependency>
