@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Runs and judges one cell. The world is intact before it, and made intact after it. Used by one thread. */
 final class CellRun {
@@ -16,8 +15,6 @@ final class CellRun {
     private static final Duration PAUSE = Duration.ofSeconds(10);
     private static final Duration END_TIMEOUT = Duration.ofSeconds(20);
     private static final long TOLD_MS = 40_000;
-    private static final int TRIES = 4;
-    private static final Duration BETWEEN_TRIES = Duration.ofMillis(500);
 
     private final MatrixWorld world;
     private final ActiveAgent active;
@@ -93,20 +90,12 @@ final class CellRun {
         }
     }
 
-    /**
-     * Requires that every living process can commit afterwards. The first transactions may meet a session that has
-     * ended, or a data source that checks only once a second whether its database may be used.
-     */
+    /** Requires that every living process can commit afterwards. */
     private void requireThatOthersGoOn() throws InterruptedException {
         for (MatrixProcess seat : List.of(world.app(), world.mate())) {
-            @Nullable ObservedOutcome told = null;
-            for (int i = 0; i < TRIES && told != ObservedOutcome.COMMITTED; i++) {
-                Thread.sleep(i * BETWEEN_TRIES.toMillis());
-                told = world.book().awaitTold(orders.order(seat, drive.way().workAfter()), TOLD_MS);
-            }
+            ObservedOutcome told = orders.orderUntilCommitted(seat, drive.way().workAfter(), world.book(), TOLD_MS);
             if (told != ObservedOutcome.COMMITTED) {
-                faults.add("expected that " + seat.name() + " commits a transfer afterwards; of " + TRIES
-                        + " the last was told " + told);
+                faults.add("expected that " + seat.name() + " commits a transfer afterwards; it was last told " + told);
             }
         }
     }

@@ -50,7 +50,7 @@ final class EmbeddedCellRun {
         world.decideBy(cell.role().decidedBy());
         app.awaitReady();
         world.book().clear();
-        requireCommit("before");
+        requireCommit("before", commitOnce());
         boolean passed = drive();
         if (!passed || cell.action() == Action.CRASH) {
             faults.addAll(world.obituaries());
@@ -61,13 +61,22 @@ final class EmbeddedCellRun {
         app.awaitReady();
         world.book().awaitNoneOpen(world::lives, TIMEOUT.toMillis());
         faults.addAll(judge.awaitQuiet(false));
-        requireCommit("after");
+        // After a crash the very first transaction has to commit. A step that has failed may be tried again later.
+        requireCommit(
+                "after",
+                cell.action() == Action.ERROR
+                        ? world.orderUntilCommitted(way.workAfter(), TIMEOUT.toMillis())
+                        : commitOnce());
         faults.addAll(judge.judge(cell, subject, null, TIMEOUT.toMillis()));
         return new CellResult(cell.name(), passed, faults, (System.nanoTime() - beganNs) / 1_000_000);
     }
 
-    private void requireCommit(String when) throws IOException, SQLException, InterruptedException {
-        ObservedOutcome told = world.book().awaitTold(world.order(way.workAfter()), TIMEOUT.toMillis());
+    private @Nullable ObservedOutcome commitOnce() throws InterruptedException {
+        return world.book().awaitTold(world.order(way.workAfter()), TIMEOUT.toMillis());
+    }
+
+    private void requireCommit(String when, @Nullable ObservedOutcome told)
+            throws IOException, SQLException, InterruptedException {
         if (told != ObservedOutcome.COMMITTED) {
             faults.add("expected that the app commits a transfer " + when + " the fault; it was told " + told);
         }

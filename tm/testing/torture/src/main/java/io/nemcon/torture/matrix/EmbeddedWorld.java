@@ -4,6 +4,7 @@ import io.nemcon.client.DecidedBy;
 import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.fixtures.process.RecordFile;
+import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.harness.database.BankDatabase;
 import io.nemcon.harness.database.BankDatabases;
 import io.nemcon.harness.database.BankLogin;
@@ -18,6 +19,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Two databases and one app, whose incarnations all open the same embedded ledger. Used by one thread. */
 final class EmbeddedWorld implements JudgedWorld, AutoCloseable {
@@ -78,6 +80,12 @@ final class EmbeddedWorld implements JudgedWorld, AutoCloseable {
     /** Orders a transaction, and returns the order's id. */
     String order(WorkKind kind) {
         return orders.order(app, kind);
+    }
+
+    /** See {@link Orderer#orderUntilCommitted}. */
+    @Nullable
+    ObservedOutcome orderUntilCommitted(WorkKind kind, long timeoutMs) throws InterruptedException {
+        return orders.orderUntilCommitted(app, kind, book, timeoutMs);
     }
 
     @Override
