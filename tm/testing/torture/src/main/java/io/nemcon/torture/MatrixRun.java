@@ -67,8 +67,12 @@ final class MatrixRun {
         out.flush();
     }
 
-    /** Whether every cell that was run has passed. */
-    boolean run(boolean json, boolean keep, PrintWriter out) throws InterruptedException {
+    /**
+     * Returns whether every cell that was run has passed.
+     *
+     * @param jvmOptions additional options for all nodes, apps and agents
+     */
+    boolean run(List<String> jvmOptions, boolean json, boolean keep, PrintWriter out) throws InterruptedException {
         long beganNs = System.nanoTime();
         List<Cell> cells = choice.among(allCells()).stream()
                 // only PostgreSQL has transaction numbers that an agent asks for
@@ -77,7 +81,7 @@ final class MatrixRun {
                 .toList();
         progress.say("Seed " + choice.seed() + ": " + cells.size() + " of "
                 + allCells().size() + " cells.");
-        CellReport report = report(cells, keep);
+        CellReport report = report(cells, jvmOptions, keep);
         if (report == null) {
             return false;
         }
@@ -87,12 +91,13 @@ final class MatrixRun {
         return report.ok();
     }
 
-    private @Nullable CellReport report(List<Cell> cells, boolean keep) throws InterruptedException {
+    private @Nullable CellReport report(List<Cell> cells, List<String> jvmOptions, boolean keep)
+            throws InterruptedException {
         try (Teardown teardown = new Teardown()) {
             RunFolder folder = teardown.add(RunFolder.create("nemcon-torture-", path -> {}));
             CellReport report = null;
             try {
-                report = new Matrix(progress::say, again(), mode, db.first(), db.second())
+                report = new Matrix(progress::say, again(), mode, db.first(), db.second(), jvmOptions)
                         .run(cells, folder.path(), embedded);
             } catch (IOException | SQLException | RuntimeException e) {
                 if (teardown.interrupted()) {

@@ -265,7 +265,7 @@ public final class TortureCommand implements Callable<Integer> {
             throw new ParameterException(command, "no cell is called like " + cells + ", or --sample is below 1");
         }
         QuietLogs.ofLostConnections("com.zaxxer.hikari");
-        return run.run(json, keep, command.getOut()) ? 0 : FAILED;
+        return run.run(jvmOptions, json, keep, command.getOut()) ? 0 : FAILED;
     }
 
     private int runBeside(CommandLine command, BesideRun run) throws InterruptedException {

@@ -16,24 +16,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /**
- * The torture test finds bugs that are woven into the product. By default only those are planted that it finds soon.
- * The system property {@code torture.plants} selects others: {@code all}, or names of {@link WovenBug}s, separated by
- * commas. {@code torture.seconds}, {@code torture.seeds}, {@code torture.firstSeed} and {@code torture.db} set the runs.
+ * The crash matrix and the torture test find bugs that are woven into the product. A bug that needs a fault at one step
+ * of the protocol is planted in that cell of the matrix, and one that needs load in a run with random faults.
  *
- * <p>Bugs that an agent fixes seconds later, and a session that ends too early, are not seen here: the simulation finds
- * them.
+ * <p>The remaining {@link WovenBug}s need rare timing. To try them with random faults, set the system property
+ * {@code torture.plants} to {@code all}, or to their names, separated by commas. {@code torture.seconds},
+ * {@code torture.seeds}, {@code torture.firstSeed} and {@code torture.db} set the runs.
  */
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 class PlantedFaultsIT {
 
     private static final Set<WovenBug> FOUND_SOON = EnumSet.of(
+            WovenBug.DECIDES_WITHOUT_MAJORITY,
+            WovenBug.PHASE_TWO_IS_SKIPPED,
             WovenBug.ROLLS_BACK_IN_PHASE_TWO,
             WovenBug.LOCK_PASSES_AT_THE_DECISION,
             WovenBug.LOCKS_ARE_NOT_LOOKED_AT,
+            WovenBug.LOCK_GOES_TO_THE_LAST,
             WovenBug.LOCK_IS_GIVEN_AGAIN_BY_A_NEW_LEADER);
 
     @TempDir
@@ -58,6 +62,28 @@ class PlantedFaultsIT {
         torture.expect(1, "--setup", "embedded", "--decided-by", "group", "--seconds", "5", "--seed", "1");
 
         assertThat(torture.out()).as(torture.err()).containsPattern("\"toldVersusThere\":[1-9]");
+    }
+
+    /** The same cells pass without the bug in the whole matrix. */
+    @ParameterizedTest
+    @CsvSource({
+        "PRESUMES_ABORT, CLIENT_ONE_PHASE_COMMITTED/crash/decider, all of it or nothing",
+        "ENDED_SESSION_COMMITS, CLIENT_BEFORE_DECIDE/pause/app, NOTHING",
+        "COMMITS_END_WITH_THEIR_SESSION, CLIENT_DECIDED/crash/app, ALL",
+        "LOCK_STAYS_WITH_THE_DEAD, CLIENT_LOCK_CLAIMED/crash/holder, that mate commits",
+        "COMMITS_BEFORE_DECIDE, CLIENT_BEFORE_COMMIT/crash/app, ALL",
+        "IGNORES_A_NO, CLIENT_BEFORE_ROLLBACK/crash/app, all of it or nothing",
+        "SILENCE_IS_A_YES, CLIENT_BEFORE_PREPARE/error/app, all of it or nothing",
+        "AGENT_ABORTS_WHAT_IS_PENDING, CLIENT_ONE_PHASE_COMMITTED/crash/decider, all of it or nothing",
+        "AGENT_ABORTS_WHEN_OWNER_IS_GONE, CLIENT_DECIDED/crash/app, ALL",
+        "AGENT_SEES_NO_BRANCH, CLIENT_PREPARED/crash/app, nothing prepared"
+    })
+    @Tag("release")
+    void aCellOfTheCrashMatrixFindsAPlantedBug(WovenBug plant, String cell, String violated) throws IOException {
+        List<String> bug = List.of(plant.jvmOption(folder));
+        CommandRun torture = new CommandRun(() -> new CommandLine(new TortureCommand(bug)));
+
+        assertThat(torture.expect(1, "--matrix", "--cells", cell)).contains("expected " + violated);
     }
 
     @ParameterizedTest

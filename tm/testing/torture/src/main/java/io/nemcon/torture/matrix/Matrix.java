@@ -27,13 +27,22 @@ public final class Matrix {
     private final Mode mode;
     private final DatabaseKind first;
     private final DatabaseKind second;
+    private final List<String> jvmOptions;
 
     /**
      * @param progress gets lines for people
      * @param againCommand command that runs one cell again when the cell's name is appended
      * @param mode how the databases take part
+     * @param jvmOptions additional options for all nodes, apps and agents
      */
-    public Matrix(Consumer<String> progress, String againCommand, Mode mode, DatabaseKind first, DatabaseKind second) {
+    public Matrix(
+            Consumer<String> progress,
+            String againCommand,
+            Mode mode,
+            DatabaseKind first,
+            DatabaseKind second,
+            List<String> jvmOptions) {
+        this.jvmOptions = List.copyOf(jvmOptions);
         this.first = first;
         this.second = second;
         this.mode = mode;
@@ -58,9 +67,10 @@ public final class Matrix {
             Path own = Files.createDirectory(folder.resolve("world-" + world));
             try (Teardown ofWorld = new Teardown()) {
                 DecidedBy decidedBy = left.element().role().decidedBy();
+                JvmLaunch launch = JvmLaunch.SMALL.with(jvmOptions).with(CrashPoints.jvmOption(own));
                 CellRunner runner = embedded
-                        ? startEmbedded(ofWorld, own, decidedBy)
-                        : new GroupRunner(new MatrixWorld(ofWorld, own, mode, decidedBy, first, second));
+                        ? startEmbedded(ofWorld, own, launch, decidedBy)
+                        : new GroupRunner(new MatrixWorld(ofWorld, own, launch, mode, decidedBy, first, second));
                 runInOneWorld(left, runner, report);
             }
         }
@@ -94,10 +104,9 @@ public final class Matrix {
         }
     }
 
-    private CellRunner startEmbedded(Teardown teardown, Path folder, DecidedBy decidedBy)
+    private CellRunner startEmbedded(Teardown teardown, Path folder, JvmLaunch launch, DecidedBy decidedBy)
             throws IOException, SQLException {
         BankDatabases databases = MatrixWorld.startDatabases(teardown, folder, mode, first, second);
-        JvmLaunch launch = JvmLaunch.SMALL.with(CrashPoints.jvmOption(folder));
         EmbeddedWorld world = teardown.add(new EmbeddedWorld(databases, folder, launch, decidedBy));
         Judge judge = new Judge(world);
         return cell -> new EmbeddedCellRun(world, judge, cell).run();

@@ -67,15 +67,23 @@ final class MatrixWorld implements JudgedWorld {
     /**
      * Starts everything, and waits until it works.
      *
+     * @param launch of a JVM with {@link CrashPoints}
      * @param mode how the databases take part
      * @param decidedBy who decides the apps' transactions
      */
-    MatrixWorld(Teardown teardown, Path folder, Mode mode, DecidedBy decidedBy, DatabaseKind first, DatabaseKind second)
+    MatrixWorld(
+            Teardown teardown,
+            Path folder,
+            JvmLaunch launch,
+            Mode mode,
+            DecidedBy decidedBy,
+            DatabaseKind first,
+            DatabaseKind second)
             throws IOException, SQLException, InterruptedException {
         this.decidedBy = decidedBy;
         this.teardown = teardown;
         this.folder = folder;
-        this.launch = JvmLaunch.SMALL.with(CrashPoints.jvmOption(folder));
+        this.launch = launch;
         this.leaders = teardown.add(new Leaders());
         this.databases = startDatabases(teardown, folder, mode, first, second);
         this.byHand = ByHand.of(first);
