@@ -30,7 +30,8 @@ class XaRecoverableResourceTest {
     private static final BranchId BRANCH =
             BranchId.of(new Gtrid(new GroupId(-7), 1, new SessionId(4096), 9), new ResourceName("queue"), 0);
 
-    private static final Xid OURS = new DriverXid(Gtrid.FORMAT_ID, BRANCH.gtrid().toBytes(), BRANCH.bqual());
+    private static final Xid OURS =
+            new DriverXid(Gtrid.FORMAT_ID, BRANCH.gtrid().toBytes(), BRANCH.bqual());
 
     private final XAResource driver = mock(XAResource.class);
     private int sessionsOpened;
@@ -90,7 +91,10 @@ class XaRecoverableResourceTest {
     void aLostConnectionIsOpenedAnew() throws Exception {
         driverLists(OURS);
         Listed branch = resource.prepared().get(0);
-        doThrow(new XAException(XAException.XAER_RMFAIL)).doNothing().when(driver).commit(OURS, false);
+        doThrow(new XAException(XAException.XAER_RMFAIL))
+                .doNothing()
+                .when(driver)
+                .commit(OURS, false);
         assertThatThrownBy(() -> resource.commit(branch)).isInstanceOf(ResourceUnreachableException.class);
         assertThat(resource.commit(branch)).isEmpty();
         assertThat(sessionsOpened).isEqualTo(2);
