@@ -40,6 +40,10 @@ class ReferencePageTest {
     private static final Pattern KEY =
             Pattern.compile("(?m)^  (\\S+)  \\(\\w+(?:, default (.*))?\\)\n((?:.+\n)+?)(?=  \\S+  \\(|\n|\\z)");
 
+    /** The page has the formula of these limits, because their value differs between machines. */
+    private static final Map<String, String> DEPENDING_ON_THE_MACHINE =
+            Map.of("sendingBytesMax", "half of the maximum heap, and at least 67,108,864");
+
     @Test
     void thePageHasWhatTheCodeSays() throws Exception {
         Map<String, String> tables = new LinkedHashMap<>();
@@ -195,8 +199,9 @@ class ReferencePageTest {
                     .findFirst()
                     .orElseThrow()
                     .group(1);
-            rows.add(area + ", `" + component.getName() + "`: " + text(comment) + " | "
-                    + number(component.getAccessor().invoke(limits)));
+            String value = DEPENDING_ON_THE_MACHINE.getOrDefault(
+                    component.getName(), number(component.getAccessor().invoke(limits)));
+            rows.add(area + ", `" + component.getName() + "`: " + text(comment) + " | " + value);
         }
         return rows;
     }
