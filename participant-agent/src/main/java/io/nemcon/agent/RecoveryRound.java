@@ -102,7 +102,10 @@ final class RecoveryRound {
         } else if (step instanceof RecoveryStep.Inquire inquire) {
             group.inquire(inquire.gtrids());
         } else if (step instanceof RecoveryStep.Report report) {
-            if (!isExplainedAlready(report.command())) {
+            boolean needless = report.command() instanceof SessionCommand.OpenIncident incident
+                    && incident.kind() == IncidentKind.LOST_BRANCH
+                    && wasReportedAsRolledBack(incident.branch());
+            if (!needless) {
                 report(report.command());
             }
         } else if (step instanceof RecoveryStep.Forget forget) {
@@ -185,19 +188,15 @@ final class RecoveryRound {
     }
 
     /**
-     * Whether this would report a branch as lost although an open incident says that it was rolled back. A database
-     * remembers a rollback only for a limited time, which may end before an operator closes that incident.
+     * Whether an open incident already says that this seemingly lost branch was rolled back. A database remembers a
+     * rollback only for a limited time, which may end before an operator closes that incident.
      */
-    private boolean isExplainedAlready(SessionCommand command) throws GroupUnreachableException, InterruptedException {
-        if (!(command instanceof SessionCommand.OpenIncident lost) || lost.kind() != IncidentKind.LOST_BRANCH) {
-            return false;
-        }
-        BranchId branch = Objects.requireNonNull(BranchId.parse(lost.branch()));
-        Query transaction = new Query.Transaction(branch.gtrid());
-        return group.query(transaction, Answer.TransactionDetail.class).incidents().stream()
+    private boolean wasReportedAsRolledBack(String branch) throws GroupUnreachableException, InterruptedException {
+        Gtrid gtrid = Objects.requireNonNull(BranchId.parse(branch)).gtrid();
+        return group.query(new Query.Transaction(gtrid), Answer.TransactionDetail.class).incidents().stream()
                 .anyMatch(known -> known.kind() == IncidentKind.HEURISTIC_ROLLBACK
                         && known.closing() == null
-                        && known.branch().equals(lost.branch()));
+                        && known.branch().equals(branch));
     }
 
     void report(SessionCommand command) throws GroupUnreachableException, InterruptedException {
