@@ -200,7 +200,11 @@ public final class CrashPoints {
             before(CrashPoint.AGENT_BEFORE_OUTCOMES_ASKED, AGENT + "RecoveryRound.outcomesOf", 1, NO_GROUP),
             before(CrashPoint.AGENT_BEFORE_OUTCOMES_ASKED, AGENT + "RecoveryRound.settled", 1, NO_GROUP),
             before(CrashPoint.AGENT_BEFORE_OUTCOMES_ASKED, AGENT + "RecoveryRound.whole", 1, NO_GROUP),
-            before(CrashPoint.AGENT_BEFORE_OUTCOMES_ASKED, AGENT + "RecoveryRound.wasReportedAsRolledBack", 1, NO_GROUP),
+            before(
+                    CrashPoint.AGENT_BEFORE_OUTCOMES_ASKED,
+                    AGENT + "RecoveryRound.wasReportedAsRolledBack",
+                    1,
+                    NO_GROUP),
             before(CrashPoint.AGENT_BEFORE_COMMIT, AGENT + "RecoveryRound.commit", 1, NO_RESOURCE),
             after(CrashPoint.AGENT_COMMITTED, AGENT + "RecoveryRound.commit", 1, NO_RESOURCE),
             before(CrashPoint.AGENT_BEFORE_ROLLBACK, AGENT + "RecoveryRound.rollback", 1, NO_RESOURCE),
