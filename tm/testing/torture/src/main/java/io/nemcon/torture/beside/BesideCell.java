@@ -40,8 +40,8 @@ public record BesideCell(Enum<?> point, BesideRole role, DecidedBy decidedBy) {
     }
 
     /**
-     * Whether an operator may have to check: a broker can't prove a commit that the application did not report before it
-     * died. That holds for a last resource commit too, because its decision lists the broker's branch. If the group
+     * Whether an operator may have to check: a broker can't prove a commit that the application did not report before
+     * it died. That holds for a last resource commit too, because its decision lists the broker's branch. If the group
      * decides, the broker may already commit while the database's branch is still before its commit.
      */
     boolean mayStayUnproved() {

@@ -1,5 +1,6 @@
 package io.nemcon.torture.beside;
 
+import io.nemcon.client.DecidedBy;
 import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.torture.beside.BesideRole.Seat;
 import io.nemcon.torture.matrix.CellResult;
@@ -33,7 +34,7 @@ final class BesideCellRun {
     CellResult run(BesideCell cell) throws Exception {
         long beganNs = System.nanoTime();
         List<String> faults = new ArrayList<>(othersGoOn()); // so that there is a message to receive, too
-        faults.addAll(judge.awaitQuiet(0)); // or one of these orders could pass the point
+        faults.addAll(judge.awaitQuiet()); // or one of these orders could pass the point
         boolean receives = cell.role() == BesideRole.CONSUMER;
 
         List<BesideProcess> passing = passing(cell.role().passing());
@@ -53,13 +54,17 @@ final class BesideCellRun {
         }
         ObservedOutcome told = told(passed);
         world.startDead();
-        boolean canProve = !(world.other() instanceof BrokerProcess);
-        faults.addAll(judge.awaitQuiet(cell.mayStayUnproved() && !canProve ? 1 : 0));
+        if (cell.mayStayUnproved() && world.other() instanceof BrokerProcess) {
+            // The group learns of a last resource's commit only later. Until then the ledger looks quiet.
+            faults.addAll(judge.awaitQuiet(cell.decidedBy() == DecidedBy.AUTO ? 1 : 0, 1));
+        } else {
+            faults.addAll(judge.awaitQuiet());
+        }
         world.awaitWhole();
         boolean isAbout = !receives && passed != null && cell.point() != CrashPoint.CLIENT_BEFORE_FINISHED_REPORTED;
         faults.addAll(judge.judge(cell, isAbout ? lastOrder : null, told));
         faults.addAll(othersGoOn());
-        faults.addAll(judge.awaitQuiet(0));
+        faults.addAll(judge.awaitQuiet());
         faults.addAll(judge.judge(cell, null, null));
         return new CellResult(cell.name(), passed != null, faults, (System.nanoTime() - beganNs) / 1_000_000);
     }

@@ -26,25 +26,29 @@ final class BesideJudge {
 
     /**
      * Waits until agents have finished everything, and no message waits. Returns what is left if that takes too long.
-     *
-     * @param unprovedMax transactions that may wait for a person, with an incident each
      */
-    List<String> awaitQuiet(int unprovedMax) throws InterruptedException {
+    List<String> awaitQuiet() throws InterruptedException {
+        return awaitQuiet(0, 0);
+    }
+
+    /** Like {@link #awaitQuiet()}, but expects transactions that wait for an operator, with an incident each. */
+    List<String> awaitQuiet(int unprovedMin, int unprovedMax) throws InterruptedException {
         long deadline = System.nanoTime() + QUIET_TIMEOUT.toNanos();
         while (true) {
-            String left = left(unprovedMax);
+            String left = left(unprovedMin, unprovedMax);
             if (left.isEmpty()) {
                 return List.of();
             }
             if (System.nanoTime() > deadline) {
                 world.ledger().ifPresent(this::takeAsKnown);
-                return List.of("expected nothing under way within " + QUIET_TIMEOUT.toSeconds() + " s: " + left);
+                return List.of("expected nothing under way, and " + unprovedMin + " to " + unprovedMax
+                        + " incidents, within " + QUIET_TIMEOUT.toSeconds() + " s: " + left);
             }
             Thread.sleep(LOOK_EVERY_MS);
         }
     }
 
-    private String left(int unprovedMax) {
+    private String left(int unprovedMin, int unprovedMax) {
         try {
             int underWay = world.underWay();
             Optional<NodeStatus> ledger = world.ledger();
@@ -53,7 +57,7 @@ final class BesideJudge {
             }
             int unfinished = ledger.get().unfinished() - unfinishedBefore;
             int incidents = ledger.get().incidentsOpen() - incidentsBefore;
-            if (underWay == 0 && unfinished == incidents && incidents <= unprovedMax) {
+            if (underWay == 0 && unfinished == incidents && incidents >= unprovedMin && incidents <= unprovedMax) {
                 takeAsKnown(ledger.get());
                 return "";
             }
