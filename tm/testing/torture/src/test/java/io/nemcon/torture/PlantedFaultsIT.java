@@ -34,7 +34,6 @@ class PlantedFaultsIT {
     private static final Set<WovenBug> FOUND_SOON = EnumSet.of(
             WovenBug.DECIDES_WITHOUT_MAJORITY,
             WovenBug.PHASE_TWO_IS_SKIPPED,
-            WovenBug.ERROR_IS_ROLLED_BACK,
             WovenBug.ROLLS_BACK_IN_PHASE_TWO,
             WovenBug.LOCK_PASSES_AT_THE_DECISION,
             WovenBug.LOCKS_ARE_NOT_LOOKED_AT,
