@@ -6,9 +6,7 @@ import io.nemcon.harness.CommandRun;
 import io.nemcon.torture.planted.WovenBug;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
@@ -24,32 +21,41 @@ import picocli.CommandLine;
  * The crash matrix and the torture test find bugs that are woven into the product. A bug that needs a fault at one step
  * of the protocol is planted in that cell of the matrix, and one that needs load in a run with random faults.
  *
- * <p>The remaining {@link WovenBug}s need rare timing. To try them with random faults, set the system property
- * {@code torture.plants} to {@code all}, or to their names, separated by commas. {@code torture.seconds},
- * {@code torture.seeds}, {@code torture.firstSeed} and {@code torture.db} set the runs.
+ * <p>Every {@link WovenBug} runs in one of the two ways. Bugs that need timing which real processes cannot be made to
+ * show are planted in the simulation instead. The system properties {@code torture.seconds}, {@code torture.seeds},
+ * {@code torture.firstSeed} and {@code torture.db} set the runs with random faults.
  */
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 class PlantedFaultsIT {
 
-    private static final Set<WovenBug> FOUND_SOON = EnumSet.of(
-            WovenBug.DECIDES_WITHOUT_MAJORITY,
-            WovenBug.PHASE_TWO_IS_SKIPPED,
-            WovenBug.ROLLS_BACK_IN_PHASE_TWO,
-            WovenBug.LOCK_PASSES_AT_THE_DECISION,
-            WovenBug.LOCKS_ARE_NOT_LOOKED_AT,
-            WovenBug.LOCK_GOES_TO_THE_LAST,
-            WovenBug.LOCK_IS_GIVEN_AGAIN_BY_A_NEW_LEADER);
+    /** The cell of the crash matrix that finds a bug, and the expectation that the bug violates there. */
+    record Scenario(WovenBug bug, String cell, String violated) {}
 
     @TempDir
     private Path folder;
 
-    static Stream<WovenBug> plants() {
-        String names = System.getProperty("torture.plants", "");
-        return switch (names) {
-            case "" -> FOUND_SOON.stream();
-            case "all" -> Stream.of(WovenBug.values());
-            default -> Stream.of(names.split(",", -1)).map(WovenBug::valueOf);
-        };
+    static Stream<Scenario> matrixScenarios() {
+        return Stream.of(
+                new Scenario(
+                        WovenBug.PRESUMES_ABORT, "CLIENT_ONE_PHASE_COMMITTED/crash/decider", "all of it or nothing"),
+                new Scenario(WovenBug.ENDED_SESSION_COMMITS, "CLIENT_BEFORE_DECIDE/pause/app", "NOTHING"),
+                new Scenario(WovenBug.COMMITS_END_WITH_THEIR_SESSION, "CLIENT_DECIDED/crash/app", "ALL"),
+                new Scenario(
+                        WovenBug.LOCK_STAYS_WITH_THE_DEAD, "CLIENT_LOCK_CLAIMED/crash/holder", "that mate commits"),
+                new Scenario(WovenBug.COMMITS_BEFORE_DECIDE, "CLIENT_BEFORE_COMMIT/crash/app", "ALL"),
+                new Scenario(WovenBug.IGNORES_A_NO, "CLIENT_BEFORE_ROLLBACK/crash/app", "all of it or nothing"),
+                new Scenario(WovenBug.SILENCE_IS_A_YES, "CLIENT_BEFORE_PREPARE/error/app", "all of it or nothing"),
+                new Scenario(
+                        WovenBug.AGENT_ABORTS_WHAT_IS_PENDING,
+                        "CLIENT_ONE_PHASE_COMMITTED/crash/decider",
+                        "all of it or nothing"),
+                new Scenario(WovenBug.AGENT_ABORTS_WHEN_OWNER_IS_GONE, "CLIENT_DECIDED/crash/app", "ALL"),
+                new Scenario(WovenBug.AGENT_SEES_NO_BRANCH, "CLIENT_PREPARED/crash/app", "nothing prepared"));
+    }
+
+    static Stream<WovenBug> bugsWithoutACell() {
+        return Stream.of(WovenBug.values())
+                .filter(bug -> matrixScenarios().noneMatch(scenario -> scenario.bug() == bug));
     }
 
     /** This bug needs no fault, so the shortest run finds it with any seed. */
@@ -66,28 +72,18 @@ class PlantedFaultsIT {
 
     /** The same cells pass without the bug in the whole matrix. */
     @ParameterizedTest
-    @CsvSource({
-        "PRESUMES_ABORT, CLIENT_ONE_PHASE_COMMITTED/crash/decider, all of it or nothing",
-        "ENDED_SESSION_COMMITS, CLIENT_BEFORE_DECIDE/pause/app, NOTHING",
-        "COMMITS_END_WITH_THEIR_SESSION, CLIENT_DECIDED/crash/app, ALL",
-        "LOCK_STAYS_WITH_THE_DEAD, CLIENT_LOCK_CLAIMED/crash/holder, that mate commits",
-        "COMMITS_BEFORE_DECIDE, CLIENT_BEFORE_COMMIT/crash/app, ALL",
-        "IGNORES_A_NO, CLIENT_BEFORE_ROLLBACK/crash/app, all of it or nothing",
-        "SILENCE_IS_A_YES, CLIENT_BEFORE_PREPARE/error/app, all of it or nothing",
-        "AGENT_ABORTS_WHAT_IS_PENDING, CLIENT_ONE_PHASE_COMMITTED/crash/decider, all of it or nothing",
-        "AGENT_ABORTS_WHEN_OWNER_IS_GONE, CLIENT_DECIDED/crash/app, ALL",
-        "AGENT_SEES_NO_BRANCH, CLIENT_PREPARED/crash/app, nothing prepared"
-    })
+    @MethodSource("matrixScenarios")
     @Tag("release")
-    void aCellOfTheCrashMatrixFindsAPlantedBug(WovenBug plant, String cell, String violated) throws IOException {
-        List<String> bug = List.of(plant.jvmOption(folder));
+    void aCellOfTheCrashMatrixFindsAPlantedBug(Scenario scenario) throws IOException {
+        List<String> bug = List.of(scenario.bug().jvmOption(folder));
         CommandRun torture = new CommandRun(() -> new CommandLine(new TortureCommand(bug)));
 
-        assertThat(torture.expect(1, "--matrix", "--cells", cell)).contains("expected " + violated);
+        assertThat(torture.expect(1, "--matrix", "--cells", scenario.cell()))
+                .contains("expected " + scenario.violated());
     }
 
     @ParameterizedTest
-    @MethodSource("plants")
+    @MethodSource("bugsWithoutACell")
     @Tag("release")
     void aPlantedBugIsFound(WovenBug plant) throws IOException {
         int seconds = Integer.getInteger("torture.seconds", 12);

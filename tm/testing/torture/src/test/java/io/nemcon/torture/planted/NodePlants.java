@@ -1,12 +1,9 @@
 package io.nemcon.torture.planted;
 
-import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Answer.OutcomeOf;
-import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.EndReason;
 import io.nemcon.core.protocol.Outcome;
-import io.nemcon.node.host.Host;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -56,28 +53,10 @@ public final class NodePlants {
         }
     }
 
-    static final class OnReadIndex {
-        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static boolean enter(@Advice.Argument(1) Runnable action) {
-            action.run();
-            return true;
-        }
-    }
-
     static final class OnAnswer {
         @Advice.OnMethodExit
         static void exit(@Advice.Return(readOnly = false) Answer answer) {
             answer = NodePlants.presumed(answer);
-        }
-    }
-
-    /** The command becomes one whose reason needs no term. */
-    static final class OnEndSession {
-        @Advice.OnMethodEnter
-        static void enter(@Advice.Argument(value = 0, readOnly = false) Command.EndSession command) {
-            if (command.reason() == EndReason.EXPIRED) {
-                command = new Command.EndSession(command.session(), EndReason.CLOSED, command.proposerTerm());
-            }
         }
     }
 
@@ -97,18 +76,6 @@ public final class NodePlants {
                 @Advice.FieldValue(value = "committed", readOnly = false, typing = Typing.DYNAMIC) Object committed,
                 @Advice.FieldValue(value = "aborted", typing = Typing.DYNAMIC) Object aborted) {
             committed = aborted;
-        }
-    }
-
-    static final class OnFinished {
-        @Advice.OnMethodExit
-        static void exit(
-                @Advice.FieldValue("byGtrid") Map<?, ?> transactions,
-                @Advice.Argument(0) BranchId branch,
-                @Advice.Return(readOnly = false) boolean retired) {
-            if (transactions.remove(branch.gtrid()) != null) {
-                retired = true;
-            }
         }
     }
 
@@ -172,13 +139,6 @@ public final class NodePlants {
             if (waiters != null) {
                 first = waiters.lastEntry().getValue();
             }
-        }
-    }
-
-    static final class OnMillis {
-        @Advice.OnMethodExit
-        static void exit(@Advice.FieldValue("host") Host host, @Advice.Return(readOnly = false) long millis) {
-            millis = host.currentTimeMillis();
         }
     }
 }

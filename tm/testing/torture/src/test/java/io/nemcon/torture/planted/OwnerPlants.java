@@ -2,17 +2,13 @@ package io.nemcon.torture.planted;
 
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
-import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.commit.CommitProtocol;
 import io.nemcon.core.commit.Step;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
-import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.Vote;
-import io.nemcon.xa.engine.Doubt;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import net.bytebuddy.asm.Advice;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +20,6 @@ public final class OwnerPlants {
     private static final int ROLLED_BACK_ONE_IN = 5;
 
     private OwnerPlants() {}
-
-    /** What is done instead of telling that the outcome is unknown; null for that. */
-    public static @Nullable List<Step> timeOver(CommitProtocol protocol) {
-        return protocol.phase() == CommitProtocol.Phase.DECIDING
-                ? protocol.decided(Outcome.ABORTED, Reason.TIMEOUT)
-                : null;
-    }
 
     public static List<Step> afterVotes(CommitProtocol protocol, List<Step> steps) {
         boolean decides = steps.size() == 1
@@ -51,28 +40,6 @@ public final class OwnerPlants {
         }
         branch.rollback();
         return BranchEnd.COMMITTED;
-    }
-
-    static final class OnRetry {
-        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static boolean enter(@Advice.FieldValue("outcome") CompletableFuture<Result> outcome) {
-            return outcome.complete(new Result.Decided(Outcome.ABORTED, Reason.NONE));
-        }
-    }
-
-    static final class OnTimeOver {
-        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static @Nullable List<Step> enter(@Advice.This CommitProtocol protocol) {
-            return OwnerPlants.timeOver(protocol);
-        }
-
-        @Advice.OnMethodExit
-        static void exit(
-                @Advice.Enter @Nullable List<Step> planted, @Advice.Return(readOnly = false) List<Step> steps) {
-            if (planted != null) {
-                steps = planted;
-            }
-        }
     }
 
     static final class OnPrepareAnswered {
@@ -125,37 +92,6 @@ public final class OwnerPlants {
             if (planted != null) {
                 end = planted;
             }
-        }
-    }
-
-    static final class OnOnePhaseEnd {
-        @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) OnePhaseEnd found) {
-            found = OnePhaseEnd.rolledBack("the connection was lost");
-        }
-    }
-
-    static final class OnCommit {
-        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static boolean enter(@Advice.Argument(0) Doubt doubt) {
-            return doubt == Doubt.COMMIT_PREPARED;
-        }
-
-        @Advice.OnMethodExit
-        static void exit(@Advice.Enter boolean planted, @Advice.Return(readOnly = false) BranchEnd end) {
-            end = planted ? BranchEnd.ROLLED_BACK : end;
-        }
-    }
-
-    static final class OnCommitCommitted {
-        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static boolean enter(@Advice.Argument(0) Doubt doubt) {
-            return doubt == Doubt.COMMIT_PREPARED;
-        }
-
-        @Advice.OnMethodExit
-        static void exit(@Advice.Enter boolean planted, @Advice.Return(readOnly = false) BranchEnd end) {
-            end = planted ? BranchEnd.COMMITTED : end;
         }
     }
 }

@@ -14,9 +14,6 @@ public enum WovenBug {
     DECIDES_WITHOUT_MAJORITY(
             "a leader commits entries that only its own disk has",
             new Place("com.alipay.sofa.jraft.entity.Ballot", "init", 2, NodePlants.OnBallot.class)),
-    READS_FROM_MEMORY(
-            "a node answers questions about outcomes without asking whether it still leads",
-            new Place("io.nemcon.node.LedgerReads", "confirm", 2, NodePlants.OnReadIndex.class)),
     PRESUMES_ABORT(
             "a node says of what is not decided yet that it is aborted",
             new Place("io.nemcon.core.ledger.Ledger", "answer", 1, NodePlants.OnAnswer.class)),
@@ -26,15 +23,6 @@ public enum WovenBug {
     COMMITS_END_WITH_THEIR_SESSION(
             "what a session committed is forgotten when it ends",
             new Place("io.nemcon.core.ledger.Session", "end", 3, NodePlants.OnEnd.class)),
-    FORGETS_BEFORE_ALL_BRANCHES(
-            "the first report of a finished branch retires the whole transaction",
-            new Place("io.nemcon.core.ledger.Transactions", "finished", 2, NodePlants.OnFinished.class)),
-    EXPIRY_COUNTS_IN_ANY_TERM(
-            "the expiry that a deposed leader proposed counts under the new one",
-            new Place("io.nemcon.core.ledger.CommandRunner", "endSession", 1, NodePlants.OnEndSession.class)),
-    WALL_CLOCK_IS_THE_LEDGERS(
-            "the ledger's time is the leader's wall clock",
-            new Place("io.nemcon.node.EntryTime", "millis", 0, NodePlants.OnMillis.class)),
     LOCK_PASSES_AT_THE_DECISION(
             "a lock goes to the next one as soon as a commit is decided, whatever is not finished yet",
             new Place("io.nemcon.core.ledger.LockTable", "committed", 5, NodePlants.OnLocksCommitted.class)),
@@ -56,12 +44,6 @@ public enum WovenBug {
             new Place("io.nemcon.core.ledger.Lock", "first", 0, NodePlants.OnLockFirst.class)),
 
     // the owner's side
-    LOST_REPLY_IS_AN_ABORT(
-            "a DECIDE whose reply is lost counts as refused, and all is rolled back",
-            new Place("io.nemcon.client.session.DecideUntilKnown", "retry", 1, OwnerPlants.OnRetry.class)),
-    ROLLS_BACK_WHEN_DECIDE_IS_SILENT(
-            "a DECIDE that is unanswered when the time is over is followed by a rollback",
-            new Place("io.nemcon.core.commit.CommitProtocol", "timeOver", 0, OwnerPlants.OnTimeOver.class)),
     COMMITS_BEFORE_DECIDE(
             "branches are committed as soon as all have voted",
             new Place(
@@ -80,15 +62,6 @@ public enum WovenBug {
     ROLLS_BACK_IN_PHASE_TWO(
             "one commit in five of a prepared branch rolls it back, and answers that it is committed",
             new Place("io.nemcon.xa.engine.BranchStateMachine", "commit", 0, OwnerPlants.OnCommitRolledBack.class)),
-    LOST_ONE_PHASE_IS_ROLLED_BACK(
-            "a one-phase commit whose connection broke is taken for rolled back",
-            new Place("io.nemcon.xa.engine.BranchStateMachine", "resolveCommit", 2, OwnerPlants.OnOnePhaseEnd.class)),
-    ERROR_IS_ROLLED_BACK(
-            "a COMMIT PREPARED that is answered with an error is taken for rolled back (XAER_RMERR)",
-            new Place("io.nemcon.xa.engine.BranchStateMachine", "resolveEnd", 1, OwnerPlants.OnCommit.class)),
-    NOT_ANSWERED_IS_COMMITTED(
-            "a COMMIT PREPARED that is answered with an error is taken for done (XAER_NOTA)",
-            new Place("io.nemcon.xa.engine.BranchStateMachine", "resolveEnd", 1, OwnerPlants.OnCommitCommitted.class)),
 
     // agents
     AGENT_ABORTS_WHAT_IS_PENDING(
