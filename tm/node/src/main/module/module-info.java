@@ -16,6 +16,7 @@ module io.nemcon.node {
             io.nemcon.agent,
             io.nemcon.client,
             io.nemcon.server,
+            io.nemcon.spring.boot,
             io.nemcon.xa;
     exports io.nemcon.node.log.local to
             io.nemcon.client,

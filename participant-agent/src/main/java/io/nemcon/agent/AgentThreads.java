@@ -118,7 +118,10 @@ final class AgentThreads implements AutoCloseable {
             timer.schedule(() -> runLocked(() -> dispatch(0)), 0); // the caller may be an event loop
         }
 
-        /** Interrupts the running round, and starts no other. Completes when no round runs any more. */
+        /**
+         * Ends the running round at its next wait for the group, and starts no other. A call of a driver is not
+         * interrupted. Completes when no round runs any more.
+         */
         CompletableFuture<Void> cancel() {
             runLocked(() -> {
                 cancelled = true;

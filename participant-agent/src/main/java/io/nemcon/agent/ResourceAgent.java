@@ -91,6 +91,9 @@ final class ResourceAgent implements AutoCloseable {
     private volatile boolean closed;
     private volatile boolean active;
 
+    /** Set if {@link #close} gave up waiting for a round, which may open another connection before it ends. */
+    private volatile boolean abandoned;
+
     /** Why this is not the database that the group knows by this name; empty if it is, as far as is known. */
     private volatile String otherDatabase = "";
 
@@ -216,6 +219,9 @@ final class ResourceAgent implements AutoCloseable {
             return AgentThreads.UNTIL_WOKEN;
         }
         long waitMs = roundOrRest();
+        if (abandoned) {
+            resource.close();
+        }
         vitals.publish();
         toldLeader.tell(vitals.signs());
         return waitMs;
@@ -502,11 +508,13 @@ final class ResourceAgent implements AutoCloseable {
         return more;
     }
 
+    /** Waits a few seconds at most for a call of the driver, which is never interrupted. */
     @Override
     public void close() {
         closed = true;
+        CompletableFuture<Void> stopped = job.cancel();
         try {
-            host.await(job.cancel(), TimeUnit.MILLISECONDS.toNanos(CLOSE_WAIT_MS));
+            host.await(stopped, TimeUnit.MILLISECONDS.toNanos(CLOSE_WAIT_MS));
         } catch (ExecutionException | TimeoutException stillRuns) {
             LOG.debug("resource {}: its agent closes while a round is still running", resource.name());
         } catch (InterruptedException interrupted) {
@@ -515,7 +523,12 @@ final class ResourceAgent implements AutoCloseable {
         if (shipping != null) {
             shipping.close();
         }
-        resource.close();
+        if (stopped.isDone()) {
+            resource.close();
+        } else {
+            abandoned = true;
+            host.start("nemcon-close-" + resource.name(), resource::close); // some drivers wait for the hung call
+        }
     }
 
     /**

@@ -99,11 +99,35 @@ class AgentThreadsTest {
     }
 
     @Test
-    void cancellingInterruptsThatRoundAndNoOther() throws Exception {
+    void cancellingLetsACallOfADriverFinishUninterrupted() throws Exception {
+        CompletableFuture<Void> entered = new CompletableFuture<>();
+        CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+        AgentThreads.Job job = threads.add(() -> {
+            entered.complete(null);
+            interrupted.complete(hang() || Thread.currentThread().isInterrupted());
+            return 0;
+        });
+        job.wake();
+        entered.get(60, TimeUnit.SECONDS);
+
+        CompletableFuture<Void> stopped = job.cancel();
+        released.countDown();
+
+        assertThat(stopped).succeedsWithin(SOON);
+        assertThat(interrupted).isCompletedWithValue(false);
+    }
+
+    @Test
+    void cancellingEndsTheWaitOfThatRoundAndOfNoOther() throws Exception {
         CompletableFuture<Thread> cancelledOn = new CompletableFuture<>();
         AgentThreads.Job hung = threads.add(() -> {
             cancelledOn.complete(Thread.currentThread());
-            return hang() ? 0 : AgentThreads.UNTIL_WOKEN;
+            try {
+                Host.real().sleep(TimeUnit.HOURS.toNanos(1));
+            } catch (InterruptedException cancelled) {
+                Thread.currentThread().interrupt();
+            }
+            return 0;
         });
         hung.wake();
         Thread interrupted = cancelledOn.get(60, TimeUnit.SECONDS);

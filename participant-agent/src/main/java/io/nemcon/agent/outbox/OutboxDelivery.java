@@ -54,7 +54,7 @@ public final class OutboxDelivery implements AutoCloseable {
     private static final long COUNT_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long TOLD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Time for messages that are on their way to arrive, before the thread is interrupted. */
+    /** Time for messages that are on their way to arrive, before the thread stops waiting for them. */
     private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long INTERRUPTED_NANOS = TimeUnit.SECONDS.toNanos(5);

@@ -40,10 +40,19 @@ public interface OutboxTarget extends AutoCloseable {
 
     /**
      * Returns how long the delivery of one message may take: three minutes, unless this is overridden. After that time
-     * its thread is interrupted, and the message is tried again like a refused one.
+     * the message is tried again like a refused one.
      */
     default Duration timeout() {
         return Duration.ofMinutes(3);
+    }
+
+    /**
+     * Whether a call's thread is interrupted after the {@link #timeout}, and when the delivery is closed: false, unless
+     * this is overridden. Return true only if the target uses no JDBC driver, because an interrupt closes the files of an
+     * embedded database for all of its users.
+     */
+    default boolean isInterruptible() {
+        return false;
     }
 
     /** Called once, when the delivery ends. */

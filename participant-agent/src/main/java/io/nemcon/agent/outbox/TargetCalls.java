@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The calls of a target that are under way, and the results of those that have ended. A call may outlast the batch that
- * began it. After the target's timeout it counts as failed, and its thread is interrupted. Thread-safe.
+ * began it. After the target's timeout it counts as failed. Thread-safe.
  *
- * <p>A thread may ignore the interrupt, as one does that reads from a socket. So the threads that one message, and one
- * topic, can occupy are limited, and the others remain for other topics.
+ * <p>Its thread is interrupted only if the target allows that, and may ignore the interrupt. So the threads that one
+ * message, and one topic, can occupy are limited, and the others remain for other topics.
  */
 final class TargetCalls {
 
@@ -83,6 +83,7 @@ final class TargetCalls {
     private final Host host;
     private final OutboxTarget target;
     private final Duration timeout;
+    private final boolean interruptible;
 
     /** The calls that have not ended, or still occupy a thread; the oldest first. */
     private final Set<Call> calls = new LinkedHashSet<>();
@@ -93,6 +94,7 @@ final class TargetCalls {
         this.host = host;
         this.target = target;
         this.timeout = target.timeout();
+        this.interruptible = target.isInterruptible();
         if (timeout.isNegative() || timeout.isZero()) {
             throw new IllegalArgumentException("the timeout of an outbox's target must be positive, but is "
                     + Durations.exact(timeout.toMillis()));
@@ -170,7 +172,7 @@ final class TargetCalls {
     }
 
     private synchronized void interrupt(Call call) {
-        if (call.thread != null) {
+        if (interruptible && call.thread != null) {
             call.thread.interrupt();
         }
     }

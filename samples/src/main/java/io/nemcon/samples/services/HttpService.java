@@ -90,6 +90,6 @@ final class HttpService implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
-        threads.shutdownNow();
+        threads.shutdown(); // not shutdownNow(): a request may be inside a JDBC driver
     }
 }

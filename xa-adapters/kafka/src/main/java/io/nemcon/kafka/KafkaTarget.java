@@ -63,6 +63,11 @@ public final class KafkaTarget implements OutboxTarget {
     }
 
     @Override
+    public boolean isInterruptible() {
+        return true;
+    }
+
+    @Override
     public void deliver(OutboxMessage message) throws Exception {
         begin(message).toCompletableFuture().get();
     }

@@ -94,7 +94,7 @@ public interface Host {
          */
         void repeat(Runnable task, long intervalNanos);
 
-        /** Drops the tasks that are not due yet. */
+        /** Drops the tasks that have not begun, and interrupts a running one as {@link Worker#interrupt} does. */
         @Override
         void close();
     }
@@ -113,7 +113,11 @@ public interface Host {
     /** A thread that was started. */
     interface Worker {
 
-        /** Interrupts the thread: its waits throw. */
+        /**
+         * Makes the thread's current or next wait throw {@link InterruptedException}. Only {@link Host#await}, {@link
+         * Host#sleep} and {@link #awaitEnd} are affected. Other code never sees an interrupt, because an embedded
+         * database closes its files when a thread is interrupted inside its driver.
+         */
         void interrupt();
 
         /** Waits for the thread's end, at most for the given time. Returns false if it still runs. */

@@ -12,6 +12,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,7 +64,7 @@ final class RealHost implements Host {
 
     @Override
     public Worker start(String name, Runnable body) {
-        Thread thread = daemon(name, body);
+        HostThread thread = new HostThread(name, body);
         thread.start();
         return new RealWorker(thread);
     }
@@ -71,12 +72,38 @@ final class RealHost implements Host {
     @Override
     public <T> T await(CompletableFuture<T> future, long nanos)
             throws InterruptedException, ExecutionException, TimeoutException {
-        return future.get(nanos, TimeUnit.NANOSECONDS);
+        HostThread thread = HostThread.beginWait();
+        boolean interrupted = false;
+        try {
+            return future.get(nanos, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            interrupted = true;
+            throw e;
+        } finally {
+            HostThread.endWait(thread, interrupted);
+        }
     }
 
     @Override
     public void sleep(long nanos) throws InterruptedException {
-        TimeUnit.NANOSECONDS.sleep(nanos);
+        interruptibly(() -> TimeUnit.NANOSECONDS.sleep(nanos));
+    }
+
+    private interface Wait {
+        void run() throws InterruptedException;
+    }
+
+    private static void interruptibly(Wait wait) throws InterruptedException {
+        HostThread thread = HostThread.beginWait();
+        boolean interrupted = false;
+        try {
+            wait.run();
+        } catch (InterruptedException e) {
+            interrupted = true;
+            throw e;
+        } finally {
+            HostThread.endWait(thread, interrupted);
+        }
     }
 
     private static Thread daemon(String name, Runnable body) {
@@ -90,10 +117,22 @@ final class RealHost implements Host {
         private final String name;
         private final ScheduledThreadPoolExecutor executor;
 
+        /** Null until the first task is scheduled. */
+        private volatile @Nullable HostThread thread;
+
+        private volatile boolean closed;
+
         RealTimer(String name) {
             this.name = name;
-            this.executor = new ScheduledThreadPoolExecutor(1, body -> daemon(name, body));
+            this.executor = new ScheduledThreadPoolExecutor(1, this::newThread);
             executor.setRemoveOnCancelPolicy(true);
+            executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        }
+
+        private Thread newThread(Runnable body) {
+            HostThread created = new HostThread(name, body);
+            thread = created;
+            return created;
         }
 
         @Override
@@ -101,7 +140,7 @@ final class RealHost implements Host {
             try {
                 executor.schedule(guarded(task), delayNanos, TimeUnit.NANOSECONDS);
                 return true;
-            } catch (RejectedExecutionException closed) {
+            } catch (RejectedExecutionException rejected) {
                 return false;
             }
         }
@@ -110,8 +149,8 @@ final class RealHost implements Host {
         public void repeat(Runnable task, long intervalNanos) {
             try {
                 executor.scheduleWithFixedDelay(guarded(task), intervalNanos, intervalNanos, TimeUnit.NANOSECONDS);
-            } catch (RejectedExecutionException closed) {
-                LOG.debug("{} is closed: {}", name, closed.getMessage());
+            } catch (RejectedExecutionException rejected) {
+                LOG.debug("{} is closed: {}", name, rejected.getMessage());
             }
         }
 
@@ -119,7 +158,9 @@ final class RealHost implements Host {
         private Runnable guarded(Runnable task) {
             return () -> {
                 try {
-                    task.run();
+                    if (!closed) {
+                        task.run();
+                    }
                 } catch (RuntimeException unexpected) {
                     LOG.error("a task of {} failed", name, unexpected);
                 }
@@ -128,7 +169,12 @@ final class RealHost implements Host {
 
         @Override
         public void close() {
-            executor.shutdownNow();
+            closed = true;
+            executor.shutdown();
+            HostThread running = thread;
+            if (running != null) {
+                running.interruptWait();
+            }
         }
     }
 
@@ -178,16 +224,16 @@ final class RealHost implements Host {
         }
     }
 
-    private record RealWorker(Thread thread) implements Worker {
+    private record RealWorker(HostThread thread) implements Worker {
 
         @Override
         public void interrupt() {
-            thread.interrupt();
+            thread.interruptWait();
         }
 
         @Override
         public boolean awaitEnd(long nanos) throws InterruptedException {
-            TimeUnit.NANOSECONDS.timedJoin(thread, nanos);
+            interruptibly(() -> TimeUnit.NANOSECONDS.timedJoin(thread, nanos));
             return !thread.isAlive();
         }
     }

@@ -3,6 +3,11 @@ package io.nemcon.node.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RealHostTest {
 
@@ -124,7 +130,7 @@ class RealHostTest {
                 () -> {
                     running.begun.countDown();
                     try {
-                        running.letGo.await();
+                        host.sleep(2 * LONG_NS);
                     } catch (InterruptedException closed) {
                         running.over.countDown();
                     }
@@ -308,6 +314,96 @@ class RealHostTest {
         assertThat(host.await(ended, LONG_NS)).isEqualTo("interrupted");
         assertThat(worker.awaitEnd(LONG_NS)).isTrue();
         assertThat(never).isNotDone();
+    }
+
+    /** Stands for a driver that is at work while its thread is stopped, and then writes to its database's file. */
+    private final class Driver implements Runnable {
+
+        final CompletableFuture<Void> entered = new CompletableFuture<>();
+        final CompletableFuture<Void> stopped = new CompletableFuture<>();
+        final CompletableFuture<String> nextWait = new CompletableFuture<>();
+        final FileChannel file;
+
+        Driver(Path folder) throws IOException {
+            file = FileChannel.open(folder.resolve("database"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            made.add(file);
+        }
+
+        @Override
+        public void run() {
+            entered.complete(null);
+            stopped.join();
+            try {
+                file.write(ByteBuffer.allocate(1));
+                host.sleep(2 * LONG_NS);
+            } catch (IOException closed) {
+                nextWait.completeExceptionally(closed);
+            } catch (InterruptedException interrupted) {
+                nextWait.complete("interrupted");
+            }
+        }
+
+        void survives(Runnable stop) throws Exception {
+            host.await(entered, LONG_NS);
+            stop.run();
+            stopped.complete(null);
+            assertThat(host.await(nextWait, LONG_NS)).isEqualTo("interrupted");
+            assertThat(file.isOpen()).isTrue();
+        }
+    }
+
+    @Test
+    void aWorkerIsNotInterruptedInsideADriverButAtItsNextWait(@TempDir Path folder) throws Exception {
+        Driver driver = new Driver(folder);
+        Host.Worker worker = host.start("in a driver", driver);
+
+        driver.survives(worker::interrupt);
+    }
+
+    @Test
+    void closingATimerDoesNotInterruptItsTaskInsideADriver(@TempDir Path folder) throws Exception {
+        Driver driver = new Driver(folder);
+        Host.Timer timer = timer();
+        timer.schedule(driver, 0);
+
+        driver.survives(timer::close);
+    }
+
+    @Test
+    void aWorkerThatRestoresItsInterruptStatusMayStillCallADriver(@TempDir Path folder) throws Exception {
+        Driver driver = new Driver(folder);
+        Host.Worker worker = host.start("cleaning up", () -> {
+            try {
+                host.sleep(2 * LONG_NS);
+            } catch (InterruptedException later) {
+                Thread.currentThread().interrupt();
+            }
+            driver.run();
+        });
+
+        worker.interrupt();
+
+        driver.survives(() -> {});
+    }
+
+    @Test
+    void anInterruptThatArrivesAsAWaitEndsDoesNotOutlastIt() throws Exception {
+        for (int i = 0; i < 300; i++) {
+            CompletableFuture<Void> answer = new CompletableFuture<>();
+            CompletableFuture<Void> stopped = new CompletableFuture<>();
+            CompletableFuture<Boolean> status = new CompletableFuture<>();
+            Host.Worker worker = host.start("racing", () -> {
+                host.awaitDone(answer);
+                stopped.join();
+                status.complete(Thread.currentThread().isInterrupted());
+            });
+
+            answer.complete(null);
+            worker.interrupt();
+            stopped.complete(null);
+
+            assertThat(host.await(status, LONG_NS)).isFalse();
+        }
     }
 
     @Test

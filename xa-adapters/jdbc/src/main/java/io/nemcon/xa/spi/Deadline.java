@@ -39,16 +39,24 @@ public final class Deadline {
         if (left <= 0) {
             return false;
         }
-        boolean interrupted = Thread.interrupted();
-        try {
-            host.sleep(TimeUnit.MILLISECONDS.toNanos(Math.min(pauseMs, left)));
-        } catch (InterruptedException later) {
-            interrupted = true;
+        sleepUninterruptibly(TimeUnit.MILLISECONDS.toNanos(Math.min(pauseMs, left)));
+        pauseMs = Math.min(pauseMs * 2, PAUSE_MAX_MS);
+        return true;
+    }
+
+    private void sleepUninterruptibly(long nanos) {
+        long untilNanos = host.nanoTime() + nanos;
+        boolean interrupted = false;
+        for (long leftNanos = nanos; leftNanos > 0; leftNanos = untilNanos - host.nanoTime()) {
+            try {
+                host.sleep(leftNanos);
+                break;
+            } catch (InterruptedException later) {
+                interrupted = true;
+            }
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        pauseMs = Math.min(pauseMs * 2, PAUSE_MAX_MS);
-        return true;
     }
 }

@@ -74,6 +74,11 @@ class TroubledTargetIT {
             public Duration timeout() {
                 return timeout;
             }
+
+            @Override
+            public boolean isInterruptible() {
+                return target.isInterruptible();
+            }
         });
     }
 
@@ -115,12 +120,39 @@ class TroubledTargetIT {
         awaitReceived("other topic", "other key", "hangs", "same key");
     }
 
+    private interface InterruptibleTarget extends OutboxTarget {
+        @Override
+        default boolean isInterruptible() {
+            return true;
+        }
+    }
+
     @Test
-    void aCallIsInterruptedAtItsTimeoutAndItsMessageIsTriedAgain() throws Exception {
+    void aCallThatMayBeInsideADriverIsNotInterruptedAndItsMessageIsTriedAgain() throws Exception {
+        outbox.send("partner", "a", "first");
+        CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+        deliver(Duration.ofMillis(100), message -> {
+            if (hanging.getAndIncrement() == 0) {
+                released.join();
+                interrupted.complete(Thread.currentThread().isInterrupted());
+            } else {
+                received.add(message.text());
+            }
+        });
+        await().atMost(SOON).until(() -> received.contains("first"));
+
+        delivery.close();
+        released.complete(null);
+
+        assertThat(interrupted).succeedsWithin(SOON).isEqualTo(false);
+    }
+
+    @Test
+    void aCallOfAnInterruptibleTargetIsInterruptedAtItsTimeoutAndItsMessageIsTriedAgain() throws Exception {
         outbox.send("partner", "a", "first");
         outbox.send("partner", "a", "second");
         CompletableFuture<Void> interrupted = new CompletableFuture<>();
-        deliver(Duration.ofMillis(500), message -> {
+        deliver(Duration.ofMillis(500), (InterruptibleTarget) message -> {
             if (hanging.getAndIncrement() == 0) {
                 try {
                     released.get();

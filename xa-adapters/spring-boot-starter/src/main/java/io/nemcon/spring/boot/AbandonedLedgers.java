@@ -5,9 +5,11 @@ import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.VitalSigns;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.node.host.Host;
 import io.nemcon.spring.boot.LedgerFolders.Held;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,13 +23,20 @@ import org.springframework.context.SmartLifecycle;
 final class AbandonedLedgers implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedLedgers.class);
-    private static final long LOOK_EVERY_MS = TimeUnit.SECONDS.toMillis(5);
+    private static final long LOOK_EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long SETTLED_WITHIN_NANOS = TimeUnit.MINUTES.toNanos(2);
-    private static final long STEP_MS = 200;
+    private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** Longest wait for a call of a driver, which is never interrupted. */
+    private static final long STOP_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final LedgerFolders folders;
     private final Recoverables recoverables;
-    private volatile @Nullable Thread worker;
+    private final Host host = Host.real();
+    private volatile Host.@Nullable Worker worker;
+
+    /** Each start has a flag of its own, because the previous thread may still be running. */
+    private volatile AtomicBoolean stopping = new AtomicBoolean();
 
     AbandonedLedgers(LedgerFolders folders, Recoverables recoverables) {
         this.folders = folders;
@@ -39,20 +48,20 @@ final class AbandonedLedgers implements SmartLifecycle {
         if (!folders.isTaken()) {
             return; // the ledger is elsewhere, and so are those of other instances
         }
-        Thread started = new Thread(this::look, "nemcon-abandoned");
-        started.setDaemon(true);
-        worker = started;
-        started.start();
+        AtomicBoolean stopped = new AtomicBoolean();
+        stopping = stopped;
+        worker = host.start("nemcon-abandoned", () -> look(stopped));
     }
 
     @Override
     public void stop() {
-        Thread stopped = worker;
+        Host.Worker stopped = worker;
         worker = null;
+        stopping.set(true);
         if (stopped != null) {
             stopped.interrupt();
             try {
-                stopped.join(SETTLED_WITHIN_NANOS / 1_000_000);
+                stopped.awaitEnd(STOP_WAIT_NANOS);
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
             }
@@ -64,11 +73,11 @@ final class AbandonedLedgers implements SmartLifecycle {
         return worker != null;
     }
 
-    private void look() {
+    private void look(AtomicBoolean stop) {
         try {
-            while (worker == Thread.currentThread()) {
+            while (!stop.get()) {
                 tryToFinishOne();
-                Thread.sleep(LOOK_EVERY_MS);
+                host.sleep(LOOK_EVERY_NANOS);
             }
         } catch (InterruptedException stopped) {
             LOG.debug("the search for abandoned ledgers stops, because the application is shutting down", stopped);
@@ -117,7 +126,7 @@ final class AbandonedLedgers implements SmartLifecycle {
                 if (agent.vitals().stream().allMatch(AbandonedLedgers::isSettled)) {
                     return true;
                 }
-                Thread.sleep(STEP_MS);
+                host.sleep(STEP_NANOS);
             }
             return false;
         }

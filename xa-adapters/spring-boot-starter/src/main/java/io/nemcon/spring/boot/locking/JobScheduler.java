@@ -137,6 +137,6 @@ final class JobScheduler implements SmartInitializingSingleton, SmartLifecycle, 
 
     @Override
     public synchronized void destroy() {
-        threads.forEach(JobThread::interrupt);
+        threads.forEach(JobThread::abandon);
     }
 }

@@ -8,7 +8,13 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Attempts one job whenever it may be due, until it is stopped. It never reads this machine's wall clock. Thread-safe. */
+/**
+ * Attempts one job whenever it may be due, until it is stopped. It never reads this machine's wall clock. Thread-safe.
+ *
+ * <p>A run is never interrupted, because it may be inside a JDBC driver. So that a hung run cannot keep the JVM alive
+ * after the application has shut down, the job's thread is a daemon. A second thread, which is no daemon and only waits,
+ * keeps an application alive that has nothing but jobs, as Spring's scheduler does.
+ */
 final class JobThread {
 
     private static final Logger LOG = LoggerFactory.getLogger(JobThread.class);
@@ -24,14 +30,20 @@ final class JobThread {
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
+    /** Completes when the job's thread has ended, or was abandoned. */
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
+
     JobThread(JobTransaction job) {
         this.job = job;
         this.thread = new Thread(this::run, "nemcon-job-" + job.name());
-        thread.setDaemon(false); // like Spring's scheduler, it keeps an application alive that has nothing but jobs
+        thread.setDaemon(true);
     }
 
     void start() {
         thread.start();
+        Thread keepAlive = new Thread(released::join, thread.getName() + "-keep-alive");
+        keepAlive.setDaemon(false);
+        keepAlive.start();
     }
 
     /** Lets a run finish that is under way, and begins no other. The result completes when the thread is done. */
@@ -40,10 +52,10 @@ final class JobThread {
         return ended;
     }
 
-    /** Interrupts a run that has not finished in time. */
-    void interrupt() {
+    /** Stops waiting for a run that has not finished in time. */
+    void abandon() {
         stopping.countDown();
-        thread.interrupt();
+        released.complete(null);
     }
 
     private void run() {
@@ -73,6 +85,7 @@ final class JobThread {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         } finally {
+            released.complete(null);
             ended.complete(null);
         }
     }

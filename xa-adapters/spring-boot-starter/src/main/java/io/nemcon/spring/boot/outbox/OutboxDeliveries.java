@@ -48,6 +48,11 @@ final class OutboxDeliveries implements AutoCloseable {
         public Duration timeout() {
             return target.timeout();
         }
+
+        @Override
+        public boolean isInterruptible() {
+            return target.isInterruptible();
+        }
     }
 
     OutboxDeliveries(Nemcon nemcon, @Nullable OutboxTarget target, ListableBeanFactory beans, ClosedLast opened) {

@@ -16,6 +16,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -196,6 +197,32 @@ class ScheduledOnceIT {
                 .run(context -> await().atMost(TIMEOUT).untilTrue(begun));
 
         assertThat(bills()).containsExactly(YEAR - 1);
+    }
+
+    @Test
+    void aRunThatOutlastsTheShutdownIsNotInterruptedAndDoesNotKeepTheJvmAlive() {
+        lastRanIn(database, YEAR - 1);
+        CompletableFuture<Thread> running = new CompletableFuture<>();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+        billing(context -> {
+                    running.complete(Thread.currentThread());
+                    released.join();
+                    interrupted.complete(Thread.currentThread().isInterrupted());
+                })
+                .run(context -> {
+                    String name = running.get(1, TimeUnit.MINUTES).getName();
+                    try {
+                        context.getBean(JobScheduler.class).destroy();
+
+                        await().atMost(TIMEOUT).until(() -> Thread.getAllStackTraces().keySet().stream()
+                                .filter(thread -> thread.getName().startsWith(name))
+                                .allMatch(Thread::isDaemon));
+                    } finally {
+                        released.complete(null);
+                    }
+                    assertThat(interrupted).succeedsWithin(TIMEOUT).isEqualTo(false);
+                });
     }
 
     @Test
