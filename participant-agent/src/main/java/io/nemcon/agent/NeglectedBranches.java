@@ -1,25 +1,42 @@
 package io.nemcon.agent;
 
+import java.util.concurrent.TimeUnit;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.HashMap;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.recovery.Listed;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds prepared branches that the active agent of another process should have finished. */
+/** Finds prepared branches that the active agent of another process should have finished. Agent thread only. */
 final class NeglectedBranches {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResourceAgent.class);
 
     private static final long NEGLECTED_AFTER_MS = 30_000;
 
-    private NeglectedBranches() {}
+    /** When each branch of the latest scan was first listed. XA does not tell the age of a branch. */
+    private Map<String, Long> firstListedNanos = Map.of();
 
     /** Whether the resource has any. Warns once of each first one. */
-    static boolean areIn(RecoverableResource resource, LoggedAnswers answers) throws ResourceUnreachableException {
-        List<Listed> neglected = RecoveryRound.preparedIn(resource).stream()
-                .filter(one -> isNeglected(one, resource))
-                .toList();
+    boolean areIn(RecoverableResource resource, LoggedAnswers answers, long nowNanos)
+            throws ResourceUnreachableException {
+        List<Listed> prepared = RecoveryRound.preparedIn(resource);
+        Map<String, Long> before = firstListedNanos;
+        firstListedNanos = new HashMap<>();
+        List<Listed> neglected = new ArrayList<>();
+        for (Listed one : prepared) {
+            if (isPreparedBranchOf(resource, one)) {
+                long sinceNanos = before.getOrDefault(one.text(), nowNanos);
+                firstListedNanos.put(one.text(), sinceNanos);
+                long listedMs = TimeUnit.NANOSECONDS.toMillis(nowNanos - sinceNanos);
+                if (Math.max(one.preparedAgoMs(), listedMs) >= NEGLECTED_AFTER_MS) {
+                    neglected.add(one);
+                }
+            }
+        }
         if (!neglected.isEmpty() && answers.isNew("neglected", neglected.get(0).text())) {
             LOG.warn(
                     "resource {}: its active agent has left branches prepared, such as {}, so this agent tries to finish them; check that all processes use the same database under this name",
@@ -29,11 +46,10 @@ final class NeglectedBranches {
         return !neglected.isEmpty();
     }
 
-    private static boolean isNeglected(Listed one, RecoverableResource resource) {
+    private static boolean isPreparedBranchOf(RecoverableResource resource, Listed one) {
         BranchId branch = one.branch();
         return branch != null
                 && branch.resourceHash() == resource.name().hash()
-                && !one.atWork()
-                && one.preparedAgoMs() >= NEGLECTED_AFTER_MS;
+                && !one.atWork();
     }
 }

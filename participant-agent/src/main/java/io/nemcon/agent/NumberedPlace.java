@@ -1,5 +1,9 @@
 package io.nemcon.agent;
 
+import java.util.zip.CRC32;
+import java.util.Locale;
+import java.nio.charset.StandardCharsets;
+import io.nemcon.core.protocol.SessionCommand.Recognize;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +23,30 @@ public record NumberedPlace(String place, @Nullable Long number) {
 
     private static final int PLACE_LENGTH_MAX = 170;
 
-    /** Shortens a long place at its beginning: databases differ at the end. */
+    private static final int CHECKSUM_DIGITS = 5;
+
+    private static final Pattern SHORTENED =
+            Pattern.compile("[0-9a-z]{" + CHECKSUM_DIGITS + "}~.{" + PLACE_LENGTH_MAX + "}", Pattern.DOTALL);
+
+    /**
+     * Shortens a long place to a checksum of all of it, followed by its end. The end alone is not enough, because long
+     * URLs of different databases end with the same parameters. Earlier releases store and compare only that end, and
+     * so they still recognize the place.
+     */
     public NumberedPlace {
-        place = place.substring(Math.max(0, place.length() - PLACE_LENGTH_MAX));
+        if (place.length() > PLACE_LENGTH_MAX && !SHORTENED.matcher(place).matches()) {
+            place = checksum(place) + "~" + last(PLACE_LENGTH_MAX, place);
+        }
+    }
+
+    private static String checksum(String place) {
+        CRC32 sum = new CRC32();
+        sum.update(place.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8));
+        return last(CHECKSUM_DIGITS, "0".repeat(CHECKSUM_DIGITS) + Long.toString(sum.getValue(), Character.MAX_RADIX));
+    }
+
+    private static String last(int length, String text) {
+        return text.substring(Math.max(0, text.length() - length));
     }
 
     /** Reads what {@link #words} returned. */
@@ -35,12 +60,18 @@ public record NumberedPlace(String place, @Nullable Long number) {
 
     /** The identity as text, as the group keeps it and people read it. */
     public String words() {
-        return number == null ? place : place + ", number " + number;
+        return last(Recognize.DATABASE_LENGTH_MAX, number == null ? place : place + ", number " + number);
     }
 
     /** Whether the database that was known before, in these words, is this one. It may have been in undo mode. */
     public boolean succeeds(String before) {
         NumberedPlace known = parse(UNDO_LOG.matcher(before).replaceFirst(""));
-        return known.place.equalsIgnoreCase(place) || number != null && number.equals(known.number);
+        if (known.place.equalsIgnoreCase(place)) {
+            return true;
+        }
+        if (number != null && known.number != null) {
+            return number.equals(known.number);
+        }
+        return known.place.equalsIgnoreCase(last(PLACE_LENGTH_MAX, place)); // as an earlier release has stored it
     }
 }

@@ -70,6 +70,8 @@ final class ResourceAgent implements AutoCloseable {
     /** The resource's answers to commands, so that a repeated one is logged once. */
     private final LoggedAnswers answers = new LoggedAnswers();
 
+    private final NeglectedBranches neglected = new NeglectedBranches();
+
     /** Numbers the registrations and deregistrations as an agent. */
     private final LongSupplier numbers;
 
@@ -372,7 +374,7 @@ final class ResourceAgent implements AutoCloseable {
         }
         lookedNanos = nowNanos;
         try {
-            if (NeglectedBranches.areIn(resource, answers)) {
+            if (neglected.areIn(resource, answers, nowNanos)) {
                 round(suspended);
             }
         } catch (ResourceUnreachableException silent) {

@@ -1,5 +1,8 @@
 package io.nemcon.agent;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.sql.Connection;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
@@ -55,6 +58,10 @@ public final class XaRecoverableResource implements RecoverableResource {
     /** Number of heuristic completions that are remembered. For any other branch the resource reports it again. */
     private static final int ENDED_MAX = 10_000;
 
+    private static final int NETWORK_TIMEOUT_MS = 30_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(XaRecoverableResource.class);
+
     private final ResourceName name;
     private final XaSessions sessions;
     private @Nullable XaSession session;
@@ -85,10 +92,14 @@ public final class XaRecoverableResource implements RecoverableResource {
         this.sessions = sessions;
     }
 
-    /** Recovers the database of this XA data source. */
+    /**
+     * Recovers the database of this XA data source. Its connections get a network timeout of 30 seconds, if the driver
+     * supports one and none is set.
+     */
     public static XaRecoverableResource of(String name, XADataSource dataSource) {
         return new XaRecoverableResource(name, () -> {
             XAConnection connection = dataSource.getXAConnection();
+            limitAnswers(connection);
             return new XaSession() {
                 @Override
                 public XAResource resource() throws SQLException {
@@ -101,6 +112,18 @@ public final class XaRecoverableResource implements RecoverableResource {
                 }
             };
         });
+    }
+
+    /** The handle stays open until the connection is closed: some drivers fail in XA calls after it was closed. */
+    private static void limitAnswers(XAConnection connection) {
+        try {
+            Connection handle = connection.getConnection();
+            if (handle.getNetworkTimeout() == 0) {
+                handle.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MS);
+            }
+        } catch (SQLException | RuntimeException | AbstractMethodError unsupported) {
+            LOG.debug("the driver does not support a network timeout", unsupported);
+        }
     }
 
     @Override

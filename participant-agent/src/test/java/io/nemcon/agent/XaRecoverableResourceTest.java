@@ -1,5 +1,9 @@
 package io.nemcon.agent;
 
+import javax.sql.XADataSource;
+import javax.sql.XAConnection;
+import java.sql.SQLFeatureNotSupportedException;
+import java.sql.Connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
@@ -115,5 +119,29 @@ class XaRecoverableResourceTest {
         public byte[] getBranchQualifier() {
             return bqual;
         }
+    }
+
+    private Connection scanThroughADataSource(Connection handle) throws Exception {
+        XAConnection connection = mock(XAConnection.class);
+        when(connection.getConnection()).thenReturn(handle);
+        when(connection.getXAResource()).thenReturn(driver);
+        XADataSource source = mock(XADataSource.class);
+        when(source.getXAConnection()).thenReturn(connection);
+        driverLists(OURS);
+        assertThat(XaRecoverableResource.of("queue", source).prepared()).hasSize(1);
+        return handle;
+    }
+
+    @Test
+    void theConnectionOfADataSourceGetsANetworkTimeout() throws Exception {
+        verify(scanThroughADataSource(mock(Connection.class))).setNetworkTimeout(any(), eq(30_000));
+    }
+
+    @Test
+    void aDriverWithoutNetworkTimeoutsIsScannedAllTheSame() throws Exception {
+        Connection handle = mock(Connection.class);
+        when(handle.getNetworkTimeout()).thenThrow(new SQLFeatureNotSupportedException());
+
+        verify(scanThroughADataSource(handle), never()).close();
     }
 }

@@ -24,7 +24,7 @@ public final class Advice {
             case FORGOTTEN_BRANCH ->
                 "the branch is prepared and holds its locks; the decision is so old that the group no longer has it";
             case LOST_BRANCH ->
-                "decided COMMIT, but the branch is no longer prepared in its database, and nothing there proves that"
+                "decided COMMIT, but the branch is no longer prepared in its resource, and nothing there proves that"
                         + " it committed";
             case HEURISTIC_COMMIT -> "decided ABORT, but somebody committed the branch by hand in its database";
             case HEURISTIC_ROLLBACK -> "decided COMMIT, but somebody rolled the branch back by hand in its database";
@@ -73,8 +73,8 @@ public final class Advice {
                 steps.add("nemcon tx resolve " + tx(incident) + " rollback --reason \"...\"");
             }
             case LOST_BRANCH -> {
-                steps.add("Was the database restored or failed over? Check whether the transaction's changes are there;"
-                        + " if they are missing, repeat them by hand, or with 'nemcon redo apply' if there is a redo"
+                steps.add("Check whether the transaction's changes or messages have reached the resource; if they are"
+                        + " missing, repeat them by hand, or with 'nemcon redo apply' if it is a database with a redo"
                         + " log. Then:");
                 steps.add(close);
             }

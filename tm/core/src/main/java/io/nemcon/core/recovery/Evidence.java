@@ -33,9 +33,12 @@ final class Evidence {
         return "the database does not know its commit marker '" + one.witness().evidence() + "'";
     }
 
-    static String lost(String because) {
+    /** @param database false for a plain XA resource, which may be a message broker */
+    static String lost(String because, boolean database) {
         return "the decision was COMMIT and the branch is no longer prepared, but there is no proof"
                 + " that it committed: " + because
-                + "; was the database restored or failed over?";
+                + (database
+                        ? "; was the database restored or failed over?"
+                        : "; the application may have committed it just before it stopped, or the resource has lost it");
     }
 }

@@ -1,5 +1,7 @@
 package io.nemcon.core.recovery;
 
+import java.util.Map;
+import java.util.HashMap;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
@@ -7,23 +9,33 @@ import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.text.Durations;
 import java.util.List;
 
-/** Rules for branches that another transaction manager or another group has prepared. */
+/** Rules for branches that another transaction manager or another group has prepared. Not thread-safe. */
 final class ForeignBranch {
 
-    private ForeignBranch() {}
+    /** When each branch of the latest scan was first listed. XA does not tell the age of a branch. */
+    private Map<String, Long> firstListedMs = Map.of();
 
     /** Reports those that have been prepared for so long that a person should know. */
-    static void report(
+    void report(
             List<Listed> listed,
+            long nowMs,
             GroupId group,
             ResourceName resource,
             RecoverySettings settings,
             RoundReports reports) {
+        Map<String, Long> before = firstListedMs;
+        firstListedMs = new HashMap<>();
         for (Listed one : listed) {
+            if (!isOne(one, group)) {
+                continue;
+            }
+            long sinceMs = one.atWork() ? nowMs : before.getOrDefault(one.text(), nowMs);
+            firstListedMs.put(one.text(), sinceMs);
+            long ageMs = Math.max(one.preparedAgoMs(), nowMs - sinceMs);
             boolean ofLostGroup = maybeOfLostGroup(one, group, resource);
             long afterMs = ofLostGroup ? settings.inquireAfterMs() : settings.foreignAfterMs();
-            if (isOne(one, group) && one.preparedAgoMs() >= afterMs) {
-                reports.incident(IncidentKind.FOREIGN_BRANCH, one.text(), evidence(one, ofLostGroup));
+            if (ageMs >= afterMs) {
+                reports.incident(IncidentKind.FOREIGN_BRANCH, one.text(), evidence(ageMs, ofLostGroup));
             }
         }
     }
@@ -42,9 +54,9 @@ final class ForeignBranch {
         return branch != null && !branch.gtrid().group().equals(group) && branch.resourceHash() == resource.hash();
     }
 
-    private static String evidence(Listed one, boolean maybeOfLostGroup) {
+    private static String evidence(long ageMs, boolean maybeOfLostGroup) {
         String since =
-                "the branch was prepared at least " + Durations.rounded(one.preparedAgoMs()) + " ago by another ";
+                "the branch was prepared at least " + Durations.rounded(ageMs) + " ago by another ";
         return since
                 + (maybeOfLostGroup
                         ? "Nemcon group that uses the same resource name; if that group has lost its log, for"

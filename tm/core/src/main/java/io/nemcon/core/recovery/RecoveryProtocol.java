@@ -77,6 +77,7 @@ public final class RecoveryProtocol {
 
     private final RoundReports reports;
     private final DoubtfulBranches doubts = new DoubtfulBranches();
+    private final ForeignBranch foreign = new ForeignBranch();
     private final ForgottenBranches forgotten = new ForgottenBranches();
 
     /** Branches that the resource ended by itself, until they are neither listed nor unfinished. */
@@ -168,7 +169,7 @@ public final class RecoveryProtocol {
         require(Phase.LISTING);
         listed = prepared;
         forgetThoseGone();
-        ForeignBranch.report(listed, group, resource, settings, reports);
+        foreign.report(listed, nowMs, group, resource, settings, reports);
         Set<Gtrid> ours = new LinkedHashSet<>();
         for (Listed one : prepared) {
             if (isOurs(one)) {
@@ -458,7 +459,7 @@ public final class RecoveryProtocol {
             left++;
             return;
         }
-        reports.incident(IncidentKind.LOST_BRANCH, branch.toString(), Evidence.lost(because));
+        reports.incident(IncidentKind.LOST_BRANCH, branch.toString(), Evidence.lost(because, hasWitness));
     }
 
     private List<RecoveryStep> endRound() {
