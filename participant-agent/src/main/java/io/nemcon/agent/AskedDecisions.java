@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,12 +83,14 @@ final class AskedDecisions implements UnreportedCommits.Group {
     /** When another agent should try to answer, if answers go on failing. */
     private long othersTurnNanos;
 
-    AskedDecisions(AgentPort port, RecoverableResource resource, GroupId group, LoggedAnswers told) {
+    /** @param woken whether the agent has more urgent work than reports of old commits */
+    AskedDecisions(
+            AgentPort port, RecoverableResource resource, GroupId group, LoggedAnswers told, BooleanSupplier woken) {
         this.host = port.host();
         this.asked = new AskedGroup(port);
         this.resource = resource;
         this.records = resource.decisions();
-        this.unreported = new UnreportedCommits(this, resource.name(), records, group);
+        this.unreported = new UnreportedCommits(this, resource.name(), records, group, woken);
         this.group = group;
         this.told = told;
         this.unknownUntilNanos = host.nanoTime();
@@ -102,7 +105,8 @@ final class AskedDecisions implements UnreportedCommits.Group {
     }
 
     /**
-     * Answers the group's open questions. Returns 1 if more of them can be answered at once, else 0.
+     * Answers the group's open questions, for which branches with locks wait, and then reports the commits that
+     * applications have left unreported. Returns 1 if there is more to do at once, else 0.
      *
      * @param check runs before the first question, and again after each failure: a new connection, or a pooler, may
      *     lead to a restored database
@@ -112,7 +116,15 @@ final class AskedDecisions implements UnreportedCommits.Group {
         if (host.nanoTime() - unknownUntilNanos < 0) {
             return 0;
         }
-        reportLastCommits(mayOweReports);
+        List<Gtrid> ended = endedSessions();
+        boolean more = answerQuestions(check);
+        // after a failure the connection may lead to another server, whose sessions have to be checked again
+        more |= reportLastCommits(failure.isEmpty() ? ended : endedSessions(), mayOweReports);
+        return more ? 1 : 0;
+    }
+
+    /** Returns whether more questions can be answered at once. */
+    private boolean answerQuestions(SetBackCheck check) throws GroupUnreachableException, InterruptedException {
         List<Answer.OutcomeOf> open = questions();
         lookForBranchesOf(open.stream()
                 .filter(one -> one.outcome() == Outcome.COMMITTED)
@@ -161,25 +173,46 @@ final class AskedDecisions implements UnreportedCommits.Group {
         }
         boolean anyNew = tried < questions.size() && !unanswered.contains(questions.get(tried));
         boolean more = questions.size() >= DeciderCommand.Settle.GTRIDS_MAX && failures + waiting == 0;
-        return anyNew || more || !missedBefore.isEmpty() ? 1 : 0;
+        return anyNew || more || !missedBefore.isEmpty();
     }
 
-    /** A failure here does not keep the agent from answering questions, which branches with locks wait for. */
-    private void reportLastCommits(boolean mayOweReports) throws GroupUnreachableException, InterruptedException {
+    /**
+     * Runs before the questions, because it may open the incident that says that the database was restored. A failure
+     * here does not keep the agent from answering them.
+     */
+    private List<Gtrid> endedSessions() throws GroupUnreachableException, InterruptedException {
         try {
-            unreported.reportEndedSessions();
+            return unreported.endedSessions();
+        } catch (ResourceUnreachableException failed) {
+            warnOfUnreadCommits(failed);
+            return List.of();
+        }
+    }
+
+    /** Returns whether some are left because the agent was woken. */
+    private boolean reportLastCommits(List<Gtrid> ended, boolean mayOweReports)
+            throws GroupUnreachableException, InterruptedException {
+        try {
+            if (unreported.reportEnded(ended)) {
+                return true;
+            }
             if (mayOweReports) {
                 reportForRestartedServers();
             }
         } catch (ResourceUnreachableException failed) {
-            String message = String.valueOf(failed.getMessage());
-            if (told.isNew("ended sessions", message)) {
-                LOG.warn(
-                        "resource {}: the agent could not read the commits that applications have not yet reported to"
-                                + " the group: {}",
-                        resource.name(),
-                        message);
-            }
+            warnOfUnreadCommits(failed);
+        }
+        return false;
+    }
+
+    private void warnOfUnreadCommits(ResourceUnreachableException failed) {
+        String message = String.valueOf(failed.getMessage());
+        if (told.isNew("ended sessions", message)) {
+            LOG.warn(
+                    "resource {}: the agent could not read the commits that applications have not yet reported to"
+                            + " the group: {}",
+                    resource.name(),
+                    message);
         }
     }
 

@@ -1,12 +1,12 @@
 package io.nemcon.agent;
 
-import java.util.concurrent.TimeUnit;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.HashMap;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.recovery.Listed;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,8 +48,6 @@ final class NeglectedBranches {
 
     private static boolean isPreparedBranchOf(RecoverableResource resource, Listed one) {
         BranchId branch = one.branch();
-        return branch != null
-                && branch.resourceHash() == resource.name().hash()
-                && !one.atWork();
+        return branch != null && branch.resourceHash() == resource.name().hash() && !one.atWork();
     }
 }

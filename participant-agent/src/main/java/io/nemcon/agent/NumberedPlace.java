@@ -1,11 +1,11 @@
 package io.nemcon.agent;
 
-import java.util.zip.CRC32;
-import java.util.Locale;
-import java.nio.charset.StandardCharsets;
 import io.nemcon.core.protocol.SessionCommand.Recognize;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -21,9 +21,12 @@ import io.nemcon.core.recovery.Testimony;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,12 +35,16 @@ final class RecoveryRound {
 
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryRound.class);
 
+    /** Commit markers that one round checks together, where the resource can do that. */
+    private static final int MARKER_BATCH_MAX = 1_000;
+
     private final AgentPort port;
     private final AskedGroup group;
     private final RecoverableResource resource;
     private final RecoveryProtocol protocol;
     private final Vitals vitals;
     private final LoggedAnswers answers;
+    private final MarkerChecks checks;
 
     /** Whether the database is known to be in an older state than it once was. */
     private final boolean setBack;
@@ -45,6 +52,14 @@ final class RecoveryRound {
     private final Deque<RecoveryStep> steps = new ArrayDeque<>();
     private int left;
     private boolean scanWanted;
+    private boolean checksDeferred;
+    private boolean awaitsLastResource;
+
+    /** Branches that this round has committed or rolled back. The answer counts only in this round. */
+    private final Set<BranchId> commanded = new HashSet<>();
+
+    /** Branches whose markers this round has found in a batch; null before its first check. */
+    private @Nullable Set<BranchId> markersFound;
 
     /** Number of prepared branches that the resource has listed. */
     private int listed;
@@ -55,6 +70,7 @@ final class RecoveryRound {
             RecoveryProtocol protocol,
             Vitals vitals,
             LoggedAnswers answers,
+            MarkerChecks checks,
             boolean setBack) {
         this.port = port;
         this.group = new AskedGroup(port);
@@ -62,6 +78,7 @@ final class RecoveryRound {
         this.protocol = protocol;
         this.vitals = vitals;
         this.answers = answers;
+        this.checks = checks;
         this.setBack = setBack;
     }
 
@@ -122,6 +139,16 @@ final class RecoveryRound {
         return scanWanted;
     }
 
+    /** Whether checks of commit markers were left to the next round, which can begin at once. */
+    boolean hasDeferredChecks() {
+        return checksDeferred;
+    }
+
+    /** Whether a prepared branch waits for the answer of its last resource. */
+    boolean awaitsLastResource() {
+        return awaitsLastResource;
+    }
+
     /** Returns how many prepared branches the resource has listed. */
     int listed() {
         return listed;
@@ -130,6 +157,7 @@ final class RecoveryRound {
     private Answer.Unfinished askUnfinished() throws GroupUnreachableException, InterruptedException {
         Answer.Unfinished answer = group.query(new Query.Unfinished(resource.name()), Answer.Unfinished.class);
         vitals.unfinished(answer);
+        checks.beginRound(answer);
         scanWanted = answer.scanWanted();
         return answer;
     }
@@ -167,11 +195,34 @@ final class RecoveryRound {
 
     private List<RecoveryStep> askWitness(RecoveryStep.AskWitness step)
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+        if (markersFound == null) {
+            markersFound =
+                    !setBack && resource instanceof BatchedMarkers batched ? checkBatch(batched, step) : Set.of();
+        }
+        if (markersFound.contains(step.branch())) {
+            return protocol.witnessAnswered(step.branch(), Testimony.COMMITTED);
+        }
+        if (!commanded.contains(step.branch()) && !checks.admit(step.branch())) {
+            checksDeferred = true;
+            return protocol.witnessAnswered(step.branch(), Testimony.IN_PROGRESS);
+        }
         // A restored database gives the numbers of its lost transactions to other ones, and answers for those.
         boolean mayBeReused =
                 setBack && step.witness().number() > 0 && !step.witness().isUndo();
         Testimony status = mayBeReused ? Testimony.UNKNOWN : resource.ask(step.branch(), whole(step));
         return protocol.witnessAnswered(step.branch(), status);
+    }
+
+    /** Checks the markers of this step and the following ones together. Returns the branches that have committed. */
+    private Set<BranchId> checkBatch(BatchedMarkers markers, RecoveryStep.AskWitness first)
+            throws ResourceUnreachableException {
+        List<BranchId> branches = new ArrayList<>(List.of(first.branch()));
+        for (RecoveryStep step : steps) {
+            if (step instanceof RecoveryStep.AskWitness next && branches.size() < MARKER_BATCH_MAX) {
+                branches.add(next.branch());
+            }
+        }
+        return branches.size() == 1 ? Set.of() : markers.committedAmong(branches);
     }
 
     /** Returns the witness with its timeline, which the list of unfinished branches leaves out. */
@@ -238,11 +289,15 @@ final class RecoveryRound {
             }
             outcomes.addAll(part.outcomes());
         }
+        awaitsLastResource = outcomes.contains(Outcome.PENDING);
         return outcomes;
     }
 
     private List<RecoveryStep> commanded(RecoveryStep step, String command, Listed branch, String message) {
         tell(command, branch, message);
+        if (branch.branch() != null) {
+            commanded.add(branch.branch());
+        }
         if (message.isEmpty()) {
             vitals.finished(step instanceof RecoveryStep.Commit);
         }

@@ -27,6 +27,10 @@ import org.slf4j.LoggerFactory;
  * whenever it is woken. A failed round is repeated; only {@link #close} ends the agent. It registers again only if its
  * role may have changed, which {@link AgentPoll} finds out.
  *
+ * <p>A round first does what releases locks: it finishes prepared branches, and answers questions about transactions that
+ * this resource decided. Reports of old commits, counting and clean-up follow in bounded batches, and give way to the next
+ * round when the group sends a notification.
+ *
  * <p>Rounds run one at a time on {@link AgentThreads}. "Agent thread" is the thread of the current round.
  */
 final class ResourceAgent implements AutoCloseable {
@@ -50,6 +54,9 @@ final class ResourceAgent implements AutoCloseable {
     /** Minimum time between two counts of the prepared transactions. */
     private static final long COUNT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(ScanPace.INTERVAL_MS);
 
+    /** Counting and clean-up give way to recovery until this many of their intervals have passed. */
+    private static final int POSTPONED_INTERVALS_MAX = 3;
+
     /** Interval at which a standby agent looks for branches that the active one does not finish. */
     private static final long LOOK_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -70,6 +77,7 @@ final class ResourceAgent implements AutoCloseable {
     /** The resource's answers to commands, so that a repeated one is logged once. */
     private final LoggedAnswers answers = new LoggedAnswers();
 
+    private final MarkerChecks markerChecks = new MarkerChecks();
     private final NeglectedBranches neglected = new NeglectedBranches();
 
     /** Numbers the registrations and deregistrations as an agent. */
@@ -78,7 +86,7 @@ final class ResourceAgent implements AutoCloseable {
     private final AgentThreads.Job job;
     private final ScanPace pace;
 
-    /** Set by a notification: an agent that is not the active one may have become it. */
+    /** Set by a notification, until the next round begins: there may be work, or this agent may be the active one now. */
     private final AtomicBoolean notified = new AtomicBoolean();
 
     /** Set when the group may see this agent in another role than it sees itself. */
@@ -333,8 +341,8 @@ final class ResourceAgent implements AutoCloseable {
             GroupId id = askGroupId();
             of = new RecoveryProtocol(id, resource.name(), resource.hasWitness(), settings);
             protocol = of;
-            sweep = new WitnessSweep(port, resource, id);
-            decisions = new AskedDecisions(port, resource, id, answers);
+            sweep = new WitnessSweep(port, resource, id, notified::get);
+            decisions = new AskedDecisions(port, resource, id, answers, notified::get);
         }
         SetBack.Finding found = seeWhetherSetBack();
         if (!found.otherDatabase().isEmpty()) {
@@ -342,9 +350,12 @@ final class ResourceAgent implements AutoCloseable {
             return 0;
         }
         boolean setBack = suspended || !found.suspended().isEmpty();
-        RecoveryRound round = new RecoveryRound(port, resource, of, vitals, answers, setBack);
+        RecoveryRound round = new RecoveryRound(port, resource, of, vitals, answers, markerChecks, setBack);
         int left = round.run();
         pace.noteCompleteRound(round.listed());
+        if (round.hasDeferredChecks()) {
+            job.wake();
+        }
         String hindrance = resource.hindrance();
         if (!hindrance.isEmpty()) {
             round.report(incidentOf(hindrance));
@@ -359,8 +370,8 @@ final class ResourceAgent implements AutoCloseable {
                 return 0;
             }
         }
-        countPreparedNowAndThen(round.listed());
-        return left == 0 && sweepNowAndThen() ? 1 : left; // more to sweep: the next round comes soon
+        countPreparedNowAndThen(round);
+        return left == 0 && sweepNowAndThen(round) ? 1 : left; // more to sweep: the next round comes soon
     }
 
     /**
@@ -473,11 +484,20 @@ final class ResourceAgent implements AutoCloseable {
                 "a recovery agent can't finish the branches of this resource: " + hindrance);
     }
 
-    private void countPreparedNowAndThen(int listed) throws ResourceUnreachableException {
-        long nowNanos = host.nanoTime();
-        if (nowNanos - countedNanos >= COUNT_INTERVAL_NANOS) {
-            countedNanos = nowNanos;
-            countPrepared(listed);
+    /** Whether a periodic task is to run now. It is postponed while branches with locks may need this agent. */
+    private boolean isDue(long lastNanos, long intervalNanos, RecoveryRound round) {
+        boolean needed = notified.get() || round.awaitsLastResource();
+        return needed ? isOverdue(lastNanos, intervalNanos) : host.nanoTime() - lastNanos >= intervalNanos;
+    }
+
+    private boolean isOverdue(long lastNanos, long intervalNanos) {
+        return host.nanoTime() - lastNanos >= POSTPONED_INTERVALS_MAX * intervalNanos;
+    }
+
+    private void countPreparedNowAndThen(RecoveryRound round) throws ResourceUnreachableException {
+        if (isDue(countedNanos, COUNT_INTERVAL_NANOS, round)) {
+            countedNanos = host.nanoTime();
+            countPrepared(round.listed());
         }
     }
 
@@ -489,10 +509,10 @@ final class ResourceAgent implements AutoCloseable {
     }
 
     /** Deletes what is no longer needed, if it is time. Returns whether there is more. */
-    private boolean sweepNowAndThen()
+    private boolean sweepNowAndThen(RecoveryRound round)
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         long nowNanos = host.nanoTime();
-        if (sweep == null || nowNanos - sweptNanos < SWEEP_INTERVAL_NANOS) {
+        if (sweep == null || !isDue(sweptNanos, SWEEP_INTERVAL_NANOS, round)) {
             return false;
         }
         boolean more = removeOld(sweep);
@@ -505,9 +525,13 @@ final class ResourceAgent implements AutoCloseable {
     private boolean removeOld(WitnessSweep witnesses)
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         boolean more = resource.tidy();
-        more |= decisions != null && decisions.sweep();
-        more |= witnesses.run() >= WitnessSweep.BATCH * WitnessSweep.BATCHES_MAX;
+        more |= sweepGivesWay() || decisions != null && decisions.sweep();
+        more |= sweepGivesWay() || witnesses.run();
         return more;
+    }
+
+    private boolean sweepGivesWay() {
+        return notified.get() && !isOverdue(sweptNanos, SWEEP_INTERVAL_NANOS);
     }
 
     /** Waits a few seconds at most for a call of the driver, which is never interrupted. */

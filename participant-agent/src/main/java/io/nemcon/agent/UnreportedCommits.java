@@ -12,10 +12,17 @@ import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.QueryCodec;
 import io.nemcon.core.protocol.SessionCommand;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Reports commits that a database has decided and that their process has not reported, usually because it died. With
@@ -44,47 +51,85 @@ final class UnreportedCommits {
     private final ResourceName resource;
     private final DecisionRecords records;
     private final GroupId groupId;
+    private final BooleanSupplier woken;
 
-    UnreportedCommits(Group group, ResourceName resource, DecisionRecords records, GroupId groupId) {
+    /** The sequence number at which the report goes on, for each session whose report has given way to other work. */
+    private final Map<Gtrid, Long> resumeAt = new HashMap<>();
+
+    /** @param woken whether the agent has more urgent work */
+    UnreportedCommits(
+            Group group, ResourceName resource, DecisionRecords records, GroupId groupId, BooleanSupplier woken) {
+        this.woken = woken;
         this.group = group;
         this.resource = resource;
         this.records = records;
         this.groupId = groupId;
     }
 
-    /** Deals with every session that has ended with its record still in the database. */
-    void reportEndedSessions() throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+    /**
+     * Returns the keys of the sessions that have ended with their record still in the database. Opens an incident if
+     * the database may have lost commits of one.
+     */
+    List<Gtrid> endedSessions() throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         List<ActiveSession> sessions = records.activeSessions(groupId, SESSIONS_MAX);
-        if (sessions.isEmpty()) {
-            return;
+        Set<Gtrid> ended = new LinkedHashSet<>();
+        if (!sessions.isEmpty()) {
+            group.lookUp(sessions.stream().map(ActiveSession::key).toList()).stream()
+                    .filter(one -> !one.ownerAlive())
+                    .forEach(one -> ended.add(one.gtrid()));
         }
-        Set<Gtrid> ended = new HashSet<>();
-        for (Answer.OutcomeOf one :
-                group.lookUp(sessions.stream().map(ActiveSession::key).toList())) {
-            if (!one.ownerAlive()) {
-                ended.add(one.gtrid());
-            }
-        }
+        resumeAt.keySet().retainAll(ended);
         for (ActiveSession session : sessions) {
-            if (ended.contains(session.key())) {
-                finish(session);
+            if (ended.contains(session.key()) && !session.suspicion().isEmpty()) {
+                reportSuspicion(session);
             }
         }
+        return List.copyOf(ended);
     }
 
-    /** The record goes last, so that another agent repeats the work if this one fails. */
-    private void finish(ActiveSession session)
+    private void reportSuspicion(ActiveSession session) throws GroupUnreachableException, InterruptedException {
+        String evidence = "session " + session.key().session() + " ended before it had reported its last commits, and "
+                + session.suspicion()
+                + ": transactions that it committed in its last seconds may be missing from this database";
+        group.report(SessionCommand.OpenIncident.of(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence), evidence);
+    }
+
+    /**
+     * Reports the commits of these ended sessions: one batch, and further ones unless the agent is woken. Returns
+     * whether any are left.
+     */
+    boolean reportEnded(List<Gtrid> keys)
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
-        Gtrid key = session.key();
-        if (!session.suspicion().isEmpty()) {
-            String evidence = "session " + key.session() + " ended before it had reported its last commits, and "
-                    + session.suspicion()
-                    + ": transactions that it committed in its last seconds may be missing from this database";
-            group.report(
-                    SessionCommand.OpenIncident.of(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence), evidence);
+        Deque<Gtrid> left = new ArrayDeque<>(keys);
+        while (!left.isEmpty()) {
+            if (reportNextBatch(left.element())) {
+                left.remove();
+            }
+            if (woken.getAsBoolean()) {
+                break;
+            }
         }
-        forEachBatch(new Gtrid(key.group(), key.incarnation(), key.session(), 1), this::report);
+        return !left.isEmpty();
+    }
+
+    /**
+     * Returns whether it was the session's last batch. The session's record goes last, so that the work is repeated from
+     * the beginning after a failure.
+     */
+    private boolean reportNextBatch(Gtrid key)
+            throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+        long next = Objects.requireNonNullElse(resumeAt.remove(key), 1L);
+        List<Committed> commits =
+                records.commitsFrom(new Gtrid(key.group(), key.incarnation(), key.session(), next), BATCH);
+        if (!commits.isEmpty()) {
+            report(commits);
+        }
+        if (commits.size() == BATCH) {
+            resumeAt.put(key, commits.get(BATCH - 1).gtrid().sequence() + 1);
+            return false;
+        }
         records.remove(List.of(key));
+        return true;
     }
 
     private interface Batches {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,30 +43,36 @@ final class WitnessSweep {
     private final AskedGroup asked;
     private final RecoverableResource resource;
     private final GroupId group;
+    private final BooleanSupplier woken;
 
-    WitnessSweep(AgentPort port, RecoverableResource resource, GroupId group) {
+    /** @param woken whether the agent has more urgent work */
+    WitnessSweep(AgentPort port, RecoverableResource resource, GroupId group, BooleanSupplier woken) {
+        this.woken = woken;
         this.asked = new AskedGroup(port);
         this.resource = resource;
         this.group = group;
     }
 
-    /** Deletes up to {@link #BATCHES_MAX} batches. Returns the number of deleted witnesses. */
-    int run() throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+    /**
+     * Deletes one batch, and further ones up to {@link #BATCHES_MAX} unless the agent is woken. Returns whether the next
+     * run is likely to find more.
+     */
+    boolean run() throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         int removed = 0;
-        for (int batch = 0; batch < BATCHES_MAX; batch++) {
+        int batches = 0;
+        boolean full;
+        do {
             List<WitnessedBranch> old = resource.oldWitnesses(group, BATCH);
             List<BranchId> over = old.isEmpty() ? List.of() : over(old);
             if (!over.isEmpty()) {
                 removed += remove(over);
             }
-            if (old.size() < BATCH) {
-                break;
-            }
-        }
+            full = old.size() >= BATCH;
+        } while (full && ++batches < BATCHES_MAX && !woken.getAsBoolean());
         if (removed > 0) {
             LOG.debug("resource {}: removed {} commit markers of finished branches", resource.name(), removed);
         }
-        return removed;
+        return full && removed > 0;
     }
 
     private List<BranchId> over(List<WitnessedBranch> old) throws GroupUnreachableException, InterruptedException {

@@ -1,14 +1,12 @@
 package io.nemcon.agent;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.sql.Connection;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Heuristic;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -21,6 +19,8 @@ import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Recovers any XA resource by its driver's own {@code recover}, {@code commit} and {@code rollback} (XA 3.3). Register

@@ -23,6 +23,7 @@ import io.nemcon.node.LedgerNode;
 import io.nemcon.node.host.Host;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -111,6 +112,11 @@ final class Process implements AgentPort {
                         .filter(one -> one.resource().equals(resource))
                         .flatMap(one -> one.agents().stream())
                         .toList();
+    }
+
+    /** Notifies the agent of this resource, as the group does, but before this call returns. */
+    void wakeAgent(ResourceName resource) {
+        Objects.requireNonNull(groupListener).wanted(List.of(resource));
     }
 
     /** Its connection dies with it. */

@@ -40,6 +40,12 @@ final class SimulatedDatabase implements RecoverableResource {
     volatile String hindrance = "";
     volatile boolean mayBeMistaken;
 
+    /** Called for each check of a commit marker. */
+    volatile Runnable onAsk = () -> {};
+
+    /** Called for each batch of commit markers that is deleted. */
+    volatile Runnable onRemove = () -> {};
+
     SimulatedDatabase(String name) {
         this.name = new ResourceName(name);
     }
@@ -109,6 +115,7 @@ final class SimulatedDatabase implements RecoverableResource {
 
     @Override
     public Testimony ask(BranchId branch, Witness witness) {
+        onAsk.run();
         return witnesses.getOrDefault(branch, Testimony.UNKNOWN);
     }
 
@@ -128,6 +135,7 @@ final class SimulatedDatabase implements RecoverableResource {
     @Override
     public void removeWitnesses(GroupId group, List<BranchId> branches) {
         branches.forEach(rows::remove);
+        onRemove.run();
     }
 
     /** What it has noted of transactions: whether it committed them. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /** A table of decisions in memory, with the other branches of each commit and the rows of active sessions. */
 final class SimulatedDecisions implements DecisionRecords {
@@ -17,12 +18,16 @@ final class SimulatedDecisions implements DecisionRecords {
     final Map<Gtrid, ActiveSession> sessions = new ConcurrentHashMap<>();
     final AtomicInteger questions = new AtomicInteger();
 
+    /** Called with "ask" for each question, and with "list" for each batch of commits that is read. */
+    volatile Consumer<String> onCall = call -> {};
+
     /** Whether a missing row proves nothing, as after the table was dropped. */
     volatile boolean mayHaveLostRows;
 
     @Override
     public Answer ask(Gtrid gtrid, boolean mayRuleOut) {
         questions.incrementAndGet();
+        onCall.accept("ask");
         Committed commit = commits.get(gtrid);
         if (commit != null) {
             return commit;
@@ -50,6 +55,7 @@ final class SimulatedDecisions implements DecisionRecords {
 
     @Override
     public List<Committed> commitsFrom(Gtrid first, int max) {
+        onCall.accept("list");
         return commits.values().stream()
                 .filter(commit -> commit.gtrid().sequence() >= first.sequence())
                 .sorted(Comparator.comparingLong(commit -> commit.gtrid().sequence()))

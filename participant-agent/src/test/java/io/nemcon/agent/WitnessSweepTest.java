@@ -55,7 +55,7 @@ class WitnessSweepTest {
     }
 
     private void sweep() throws Exception {
-        new WitnessSweep(owner, orders, owner.group).run();
+        new WitnessSweep(owner, orders, owner.group, () -> false).run();
     }
 
     @Test
@@ -114,5 +114,17 @@ class WitnessSweepTest {
         sweep();
 
         assertThat(orders.rows).hasSize(1);
+    }
+
+    @Test
+    void aSweepGivesWayAfterOneBatchIfTheAgentIsWoken() throws Exception {
+        for (int i = 0; i < 2 * WitnessSweep.BATCH; i++) {
+            witnessed(new Gtrid(owner.group, 0, new SessionId(1), i + 1), WitnessSweep.FORGOTTEN_KEPT_MS);
+        }
+
+        boolean more = new WitnessSweep(owner, orders, owner.group, () -> true).run();
+
+        assertThat(more).isTrue();
+        assertThat(orders.rows.size()).isEqualTo(WitnessSweep.BATCH);
     }
 }

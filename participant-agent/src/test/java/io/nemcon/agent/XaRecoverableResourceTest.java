@@ -1,9 +1,5 @@
 package io.nemcon.agent;
 
-import javax.sql.XADataSource;
-import javax.sql.XAConnection;
-import java.sql.SQLFeatureNotSupportedException;
-import java.sql.Connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
@@ -22,7 +18,11 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.recovery.Listed;
+import java.sql.Connection;
+import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
+import javax.sql.XAConnection;
+import javax.sql.XADataSource;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;

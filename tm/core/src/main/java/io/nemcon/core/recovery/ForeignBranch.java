@@ -1,13 +1,13 @@
 package io.nemcon.core.recovery;
 
-import java.util.Map;
-import java.util.HashMap;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.text.Durations;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Rules for branches that another transaction manager or another group has prepared. Not thread-safe. */
 final class ForeignBranch {
@@ -55,8 +55,7 @@ final class ForeignBranch {
     }
 
     private static String evidence(long ageMs, boolean maybeOfLostGroup) {
-        String since =
-                "the branch was prepared at least " + Durations.rounded(ageMs) + " ago by another ";
+        String since = "the branch was prepared at least " + Durations.rounded(ageMs) + " ago by another ";
         return since
                 + (maybeOfLostGroup
                         ? "Nemcon group that uses the same resource name; if that group has lost its log, for"

@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 public final class UndoRecovery extends DatabaseRecovery<Connection> {
 
     private static final int CLEANED_AT_ONCE = 1_000;
-    private static final long TIDYING_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Time after which no further batch is cleaned in one call. The agent finishes no branch meanwhile. */
+    private static final long TIDYING_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private static final long SLOW_CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long AFTER_SLOW_CHECK_NANOS = TimeUnit.SECONDS.toNanos(30);
 

@@ -210,6 +210,7 @@ public final class CrashPoints {
             before(CrashPoint.AGENT_BEFORE_ROLLBACK, AGENT + "RecoveryRound.rollback", 1, NO_RESOURCE),
             after(CrashPoint.AGENT_ROLLED_BACK, AGENT + "RecoveryRound.rollback", 1, NO_RESOURCE),
             before(CrashPoint.AGENT_BEFORE_WITNESS_ASKED, AGENT + "RecoveryRound.askWitness", 1, NO_RESOURCE),
+            before(CrashPoint.AGENT_BEFORE_WITNESS_ASKED, AGENT + "RecoveryRound.checkBatch", 2, NO_RESOURCE),
             before(CrashPoint.AGENT_BEFORE_OWNER_ASKED, AGENT + "AskedGroup.inquire", 1, NO_GROUP),
             before(CrashPoint.AGENT_BEFORE_FINISHED_REPORTED, AGENT + "RecoveryRound.report", 2, NO_GROUP)
                     .about(SessionCommand.Finished.class),
