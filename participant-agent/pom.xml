@@ -33,6 +33,7 @@
     </api>
     <!-- The types that adapters for other databases use. They go on linking too. -->
     <spi>
+      io/nemcon/agent/BatchedMarkers.java,
       io/nemcon/agent/DecisionRecords.java,
       io/nemcon/agent/NumberedPlace.java,
       io/nemcon/agent/PlacePosition.java,

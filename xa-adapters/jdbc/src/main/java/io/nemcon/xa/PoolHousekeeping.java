@@ -66,10 +66,10 @@ final class PoolHousekeeping extends ScheduledThreadPoolExecutor {
             });
         }
 
-        /** Removes it at once, or it would keep its pool in memory until it is due. */
+        /** Removes it at once, or it would keep its pool in memory until it is due. Never interrupts a keepalive. */
         @Override
         public boolean cancel(boolean mayInterrupt) {
-            boolean cancelled = task.cancel(mayInterrupt);
+            boolean cancelled = task.cancel(false);
             remove(this);
             return cancelled;
         }

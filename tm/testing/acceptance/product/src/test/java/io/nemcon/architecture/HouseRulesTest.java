@@ -62,6 +62,8 @@ class HouseRulesTest {
             .doNotHaveFullyQualifiedName("io.nemcon.node.host.HostThread")
             .and()
             .doNotHaveFullyQualifiedName("io.nemcon.agent.outbox.TargetCalls") // only if the target allows it
+            .and()
+            .doNotHaveFullyQualifiedName("io.nemcon.xa.PoolHousekeeping$HandedOver") // calls cancel(false)
             .should()
             .accessTargetWhere(describe("it may interrupt another thread", HouseRulesTest::interruptsAnotherThread))
             .because("an interrupt closes the files of an embedded database; Host.Worker.interrupt() is safe");
