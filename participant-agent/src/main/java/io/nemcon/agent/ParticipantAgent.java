@@ -124,12 +124,13 @@ public final class ParticipantAgent implements AutoCloseable {
      */
     public <X extends Exception> String refusal(ResourceName resource, Position<X> position) throws X {
         try {
-            AskedGroup group = position.isNumbered() ? new AskedGroup(port) : new AskedGroup(port, IDENTITY_WAIT_MS);
+            AskedGroup group =
+                    position.showsLostCommits() ? new AskedGroup(port) : new AskedGroup(port, IDENTITY_WAIT_MS);
             return new SetBack(group, port, SetBack.REPORTS_TIMEOUT)
                     .look(resource, position)
                     .refusal();
         } catch (GroupUnreachableException unreachable) {
-            if (!position.isNumbered()) {
+            if (!position.showsLostCommits()) {
                 return "";
             }
             return "resource " + resource

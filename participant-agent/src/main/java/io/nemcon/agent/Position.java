@@ -15,6 +15,11 @@ public interface Position<X extends Exception> {
         return true;
     }
 
+    /** Whether {@link #lostCommits} and {@link #lostCommit} can show a loss. Without numbers they need other evidence. */
+    default boolean showsLostCommits() {
+        return isNumbered();
+    }
+
     /**
      * Returns a number for the present run of the database's server, which is higher for each later start; 0 if it does
      * not tell. Called right before {@link #take}.

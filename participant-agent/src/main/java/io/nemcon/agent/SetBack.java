@@ -85,7 +85,10 @@ final class SetBack {
             throws X, GroupUnreachableException, InterruptedException {
         if (!position.isNumbered()) {
             // no other process uses an embedded ledger, so nobody is harmed by another database
-            return embedded ? Finding.WELL : new Finding(stranger(resource, position, true), "");
+            String other = embedded ? "" : stranger(resource, position, true);
+            return other.isEmpty() && position.showsLostCommits()
+                    ? lookForLostCommits(resource, position)
+                    : new Finding(other, "");
         }
         group.reportCommits(); // they raise the mark
         Answer.Standing standing = group.query(new Query.Standing(resource), Answer.Standing.class);
@@ -119,7 +122,24 @@ final class SetBack {
         return new Finding("", suspended(resource, incident));
     }
 
-    /** Returns evidence from the write-ahead log that the database lacks commits; empty if there is none. */
+    /** Checks a database that has no transaction numbers, but shows whether it has a certain commit. */
+    private <X extends Exception> Finding lookForLostCommits(ResourceName resource, Position<X> position)
+            throws X, GroupUnreachableException, InterruptedException {
+        long incident = openIncident(resource);
+        if (incident == 0) {
+            String evidence = lostCommits(resource, position);
+            if (evidence.isEmpty()) {
+                return Finding.WELL;
+            }
+            incident = report(resource, evidence);
+        }
+        if (incident != 0) {
+            position.setBackIsKnown();
+        }
+        return new Finding("", suspended(resource, incident));
+    }
+
+    /** Returns evidence other than transaction numbers that the database lacks commits; empty if there is none. */
     private <X extends Exception> String lostCommits(ResourceName resource, Position<X> position)
             throws X, GroupUnreachableException, InterruptedException {
         Answer.LogPosition reached =

@@ -1,11 +1,20 @@
 package io.nemcon.xa;
 
+import io.nemcon.agent.Position;
+import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.xa.failover.FailoverDialect;
+import io.nemcon.xa.failover.FailoverMonitor;
 import io.nemcon.xa.handle.ConnectionMap;
+import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.socket.ChangingServer;
 import io.nemcon.xa.spi.AdaptedDatabase;
+import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.WorkBranch;
+import io.nemcon.xa.twophase.TwoPhaseBranch;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +36,12 @@ final class Admission {
     private final AdaptedDatabase database;
     private final RecoveryRegistrar registrar;
 
+    /** Null if the database's adapter notices failovers by itself, or nothing does. */
+    private final @Nullable FailoverMonitor monitor;
+
+    /** Why lost commits would not be noticed on the server that was admitted last; empty if nothing is known. */
+    private volatile String limits = "";
+
     /** What was admitted since the last suspension. The next one replaces it, and so has everything checked again. */
     private static final class Admitted {
         final long suspension;
@@ -47,18 +62,48 @@ final class Admission {
 
     private volatile @Nullable Refused refused;
 
-    Admission(ResourceName name, AdaptedDatabase database, RecoveryRegistrar registrar) {
+    private Admission(
+            ResourceName name,
+            AdaptedDatabase database,
+            RecoveryRegistrar registrar,
+            @Nullable FailoverMonitor monitor) {
         this.name = name;
         this.database = database;
         this.registrar = registrar;
+        this.monitor = monitor;
+    }
+
+    /** @param pooled a new connection, which shows what kind of server this is */
+    static Admission of(
+            AdapterSettings settings, AdaptedDatabase database, RecoveryRegistrar registrar, Connection pooled)
+            throws SQLException {
+        FailoverDialect dialect = LocalDialect.of(pooled) instanceof FailoverDialect.Provider provider
+                ? provider.failoverDialect(settings, pooled)
+                : null;
+        FailoverMonitor monitor = dialect == null ? null : new FailoverMonitor(settings.name(), dialect);
+        return new Admission(settings.name(), database, registrar, monitor);
+    }
+
+    /** Returns why lost commits would not be noticed, as a sentence with the remedy; empty if nothing is known. */
+    String limits() {
+        return limits;
+    }
+
+    /** Has the commit of this branch remembered, so that a server which lacks it is not admitted. */
+    void observe(WorkBranch branch, BranchId id, Connection pooled) {
+        FailoverMonitor observer = monitor;
+        if (observer != null && branch instanceof TwoPhaseBranch observed) {
+            observed.onCommit(witness -> observer.committed(pooled, id, witness));
+        }
     }
 
     /**
      * Checks a connection just taken from the pool.
      *
+     * @return false if the connection leads to a former primary, so that it should be replaced
      * @throws SQLException if the database may not be used; with state {@link #REFUSED} if the group says so
      */
-    void check(Connection pooled) throws SQLException {
+    boolean check(Connection pooled) throws SQLException {
         String other = registrar.otherDatabase(name);
         if (!other.isEmpty()) {
             throw refusal(other);
@@ -69,27 +114,44 @@ final class Admission {
         if (known.suspension != suspension) {
             known = new Admitted(suspension);
             admitted = known;
+            if (monitor != null) {
+                monitor.lossIsKnown();
+            }
+        }
+        FailoverMonitor.Verdict verdict = monitor == null ? FailoverMonitor.Verdict.UNCHANGED : monitor.check(pooled);
+        if (verdict == FailoverMonitor.Verdict.READ_ONLY || verdict == FailoverMonitor.Verdict.REPLACE) {
+            return verdict == FailoverMonitor.Verdict.READ_ONLY;
         }
         if (known.connections.get(physical) != null) {
-            if (!(database instanceof ChangingServer server && server.hasServerChanged(pooled))) {
-                return;
+            boolean changed = verdict == FailoverMonitor.Verdict.ADMIT
+                    || (database instanceof ChangingServer server && server.hasServerChanged(pooled));
+            if (!changed) {
+                return true;
             }
             known.connections.remove(physical);
         }
-        String incarnation = database.lifeOf(pooled);
+        String own = database.lifeOf(pooled);
+        String incarnation = monitor == null ? own : own + "/" + monitor.incarnation(pooled);
         if (incarnation != null && !incarnation.equals(known.incarnation)) {
-            admit(incarnation, pooled);
+            admit(incarnation, own == null ? null : database.whereaboutsOf(pooled), pooled);
             known.incarnation = incarnation;
         }
         known.connections.put(physical, true);
+        return true;
     }
 
-    private void admit(String incarnation, Connection pooled) throws SQLException {
+    /** @param own null if the database's adapter has nothing to compare */
+    private void admit(String incarnation, @Nullable Position<SQLException> own, Connection pooled)
+            throws SQLException {
         Refused before = refused;
         if (before != null && before.incarnation().equals(incarnation) && System.nanoTime() - before.untilNanos() < 0) {
             throw refusal(before.why());
         }
-        String why = registrar.refusal(name, database.whereaboutsOf(pooled));
+        if (monitor != null) {
+            limits = monitor.limitation(pooled).orElse("");
+        }
+        String why =
+                registrar.refusal(name, monitor == null ? Objects.requireNonNull(own) : monitor.position(own, pooled));
         if (!why.isEmpty()) {
             refused = new Refused(incarnation, why, System.nanoTime() + REFUSED_FOR_NANOS);
             throw refusal(why);

@@ -96,7 +96,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
 
     /** What this database cannot do in transactions, as text for an operator; empty if nothing is missing. */
     public String limits() {
-        return database.limits();
+        return (database.limits() + " " + admission.limits()).strip();
     }
 
     /**
@@ -139,7 +139,9 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         for (int left = pool.getMaximumPoolSize(); ; left--) {
             BorrowedConnection borrowed = new BorrowedConnection(pool, borrowIntact());
             try {
-                return BranchStart.begin(database, id, context, borrowed);
+                WorkBranch branch = BranchStart.begin(database, id, context, borrowed);
+                admission.observe(branch, id, borrowed.connection());
+                return branch;
             } catch (SQLException e) {
                 if (left <= 0 || !String.valueOf(e.getSQLState()).startsWith(CONNECTION_LOST)) {
                     throw e;
@@ -174,14 +176,21 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         }
     }
 
+    /** Tries the next connection if one is dead or leads to a former primary: after a failover they all do. */
     private Connection borrow() throws SQLException {
-        Connection connection = borrowUnchecked();
-        try {
-            admission.check(connection);
-            return connection;
-        } catch (SQLException e) {
-            pool.evictConnection(connection);
-            throw e;
+        for (int left = pool.getMaximumPoolSize(); ; left--) {
+            Connection connection = borrowUnchecked();
+            try {
+                if (admission.check(connection) || left <= 0) {
+                    return connection;
+                }
+                pool.evictConnection(connection);
+            } catch (SQLException e) {
+                pool.evictConnection(connection);
+                if (left <= 0 || !String.valueOf(e.getSQLState()).startsWith(CONNECTION_LOST)) {
+                    throw e;
+                }
+            }
         }
     }
 

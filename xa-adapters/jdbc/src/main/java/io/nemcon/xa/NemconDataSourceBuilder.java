@@ -262,16 +262,16 @@ public final class NemconDataSourceBuilder {
                 onePhaseWitness);
         AdaptedDatabase database = Databases.open(adapter, settings, source);
         HikariDataSource pool = given.open(database);
-        Admission admission = new Admission(name, database, registrar);
+        Admission admission;
         Intactness intactness = new Intactness(name, settings.url(), database);
         try {
-            seeWhetherSetBack(pool, admission);
+            admission = admit(pool, settings, database);
             seeWhetherIntact(pool, intactness);
             if (examined && adapter != null && Databases.isAdapted(adapter, settings)) {
                 Doctor.admit(settings, adapter, database, pool);
             }
             RedoShipping.requireRights(settings);
-            logWhoDecides(database);
+            logWhoDecides(database, admission);
             registrar.register(database.recoverable());
         } catch (RuntimeException | SQLException e) {
             pool.close();
@@ -299,11 +299,11 @@ public final class NemconDataSourceBuilder {
     }
 
     /** Logs the database's only line of a normal start. It is a warning if a guarantee is weaker than usual. */
-    private void logWhoDecides(AdaptedDatabase database) throws SQLException {
+    private void logWhoDecides(AdaptedDatabase database, Admission admission) throws SQLException {
         Finding decidedBy = enlister.databasesDecide()
                 ? Objects.requireNonNullElse(database.whoDecides(), DecisionCheck.NEVER)
                 : Finding.ok(DecisionCheck.DECIDED_BY, "the group, because DecidedBy.GROUP is set");
-        String limits = database.limits();
+        String limits = (database.limits() + " " + admission.limits()).strip();
         String line = "resource " + name + ": transactions are decided by " + decidedBy.words();
         if (!limits.isEmpty()) {
             LOG.warn("{}{} {}", line, line.endsWith(".") ? "" : ".", limits);
@@ -354,14 +354,19 @@ public final class NemconDataSourceBuilder {
      * there. A suspended database is accepted with a warning: its agent has work to do, and each use is refused with
      * the reason.
      */
-    private void seeWhetherSetBack(HikariDataSource pool, Admission admission) throws SQLException {
+    private Admission admit(HikariDataSource pool, AdapterSettings settings, AdaptedDatabase database)
+            throws SQLException {
         try (Connection connection = pool.getConnection()) {
-            admission.check(connection);
-        } catch (SQLException e) {
-            if (!Admission.REFUSED.equals(e.getSQLState())) {
-                throw e;
+            Admission admission = Admission.of(settings, database, registrar, connection);
+            try {
+                admission.check(connection);
+            } catch (SQLException e) {
+                if (!Admission.REFUSED.equals(e.getSQLState())) {
+                    throw e;
+                }
+                LOG.warn(e.getMessage());
             }
-            LOG.warn(e.getMessage());
+            return admission;
         }
     }
 }

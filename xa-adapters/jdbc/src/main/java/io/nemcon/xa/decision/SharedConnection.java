@@ -46,12 +46,23 @@ public final class SharedConnection {
         try {
             Connection open = valid();
             return DriverCalls.answer(() -> task.run(open));
+        } catch (SQLException e) {
+            if (isReadOnlyServer(e)) {
+                disconnect(); // After a switchover a new connection reaches the new primary.
+            }
+            throw e;
         } finally {
             if (closed) {
                 disconnect();
             }
             turn.unlock();
         }
+    }
+
+    /** PostgreSQL reports that by the standard's SQLState, and MySQL and MariaDB by an error code. */
+    private static boolean isReadOnlyServer(SQLException error) {
+        return "25006".equals(error.getSQLState())
+                || ("HY000".equals(error.getSQLState()) && error.getErrorCode() == 1290);
     }
 
     /** An interrupt does not end the wait, because the caller may be finding out an outcome. The flag stays set. */

@@ -142,6 +142,9 @@ public class BranchStateMachine implements Branch {
             }
             witness = voted.get();
             phase = Phase.PREPARED;
+            if (visibleOncePrepared()) {
+                committedOnOwnConnection(witness);
+            }
             return PrepareAnswer.yes(witness);
         } catch (SQLException e) {
             TwoPhasePort port = transaction.twoPhase();
@@ -290,6 +293,7 @@ public class BranchStateMachine implements Branch {
             deciding = true;
             witness = lastResource().decide(prepared);
             becomeOver(BranchEnd.COMMITTED);
+            committedOnOwnConnection(witness);
             return OnePhaseEnd.COMMITTED;
         } catch (SQLException e) {
             return onCommitFailed(Doubt.DECISION, e);
@@ -384,6 +388,9 @@ public class BranchStateMachine implements Branch {
         if (port != null && connection.isUsable()) {
             try {
                 BranchStatus answer = commits ? port.commitPrepared() : port.rollbackPrepared();
+                if (commits && answer.kind() != BranchStatus.Kind.ROLLED_BACK) {
+                    committedOnOwnConnection(witness);
+                }
                 return becomeOver(answer.asEndOf(id, doubt.decision()));
             } catch (SQLException e) {
                 connection.lose();
@@ -426,6 +433,12 @@ public class BranchStateMachine implements Branch {
         end = how;
         return how;
     }
+
+    /**
+     * Called when the database has acknowledged the commit of this part of a distributed transaction: in phase two, as
+     * the last resource, or by its vote in undo mode.
+     */
+    protected void committedOnOwnConnection(Witness witness) {}
 
     // ---- the connection
 

@@ -177,9 +177,10 @@ public final class LocalDatabase implements AdaptedDatabase {
         pooled.setAutoCommit(true);
     }
 
-    /** Called for each new connection, which may lead to a server that was restarted. */
+    /** Called for each new connection, which may lead to another server than the shared one does. */
     @Override
     public @Nullable String lifeOf(Connection pooled) throws SQLException {
+        connection.release();
         decisions.checkAgain();
         return numbers == null ? null : numbers.incarnationOf(pooled);
     }

@@ -16,7 +16,7 @@ final class ConnectionOwners {
      * SQL expression for the start time of the server. It is the same in every query until the next start: both terms
      * are of the moment at which the statement began, so their difference does not move when the clock is set.
      */
-    static final String SERVER_STARTED = "(SELECT UNIX_TIMESTAMP() - CAST(VARIABLE_VALUE AS INT)"
+    static final String SERVER_STARTED = "(SELECT UNIX_TIMESTAMP() - CAST(VARIABLE_VALUE AS SIGNED)"
             + " FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME = 'UPTIME')";
 
     /** The same in MySQL. */

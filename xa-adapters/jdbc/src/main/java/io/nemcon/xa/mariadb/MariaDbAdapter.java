@@ -1,6 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.mariadb.undo.BranchNumbers;
 import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
@@ -15,9 +16,11 @@ import io.nemcon.xa.undo.install.UndoSchema;
 import io.nemcon.xa.undo.install.internal.ScriptFormat;
 import java.sql.Connection;
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 
-/** Adapter for MariaDB. The adapter for MySQL uses its undo mode too. */
-public final class MariaDbAdapter implements DatabaseAdapter, RedoDialect.Provider, LocalDialect, ScriptFormat {
+/** Adapter for MariaDB. The adapter for MySQL chooses a driver, and leaves the rest to this one. */
+public final class MariaDbAdapter
+        implements DatabaseAdapter, RedoDialect.Provider, LocalDialect, ScriptFormat, FailoverDialect.Provider {
 
     @Override
     public boolean accepts(String url) {
@@ -26,13 +29,16 @@ public final class MariaDbAdapter implements DatabaseAdapter, RedoDialect.Provid
 
     @Override
     public AdaptedDatabase open(AdapterSettings settings) throws SQLException {
-        return settings.mode() == Mode.UNDO ? MariaDbUndoDatabase.check(settings) : MariaDbDatabase.check(settings);
+        if (settings.mode() == Mode.UNDO) {
+            return MariaDbUndoDatabase.check(settings);
+        }
+        return accepts(settings.url()) ? MariaDbDatabase.check(settings) : MySqlDatabase.check(settings);
     }
 
     @Override
     public Examinee examinee(AdapterSettings settings) {
         if (settings.mode() != Mode.UNDO) {
-            return new MariaDbProbe(settings);
+            return accepts(settings.url()) ? new MariaDbProbe(settings) : new MySqlProbe(settings);
         }
         return new UndoExaminee(settings, new MariaDbProbe(settings), undoSchema(), new MariaDbUndoLog(settings));
     }
@@ -50,6 +56,11 @@ public final class MariaDbAdapter implements DatabaseAdapter, RedoDialect.Provid
     @Override
     public RedoDialect redoDialect() {
         return new MariaDbRedo(BranchNumbers.SEQUENCE);
+    }
+
+    @Override
+    public @Nullable FailoverDialect failoverDialect(AdapterSettings settings, Connection pooled) throws SQLException {
+        return InnoDbFailover.of(settings, pooled);
     }
 
     @Override

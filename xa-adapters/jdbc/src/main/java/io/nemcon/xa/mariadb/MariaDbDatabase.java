@@ -9,6 +9,7 @@ import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.socket.OverlappingSockets;
+import io.nemcon.xa.socket.ServerList;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
@@ -26,6 +27,10 @@ import java.util.Objects;
  * restore or a failover, it could not be told from a database that never committed. Thread-safe.
  */
 final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
+
+    static final String READS_ARE_PREPARED =
+            "Some views call stored functions, or this user may not see their definitions. Such a view could write,"
+                    + " so read-only transactions are prepared too.";
 
     private final AdapterSettings settings;
     private final WitnessTable table;
@@ -68,7 +73,11 @@ final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner 
     }
 
     static void configure(HikariConfig pool, AdapterSettings settings) {
-        pool.setJdbcUrl(settings.url());
+        if (ServerList.split(settings.url()).size() > 1) {
+            pool.setDataSource(new PrimaryDataSource(settings));
+        } else {
+            pool.setJdbcUrl(settings.url());
+        }
         pool.setUsername(settings.user());
         pool.setPassword(settings.password());
         pool.setAutoCommit(true);
@@ -165,9 +174,6 @@ final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner 
 
     @Override
     public String limits() {
-        return readsMayWrite
-                ? "Some views call stored functions, or this user may not see their definitions. Such a view could write,"
-                        + " so read-only transactions are prepared too."
-                : "";
+        return readsMayWrite ? READS_ARE_PREPARED : "";
     }
 }

@@ -3,12 +3,16 @@ package io.nemcon.xa.mariadb;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.socket.ServerList;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.vendor.WitnessRows;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Driver;
@@ -17,7 +21,7 @@ import org.mariadb.jdbc.export.SslMode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks whether a MariaDB server can take part in transactions. Changes nothing there. Used once, by one thread. */
+/** Checks whether a MariaDB or MySQL server can take part in transactions. Changes nothing there. Used once, by one thread. */
 final class MariaDbFacts {
 
     private static final Logger LOG = LoggerFactory.getLogger(MariaDbDatabase.class);
@@ -29,6 +33,7 @@ final class MariaDbFacts {
     private boolean readsMayWrite;
     private boolean isMySql;
     private @Nullable WitnessTable table;
+    private @Nullable WitnessRows mySqlMarkers;
     private String hindrance = "";
 
     private MariaDbFacts(AdapterSettings settings) {
@@ -68,6 +73,11 @@ final class MariaDbFacts {
     @Nullable
     WitnessTable table() {
         return table;
+    }
+
+    /** The table of commit markers of a MySQL database that has passed the checks for two-phase mode. */
+    WitnessRows mySqlMarkers() {
+        return Objects.requireNonNull(mySqlMarkers, "the checks for MySQL have not passed");
     }
 
     /** Why no branch can be prepared at present, though an agent can do its part; empty if one can. */
@@ -141,13 +151,17 @@ final class MariaDbFacts {
     }
 
     private void ask() throws SQLException {
-        if (!namesOneServer()) {
+        if (!isPinnedToServers() || !hasOnePrimary()) {
             return;
         }
         try (MariaDbInspection server =
                 MariaDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
-            ServerChecks checks = new ServerChecks(server);
             boolean undo = settings.mode() == Mode.UNDO;
+            if (!undo && !Drivers.isMariaDb(settings.url())) {
+                askMySql(server);
+                return;
+            }
+            ServerChecks checks = new ServerChecks(server);
             findings.addAll(undo ? checks.runForUndo() : checks.run());
             product = checks.product();
             readsMayWrite = viewsCallFunctions(server);
@@ -179,25 +193,63 @@ final class MariaDbFacts {
         }
     }
 
-    /**
-     * Checks that the URL names one server, with no list of servers and no fail-over by the driver: a connection must
-     * never lead to another server.
-     */
-    private boolean namesOneServer() throws SQLException {
+    private void askMySql(MariaDbInspection server) throws SQLException {
+        String version = String.valueOf(server.text("SELECT VERSION()"));
+        product = "MySQL " + version;
+        isMySql = server.isMySql();
+        if (!isMySql) {
+            findings.add(MySqlChecks.unsupportedVersion(version));
+            return;
+        }
+        findings.addAll(MySqlChecks.run(server, settings));
+        if (findings.stream().allMatch(one -> one.verdict() != Finding.Verdict.PROBLEM)) {
+            readsMayWrite = viewsCallFunctions(server);
+            WitnessRows rows = WitnessRows.of(server.connection(), settings);
+            findings.add(MySqlChecks.markerTable(server, rows, settings));
+            mySqlMarkers = rows;
+        }
+    }
+
+    /** Checks that the driver will not move a connection to another server, as it does for load balancing. */
+    private boolean isPinnedToServers() throws SQLException {
         if (!Drivers.isMariaDb(settings.url())) {
             return true; // the adapter for MySQL has checked it
         }
-        Configuration url = Configuration.parse(settings.url(), settings.driverProperties());
+        Configuration url = Configuration.parse(ServerList.split(settings.url()).get(0), settings.driverProperties());
         if (url != null && url.haMode() == HaMode.NONE && url.addresses().size() == 1) {
             return true;
         }
         problem(
                 "one server",
                 JdbcPasswords.masked(settings.url())
-                        + " does not name exactly one server; failover and load-balancing URLs are not supported,"
+                        + " lets the driver choose the server; load-balancing and replication URLs are not supported,"
                         + " because recovery must reach the server on which a branch was prepared",
-                "use jdbc:mariadb://host:port/database, with an address that always leads to the primary");
+                "use jdbc:mariadb://host:port/database, or list the primary and its replicas, as in"
+                        + " jdbc:mariadb://db1,db2/database");
         return false;
+    }
+
+    /** Checks that the primary can be told from the other servers of the URL, as far as they answer. */
+    private boolean hasOnePrimary() {
+        List<String> servers = ServerList.split(settings.url());
+        if (servers.size() == 1 || servers.stream().filter(this::isWritable).count() <= 1) {
+            return true;
+        }
+        problem(
+                "one server",
+                "more than one server of " + JdbcPasswords.masked(settings.url())
+                        + " is writable, so Nemcon cannot tell which one is the primary",
+                "run SET GLOBAL read_only = ON on the replicas, and put that into their configuration");
+        return false;
+    }
+
+    private boolean isWritable(String url) {
+        try (Connection connection = Connecting.connect(
+                url, settings.driverProperties(), settings.verifyTimeout().toMillis())) {
+            return !ServerList.isReadOnly(connection);
+        } catch (SQLException down) {
+            return false;
+        }
     }
 
     /**

@@ -68,20 +68,8 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
     }
 
     private void meet() throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(
-                        "SELECT " + ConnectionOwners.serverStarted(connection) + ", @@read_only")) {
-            row.next();
-            serverStarted = row.getLong(1);
-            String readOnly = row.getString(2);
-            if (!"0".equals(readOnly) && !"OFF".equals(readOnly)) {
-                throw new SQLException(
-                        "the server is read-only (read_only is " + readOnly + "), so it is a replica or about to"
-                                + " become one",
-                        "HY000",
-                        MariaDbErrors.READ_ONLY);
-            }
-        }
+        ServerRole.requirePrimary(connection);
+        serverStarted = Long.parseLong(String.valueOf(text("SELECT " + ConnectionOwners.serverStarted(connection))));
     }
 
     /** See {@link Owner}. */
@@ -98,11 +86,18 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
     @Override
     public List<Listed> prepared() throws SQLException {
         List<Listed> found = new ArrayList<>();
+        boolean mySql = isMySql();
         try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("XA RECOVER FORMAT='SQL'")) {
+                ResultSet rows = statement.executeQuery(mySql ? "XA RECOVER CONVERT XID" : "XA RECOVER FORMAT='SQL'")) {
             while (rows.next()) {
                 String data = rows.getString(4);
-                found.add(new Listed(MariaDbXid.listed(rows.getInt(1), rows.getInt(2), rows.getInt(3), data), data, 0));
+                found.add(
+                        mySql
+                                ? MySqlXids.listed(rows.getInt(1), rows.getInt(2), data)
+                                : new Listed(
+                                        MariaDbXid.listed(rows.getInt(1), rows.getInt(2), rows.getInt(3), data),
+                                        data,
+                                        0));
             }
         }
         return found;
@@ -118,11 +113,15 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
     }
 
     void commitPrepared(BranchId branch) throws SQLException {
-        execute("XA COMMIT " + MariaDbXid.literal(branch));
+        execute("XA COMMIT " + xidOf(branch));
     }
 
     void rollbackPrepared(BranchId branch) throws SQLException {
-        execute("XA ROLLBACK " + MariaDbXid.literal(branch));
+        execute("XA ROLLBACK " + xidOf(branch));
+    }
+
+    private String xidOf(BranchId branch) throws SQLException {
+        return isMySql() ? MySqlXids.literal(branch) : MariaDbXid.literal(branch);
     }
 
     /**
@@ -331,10 +330,7 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
 
     @Override
     public @Nullable String text(String query) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(query)) {
-            return rows.next() ? rows.getString(1) : null;
-        }
+        return Queries.text(connection, query);
     }
 
     /** The first column of all rows. */

@@ -3,7 +3,6 @@ package io.nemcon.xa.mariadb;
 import io.nemcon.agent.NumberedPlace;
 import io.nemcon.xa.mariadb.undo.Identity;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.ThreadLocalRandom;
@@ -22,7 +21,7 @@ final class MariaDbPlace {
     /** Has no number yet if there is no witness table, or this user may not write it. */
     static NumberedPlace of(Connection connection, WitnessTable table) throws SQLException {
         String schema = WitnessTable.text(table.schema());
-        String place = text(
+        String place = Queries.text(
                 connection,
                 "SELECT CONCAT('MariaDB database ''', IFNULL((SELECT SCHEMA_NAME FROM information_schema.SCHEMATA WHERE"
                         + " SCHEMA_NAME = " + schema + "), " + schema + "), ''' of ', " + Identity.SERVER + ")");
@@ -35,10 +34,15 @@ final class MariaDbPlace {
      * that only decides transactions needs no witnesses.
      */
     static boolean mayBeNumbered(Connection connection, WitnessTable table) throws SQLException {
-        return text(connection, table.anyOfOurs()) != null;
+        return Queries.text(connection, table.anyOfOurs()) != null;
     }
 
-    private static @Nullable Long number(Connection connection, WitnessTable table) throws SQLException {
+    /** Returns the number in the witness table, and stores one there first if there is none. */
+    static @Nullable Long number(Connection connection, WitnessTable table) throws SQLException {
+        Long stored = storedNumber(connection, table);
+        if (stored != null) {
+            return stored;
+        }
         try (Statement statement = connection.createStatement()) {
             statement.execute(table.tryToNumber(ThreadLocalRandom.current().nextLong(1, NUMBER_MAX)));
         }
@@ -47,14 +51,8 @@ final class MariaDbPlace {
 
     /** The number in the witness table; null if there is no table, or no number in it. Changes nothing. */
     static @Nullable Long storedNumber(Connection connection, WitnessTable table) throws SQLException {
-        String number = text(connection, table.catalog("1")) == null ? null : text(connection, table.number());
+        String number =
+                Queries.text(connection, table.catalog("1")) == null ? null : Queries.text(connection, table.number());
         return number == null ? null : Long.valueOf(number);
-    }
-
-    private static @Nullable String text(Connection connection, String question) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(question)) {
-            return row.next() ? row.getString(1) : null;
-        }
     }
 }

@@ -11,13 +11,14 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the doctor examine MariaDB. Any statement but a plain read makes a branch one that writes: its witness, if
  * nothing else.
  */
-final class MariaDbProbe implements Examinee {
+class MariaDbProbe implements Examinee {
 
     private final AdapterSettings settings;
 
@@ -42,9 +43,22 @@ final class MariaDbProbe implements Examinee {
     public void write(Connection handle) throws SQLException {
         execute(handle, "DO 0");
         try (MariaDbInspection server = open()) {
-            WitnessTable table = table(server);
-            witnessed = table != null && server.isThere(table);
+            witnessed = hasMarkerTable(server);
         }
+    }
+
+    boolean hasMarkerTable(MariaDbInspection server) throws SQLException {
+        WitnessTable table = table(server);
+        return table != null && server.isThere(table);
+    }
+
+    void deleteMarker(MariaDbInspection server, BranchId branch) throws SQLException {
+        server.execute("DELETE FROM " + Objects.requireNonNull(table(server)).name() + " WHERE branch = "
+                + MariaDbXid.key(branch));
+    }
+
+    final AdapterSettings settings() {
+        return settings;
     }
 
     @Override
@@ -95,9 +109,8 @@ final class MariaDbProbe implements Examinee {
     @Override
     public void cleanUp(BranchId branch) throws SQLException {
         try (MariaDbInspection server = open()) {
-            WitnessTable table = table(server);
-            if (table != null && server.isThere(table)) {
-                server.execute("DELETE FROM " + table.name() + " WHERE branch = " + MariaDbXid.key(branch));
+            if (hasMarkerTable(server)) {
+                deleteMarker(server, branch);
             }
         }
     }
@@ -106,7 +119,7 @@ final class MariaDbProbe implements Examinee {
         return WitnessTable.of(settings, server.text("SELECT DATABASE()"));
     }
 
-    private MariaDbInspection open() throws SQLException {
+    final MariaDbInspection open() throws SQLException {
         return MariaDbInspection.open(settings, settings.verifyTimeout().toMillis());
     }
 

@@ -1,9 +1,7 @@
 package io.nemcon.xa.mariadb;
 
-import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.NumberedPlace;
 import io.nemcon.agent.ResourceUnreachableException;
-import io.nemcon.agent.Shipping;
 import io.nemcon.agent.WitnessedBranch;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.DeciderTag;
@@ -11,42 +9,27 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
-import io.nemcon.xa.decision.AgentsDecisions;
-import io.nemcon.xa.engine.DatabaseRecovery;
+import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.mariadb.MariaDbInspection.PreparedRow;
-import io.nemcon.xa.redo.RedoShipping;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Deadline;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A MariaDB database as its agent sees it.
- *
- * <p>The server lists the prepared branches of all its databases. Their bqual tells which of them are this resource's;
- * the others are reported and not touched.
- */
-final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
+/** A MariaDB database as its agent sees it. A branch can be finished only once its own connection is gone. */
+final class MariaDbRecovery extends XaRecovery {
 
     private final AdapterSettings settings;
     private final WitnessTable table;
     private final OldWitnesses sweep;
-    private final MariaDbKeeping keeping;
-    private final AgentsDecisions decisions;
     private final RecoveredCommits recovered = new RecoveredCommits();
     private final Departures departures = new Departures();
     private final LivingOwners livingOwners = new LivingOwners(System::nanoTime);
-
-    /** When each branch was seen first, because the server does not tell its age. */
-    private final Map<String, Long> seenSinceNanos = new HashMap<>();
 
     /** Whether the witness table has told its number over this connection. Without a table there is none to tell. */
     private boolean numberTold;
@@ -55,34 +38,21 @@ final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
     private boolean tableSeen;
 
     MariaDbRecovery(AdapterSettings settings, WitnessTable table) {
-        super(settings.name());
+        super(settings);
         this.settings = settings;
         this.table = table;
-        this.keeping = new MariaDbKeeping(settings);
         this.sweep = new OldWitnesses(table, settings.name());
-        this.decisions = new AgentsDecisions(
-                new MariaDbDecisionTable(table.schema()), this::onConnection, settings.verifyTimeout());
     }
 
     @Override
-    protected MariaDbInspection connect() throws SQLException {
-        return MariaDbInspection.open(settings, settings.verifyTimeout().toMillis());
-    }
-
-    @Override
-    protected String message(SQLException error) {
-        return MariaDbErrors.message(error);
-    }
-
-    /** A command that ends a prepared branch. */
-    private interface Finish {
-        void run() throws SQLException;
+    DecisionTable decisionTable(Connection connection) {
+        return new MariaDbDecisionTable(table.schema());
     }
 
     @Override
     public List<Listed> prepared() throws ResourceUnreachableException {
-        return ask(inspection -> {
-            List<Listed> listed = inspection.prepared();
+        return askPrimary(inspection -> {
+            List<Listed> listed = preparedWithAges(inspection);
             List<BranchId> ours =
                     listed.stream().map(Listed::branch).filter(Objects::nonNull).toList();
             livingOwners.retain(ours);
@@ -102,21 +72,15 @@ final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
      */
     private List<Listed> described(MariaDbInspection inspection, List<Listed> listed, Map<BranchId, PreparedRow> rows)
             throws SQLException {
-        long nowNanos = System.nanoTime();
-        Set<String> there = new HashSet<>();
         List<Listed> described = new ArrayList<>();
         for (Listed one : listed) {
-            there.add(one.text());
-            long since = seenSinceNanos.computeIfAbsent(one.text(), text -> nowNanos);
-            long seenMs = TimeUnit.NANOSECONDS.toMillis(nowNanos - since);
             BranchId branch = one.branch();
             PreparedRow row = branch == null ? null : rows.get(branch);
-            long ageMs = row == null ? seenMs : Math.max(seenMs, row.ageMs());
+            long ageMs = row == null ? one.preparedAgoMs() : Math.max(one.preparedAgoMs(), row.ageMs());
             DeciderTag decider = row == null ? DeciderTag.UNKNOWN : row.decider();
             boolean onePhase = branch != null && isOnePhase(inspection, branch, row);
             described.add(new Listed(branch, one.text(), ageMs, false, decider, onePhase));
         }
-        seenSinceNanos.keySet().retainAll(there);
         return described;
     }
 
@@ -157,9 +121,9 @@ final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
     private String finish(Listed listed, boolean ownerAlive, boolean commit) throws ResourceUnreachableException {
         BranchId branch = listed.branch();
         if (branch == null) {
-            return listed.text() + " was not created by Nemcon, so Nemcon does not commit or roll it back";
+            return foreign(listed);
         }
-        return ask(inspection -> finish(inspection, branch, ownerAlive, commit));
+        return askPrimary(inspection -> finish(inspection, branch, ownerAlive, commit));
     }
 
     /**
@@ -188,9 +152,9 @@ final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
             return busy;
         }
         if (kind == CommitKind.ONE_PHASE) {
-            return told(() -> RecoveredCommits.commit(inspection, name(), branch));
+            return answerTo(() -> RecoveredCommits.commit(inspection, name(), branch));
         }
-        return told(commit ? () -> inspection.commitPrepared(branch) : () -> inspection.rollbackPrepared(branch));
+        return answerTo(commit ? () -> inspection.commitPrepared(branch) : () -> inspection.rollbackPrepared(branch));
     }
 
     /**
@@ -224,55 +188,15 @@ final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
         return ACKNOWLEDGED;
     }
 
-    /** Runs a command that ends the branch. A refusal is returned as text, and not thrown. */
-    private static String told(Finish command) throws SQLException {
-        try {
-            command.run();
-            return ACKNOWLEDGED;
-        } catch (SQLException e) {
-            if (MariaDbErrors.isRefusal(e)) {
-                return MariaDbErrors.message(e);
-            }
-            throw e;
-        }
-    }
-
-    /** Reads the prepared list once more, so that the order is always the same: list first, then witness. */
     @Override
-    public Testimony ask(BranchId branch, Witness witness) throws ResourceUnreachableException {
-        return ask(inspection -> {
-            Testimony status =
-                    inspection.isPrepared(branch) ? Testimony.IN_PROGRESS : inspection.ask(table, branch, witness);
-            boolean held = status == Testimony.COMMITTED
-                    && keeping.isInstalled(inspection.connection())
-                    && keeping.reports().isHeldBack(inspection.connection(), branch);
-            return held ? Testimony.IN_PROGRESS : status;
-        });
+    Testimony marker(MariaDbInspection server, BranchId branch, Witness witness) throws SQLException {
+        return server.ask(table, branch, witness);
     }
 
-    @Override
-    public @Nullable Shipping shipping() {
-        return RedoShipping.of(settings);
-    }
-
-    /** Removes changes that were kept for a redo log, if there are any. Old witnesses may be waiting too. */
+    /** Old commit markers may be waiting too. */
     @Override
     public boolean tidy() throws ResourceUnreachableException {
-        return ask(inspection -> keeping.tidy(inspection.connection())) || sweep.hasBacklog();
-    }
-
-    @Override
-    public DecisionRecords decisions() {
-        return decisions;
-    }
-
-    private <T> T onConnection(AgentsDecisions.Task<T> task) throws ResourceUnreachableException {
-        return ask(inspection -> task.run(inspection.connection()));
-    }
-
-    @Override
-    public boolean isNumbered() {
-        return false;
+        return super.tidy() || sweep.hasBacklog();
     }
 
     @Override
@@ -288,16 +212,6 @@ final class MariaDbRecovery extends DatabaseRecovery<MariaDbInspection> {
             tableSeen = false;
             return place;
         });
-    }
-
-    @Override
-    public boolean mayBeMistaken() {
-        return true;
-    }
-
-    @Override
-    public boolean hasWitness() {
-        return true;
     }
 
     @Override

@@ -98,6 +98,7 @@ final class MariaDbUndoLog implements UndoLog {
 
     @Override
     public List<Listed> open(Connection connection) throws SQLException {
+        ServerRole.requirePrimary(connection);
         List<Listed> found = new ArrayList<>();
         try (PreparedStatement select = connection.prepareStatement(
                         "SELECT gtrid, bqual, UNIX_TIMESTAMP(SYSDATE(3)) * 1000 - since FROM " + place

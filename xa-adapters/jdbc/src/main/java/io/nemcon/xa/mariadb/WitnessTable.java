@@ -156,6 +156,17 @@ final class WitnessTable {
                 + purgeWatermarkKey(branch.gtrid().group(), branch.resourceHash()) + ")";
     }
 
+    /** Finds a row with this {@code prepared_at}. */
+    String findMarker(long preparedAt) {
+        return "SELECT 1 FROM " + table + " WHERE prepared_at = " + preparedAt + " LIMIT 1";
+    }
+
+    /** Finds a purge watermark, of any group and resource, that has reached this {@code prepared_at}. */
+    String findPurge(long preparedAt) {
+        return "SELECT 1 FROM " + table + " WHERE prepared_at >= " + preparedAt + " AND SUBSTRING(branch, 9, 20) = X'"
+                + LOWEST_SESSION + "' LIMIT 1";
+    }
+
     /** Creates the table, and records in its comment since when it exists. */
     String create(long nowMicros) {
         return create() + " COMMENT='" + SINCE + nowMicros + "'";

@@ -1,8 +1,8 @@
 /**
- * MariaDB 10.5.2 and later. Two-phase mode uses SQL over plain connections, with a row that the branch itself writes as
+ * MariaDB 10.5.2 and later, and MySQL 8.0.30 and later. Two-phase mode uses SQL over plain connections, with a row that the branch itself writes as
  * witness.
  *
- * <p>May import: {@code spi}, {@code twophase}, {@code handle}, the driver. Start reading at
+ * <p>May import: {@code spi}, {@code twophase}, {@code handle}, {@code vendor}, MariaDB's driver. Start reading at
  * {@link io.nemcon.xa.mariadb.MariaDbCommands}.
  */
 @NullMarked

@@ -3,10 +3,10 @@ package io.nemcon.xa.mysql;
 import io.nemcon.agent.internal.DriverObjects;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.local.QualifiedTable;
 import io.nemcon.xa.mariadb.MariaDbAdapter;
-import io.nemcon.xa.mariadb.MariaDbKeeping;
 import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
 import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -16,23 +16,23 @@ import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.install.UndoSchema;
 import io.nemcon.xa.undo.install.internal.ScriptFormat;
-import io.nemcon.xa.vendor.VendorAdapter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
-import javax.sql.XADataSource;
+import org.jspecify.annotations.Nullable;
 
 /** Adapter for MySQL 8.0.30 and later. */
-public final class MySqlAdapter implements DatabaseAdapter, RedoDialect.Provider, LocalDialect, ScriptFormat {
+public final class MySqlAdapter
+        implements DatabaseAdapter, RedoDialect.Provider, LocalDialect, ScriptFormat, FailoverDialect.Provider {
 
     /** The property that makes undo mode use Connector/J although MariaDB's driver is on the class path. */
     public static final String USE_CONNECTOR_J = "nemcon.useConnectorJ";
 
-    private static final String XA_DATA_SOURCE = "com.mysql.cj.jdbc.MysqlXADataSource";
+    private static final String CONNECTOR_J = "com.mysql.cj.jdbc.Driver";
     private static final String MARIADB_DRIVER = "org.mariadb.jdbc.Driver";
 
-    private final MariaDbAdapter undoMode = new MariaDbAdapter();
+    private final MariaDbAdapter shared = new MariaDbAdapter();
 
     @Override
     public boolean accepts(String url) {
@@ -52,9 +52,7 @@ public final class MySqlAdapter implements DatabaseAdapter, RedoDialect.Provider
             throw new SQLException(
                     "resource " + settings.name() + ": " + problem.get().sentence());
         }
-        return settings.mode() == Mode.UNDO
-                ? undoMode.open(forUndoMode(settings))
-                : twoPhase(settings).open(settings);
+        return shared.open(forDriver(settings));
     }
 
     @Override
@@ -63,9 +61,7 @@ public final class MySqlAdapter implements DatabaseAdapter, RedoDialect.Provider
         if (problem.isPresent()) {
             return new RefusedProbe(problem.get());
         }
-        return settings.mode() == Mode.UNDO
-                ? undoMode.examinee(forUndoMode(settings))
-                : twoPhase(settings).examinee(settings);
+        return shared.examinee(forDriver(settings));
     }
 
     @Override
@@ -75,14 +71,15 @@ public final class MySqlAdapter implements DatabaseAdapter, RedoDialect.Provider
 
     /** Returns what rules these settings out before any connection is tried. */
     private static Optional<Finding> problem(AdapterSettings settings) {
-        if (!MySqlUrls.namesOneServer(settings.url())) {
+        if (!MySqlUrls.isPinnedToServers(settings.url())) {
             return Optional.of(Finding.problem(
                     "one server",
-                    "the URL does not name exactly one server; failover and load-balancing URLs are not supported,"
+                    "the URL lets the driver choose the server; load-balancing and replication URLs are not supported,"
                             + " because recovery must reach the server on which a branch was prepared",
-                    "use jdbc:mysql://host:port/database, with an address that always leads to the primary"));
+                    "use jdbc:mysql://host:port/database, or list the primary and its replicas, as in"
+                            + " jdbc:mysql://db1,db2/database"));
         }
-        if (usesConnectorJ(settings) && !isOnClassPath(XA_DATA_SOURCE)) {
+        if (usesConnectorJ(settings) && !isOnClassPath(CONNECTOR_J)) {
             return Optional.of(Finding.problem(
                     "driver",
                     "MySQL Connector/J is not on the class path",
@@ -102,18 +99,13 @@ public final class MySqlAdapter implements DatabaseAdapter, RedoDialect.Provider
         return DriverObjects.whyNotFound(className).isEmpty();
     }
 
-    /** The options go into the URL, where the driver ignores those that it does not know, as a plain pool has it do. */
-    private static VendorAdapter twoPhase(AdapterSettings settings) {
-        String url = MySqlUrls.forConnectorJ(settings.url(), settings.optionsOfDriver());
-        XADataSource driver = DriverObjects.make(XADataSource.class, XA_DATA_SOURCE, url, Map.of());
-        return new VendorAdapter(new MySqlXaDataSource(driver), new MySqlChecks(new MariaDbKeeping(settings)));
-    }
-
-    private static AdapterSettings forUndoMode(AdapterSettings settings) {
+    /** In two-phase mode the options go into the URL too, because the group identifies the database by that URL. */
+    private static AdapterSettings forDriver(AdapterSettings settings) {
+        Map<String, String> options = settings.mode() == Mode.UNDO ? Map.of() : settings.optionsOfDriver();
         return new AdapterSettings(
                 settings.name(),
                 usesConnectorJ(settings)
-                        ? MySqlUrls.forConnectorJ(settings.url(), Map.of())
+                        ? MySqlUrls.forConnectorJ(settings.url(), options)
                         : MySqlUrls.forMariaDbDriver(settings.url()),
                 settings.user(),
                 settings.password(),
@@ -131,7 +123,12 @@ public final class MySqlAdapter implements DatabaseAdapter, RedoDialect.Provider
 
     @Override
     public RedoDialect redoDialect() {
-        return undoMode.redoDialect();
+        return shared.redoDialect();
+    }
+
+    @Override
+    public @Nullable FailoverDialect failoverDialect(AdapterSettings settings, Connection pooled) throws SQLException {
+        return shared.failoverDialect(settings, pooled);
     }
 
     @Override

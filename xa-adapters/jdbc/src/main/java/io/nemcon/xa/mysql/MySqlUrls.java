@@ -1,5 +1,6 @@
 package io.nemcon.xa.mysql;
 
+import io.nemcon.xa.socket.ServerList;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -22,9 +23,9 @@ final class MySqlUrls {
 
     private MySqlUrls() {}
 
-    /** Whether the URL has neither a list of servers nor load balancing or failover by the driver. */
-    static boolean namesOneServer(String url) {
-        return ONE_SERVER.matcher(url).matches();
+    /** Whether the URL names a server or a plain list of them, and no load balancing or routing by the driver. */
+    static boolean isPinnedToServers(String url) {
+        return ServerList.split(url).stream().allMatch(ONE_SERVER.asMatchPredicate());
     }
 
     static String forMariaDbDriver(String url) {

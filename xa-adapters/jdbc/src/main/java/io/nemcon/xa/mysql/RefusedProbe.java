@@ -14,7 +14,7 @@ record RefusedProbe(Finding problem) implements Examinee {
 
     @Override
     public CommitMode mode() {
-        return CommitMode.XA_RESOURCE;
+        return CommitMode.TWO_PHASE_SQL;
     }
 
     @Override

@@ -1,8 +1,8 @@
 /**
- * MySQL. Two-phase commit goes through Connector/J's {@code XADataSource}, and undo mode uses the undo log that MariaDB
- * has too.
+ * MySQL's URLs and the choice of a driver. The statements are in the package {@code mariadb}, because the two servers
+ * share most of them.
  *
- * <p>May import: {@code spi}, {@code vendor}, {@code mariadb}, {@code redo}, {@code undo}, {@code diagnosis}, {@code agent}, {@code core}.
+ * <p>May import: {@code spi}, {@code mariadb}, {@code local}, {@code redo}, {@code undo}, {@code diagnosis}, {@code agent}, {@code core}.
  * Start reading at {@link io.nemcon.xa.mysql.MySqlAdapter}.
  */
 @NullMarked

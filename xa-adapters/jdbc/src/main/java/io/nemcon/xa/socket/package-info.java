@@ -1,4 +1,4 @@
-/** Sockets of the databases' drivers, which find them by their names. */
+/** How connections reach a server: sockets that drivers find by their names, poolers, and lists of servers. */
 @NullMarked
 package io.nemcon.xa.socket;
 

@@ -2,10 +2,12 @@ package io.nemcon.xa.spi;
 
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.core.text.Durations;
+import io.nemcon.xa.socket.ServerList;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
+import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -39,11 +41,18 @@ public final class Connecting {
     }
 
     /**
-     * Connects.
+     * Connects. If the URL lists several MySQL or MariaDB servers, the connection leads to the first writable one.
      *
      * @throws SQLException the driver's own, with the passwords of the URL masked
      */
     public static Connection connect(String url, Properties properties) throws SQLException {
+        List<String> servers = ServerList.split(url);
+        return servers.size() == 1
+                ? connectTo(url, properties)
+                : PrimarySearch.connect(servers, server -> connectTo(server, properties));
+    }
+
+    private static Connection connectTo(String url, Properties properties) throws SQLException {
         try {
             return committing(DriverManager.getConnection(url, properties));
         } catch (SQLException e) {
@@ -76,17 +85,13 @@ public final class Connecting {
     /** Opens a connection within a time limit, as {@link #connect(String, Properties, long)} does. */
     public static <C extends Connection> C within(long withinMs, Opening<C> opening) throws SQLException {
         CompletableFuture<C> opened = new CompletableFuture<>();
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        opened.complete(opening.open());
-                    } catch (SQLException | RuntimeException | Error e) { // the waiting thread throws it
-                        opened.completeExceptionally(e);
-                    }
-                },
-                "nemcon-connecting");
-        thread.setDaemon(true);
-        thread.start();
+        inBackground(() -> {
+            try {
+                opened.complete(opening.open());
+            } catch (SQLException | RuntimeException | Error e) { // the waiting thread throws it
+                opened.completeExceptionally(e);
+            }
+        });
         try {
             return await(opened, TimeUnit.MILLISECONDS.toNanos(withinMs));
         } catch (TimeoutException over) {
@@ -98,7 +103,13 @@ public final class Connecting {
         }
     }
 
-    private static <C> C await(CompletableFuture<C> opened, long nanos) throws TimeoutException, ExecutionException {
+    static void inBackground(Runnable connecting) {
+        Thread thread = new Thread(connecting, "nemcon-connecting");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    static <C> C await(CompletableFuture<C> opened, long nanos) throws TimeoutException, ExecutionException {
         long start = System.nanoTime();
         boolean interrupted = false;
         try {
@@ -116,7 +127,7 @@ public final class Connecting {
         }
     }
 
-    private static SQLException thrown(@Nullable Throwable cause) {
+    static SQLException thrown(@Nullable Throwable cause) {
         if (cause instanceof SQLException known) {
             return known;
         }
@@ -125,14 +136,14 @@ public final class Connecting {
                 : new SQLException("the driver failed: " + cause, cause);
     }
 
-    private static void close(@Nullable Connection late) {
+    static void close(@Nullable Connection late) {
         if (late == null) {
             return;
         }
         try {
             late.close();
         } catch (SQLException e) {
-            LOG.debug("could not close a connection that was established after the connect timeout", e);
+            LOG.debug("could not close a connection that is no longer needed", e);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.nemcon.xa.twophase;
 import io.nemcon.client.internal.WaitingBranch;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.host.Host;
 import io.nemcon.xa.engine.BranchStateMachine;
 import io.nemcon.xa.handle.WorkGate;
@@ -11,6 +12,7 @@ import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.WorkBranch;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A branch whose work is done over JDBC, on a connection of a pool. Threads: see {@link BranchStateMachine}. */
@@ -26,6 +28,9 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
     private @Nullable ServerConnection serverConnection;
 
     private boolean behindPooler;
+
+    /** Set before another thread knows the branch. */
+    private Consumer<Witness> commitListener = witness -> {};
 
     /** @param borrowed its connection, on which the branch has begun or begins with its first statement */
     public TwoPhaseBranch(
@@ -60,6 +65,16 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
         serverConnection = known;
         behindPooler = pooled;
         return this;
+    }
+
+    /** Sets what is called from {@link #committedOnOwnConnection}. It may use the connection, and must not throw. */
+    public void onCommit(Consumer<Witness> listener) {
+        commitListener = listener;
+    }
+
+    @Override
+    protected void committedOnOwnConnection(Witness witness) {
+        commitListener.accept(witness);
     }
 
     @Override

@@ -3,9 +3,11 @@ package io.nemcon.xa.conformance;
 import com.mysql.cj.jdbc.MysqlXADataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.mysql.MySqlAdapter;
-import io.nemcon.xa.mysql.MySqlXaDataSource;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DatabaseAdapter;
+import io.nemcon.xa.testkit.Lie;
+import io.nemcon.xa.testkit.MySqlXaDataSource;
+import io.nemcon.xa.testkit.StandIn;
 import io.nemcon.xa.testkit.TestMySql;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -13,6 +15,7 @@ import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import javax.sql.DataSource;
 import javax.sql.XADataSource;
 
 /** A MySQL server with its binary log on, over Connector/J, for a user who is no administrator. */
@@ -39,6 +42,9 @@ class MySqlConformance extends VendorConformance {
                 Trait.DEADLOCK_ENDS_WORK,
                 Trait.ISOLATION_OF_DATA_SOURCE,
                 Trait.ENDS_ONCE,
+                Trait.SAVEPOINTS,
+                Trait.READ_ONLY_VOTE,
+                Trait.LOST_SESSIONS_END,
                 Trait.SERVER);
     }
 
@@ -57,6 +63,21 @@ class MySqlConformance extends VendorConformance {
     @Override
     public DatabaseAdapter adapter(AdapterSettings settings) {
         return new MySqlAdapter();
+    }
+
+    @Override
+    public DataSource lying(AdapterSettings settings, Lie lie) {
+        return StandIn.dataSource(() -> StandIn.mySql(connect(), lie));
+    }
+
+    @Override
+    public String commandText(StruckCommand moment) {
+        return wireText(moment);
+    }
+
+    @Override
+    public List<Exception> itsOwnErrors() {
+        return List.of();
     }
 
     @Override
@@ -147,6 +168,7 @@ class MySqlConformance extends VendorConformance {
 
     @Override
     public List<String> committing() {
-        return List.of("create table other (id int)", "truncate account");
+        return List.of(
+                "create table other (id int)", "truncate account", "lock tables account write", "start transaction");
     }
 }

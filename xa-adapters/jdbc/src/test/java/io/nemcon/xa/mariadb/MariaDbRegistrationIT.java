@@ -34,13 +34,12 @@ class MariaDbRegistrationIT extends MariaDbTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "jdbc:mariadb://one,two/orders",
                 "jdbc:mariadb:sequential://one/orders",
                 "jdbc:mariadb:loadbalance://one/orders",
                 "jdbc:mariadb:replication://one,two/orders",
             })
-    void aUrlThatMayLeadToSeveralServersIsRefused(String several) {
-        assertRefused(several, "does not name exactly one server");
+    void aUrlThatLetsTheDriverChooseTheServerIsRefused(String several) {
+        assertRefused(several, "lets the driver choose the server");
     }
 
     @Test

@@ -66,7 +66,7 @@ abstract class MariaDbTest extends TestBank {
 
     /** How many witnesses there are. */
     String witnesses() throws SQLException {
-        return ask("select count(*) from nemcon_witness");
+        return ask("select count(*) from nemcon_witness where branch <> 'number'");
     }
 
     /** The server's id of a branch's connection. */

@@ -4,16 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.mysql.cj.jdbc.MysqlXADataSource;
+import io.nemcon.agent.RecoverableResource;
+import io.nemcon.agent.ResourceUnreachableException;
+import io.nemcon.client.branch.Branch;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.protocol.Witness;
+import io.nemcon.core.recovery.Listed;
+import io.nemcon.core.recovery.Testimony;
+import io.nemcon.fixtures.proxy.FaultProxy;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
+import io.nemcon.xa.testkit.MySqlXaDataSource;
 import io.nemcon.xa.testkit.TestMySql;
 import io.nemcon.xa.twophase.BranchXid;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -32,7 +42,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MySqlAdapterIT {
 
     private static NemconDataSourceBuilder builder(String url) {
-        return NemconDataSource.builder(new FakeTransactions(), new FakeRegistrar(), "orders")
+        return builder(url, new FakeRegistrar());
+    }
+
+    private static NemconDataSourceBuilder builder(String url, FakeRegistrar registrar) {
+        return NemconDataSource.builder(new FakeTransactions(), registrar, "orders")
                 .url(url)
                 .user(TestMySql.USER)
                 .password(TestMySql.PASSWORD);
@@ -40,15 +54,11 @@ class MySqlAdapterIT {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "jdbc:mysql://127.0.0.1:1,127.0.0.1:2/orders",
-                "jdbc:mysql:loadbalance://127.0.0.1:1/orders",
-                "jdbc:mysql:replication://127.0.0.1:1/orders"
-            })
-    void refusesAUrlThatCouldLeadToSeveralServers(String url) {
+            strings = {"jdbc:mysql:loadbalance://127.0.0.1:1/orders", "jdbc:mysql:replication://127.0.0.1:1/orders"})
+    void refusesAUrlThatLetsTheDriverChooseTheServer(String url) {
         assertThatThrownBy(() -> builder(url).build())
                 .isInstanceOf(SQLException.class)
-                .hasMessageContainingAll("resource orders", "does not name exactly one server");
+                .hasMessageContainingAll("resource orders", "lets the driver choose the server");
     }
 
     private static BranchId branch(Random random) {
@@ -87,7 +97,7 @@ class MySqlAdapterIT {
             }
         }
 
-        /** With plain XIDs the server rolls most of them back: see {@link MySqlXids}. */
+        /** With plain XIDs the server rolls most of them back: see {@code MySqlXids}. */
         @Test
         void preparedBranchesOfBothFormatsSurviveACrash() throws Exception {
             TestMySql.execute("create table checks.item (id int primary key)");
@@ -125,6 +135,88 @@ class MySqlAdapterIT {
             after.close();
             assertThat(prepared.stream().map(BranchId::formatId).distinct()).hasSize(2);
             assertThat(found).containsExactlyInAnyOrderElementsOf(prepared);
+        }
+
+        /** Leaves a branch and its commit marker as the XADataSource of release cc0032a did. */
+        @Test
+        void recoversABranchThatTheLastReleaseLeftPrepared() throws Exception {
+            BranchId branch = branch(new Random(2));
+            TestMySql.execute(
+                    "create table checks.nemcon_witness (branch VARCHAR(96) NOT NULL PRIMARY KEY, outcome CHAR(1) NOT"
+                            + " NULL, prepared_at NUMERIC(18) NOT NULL)",
+                    "insert into checks.nemcon_witness values ('horizon', 'C', 0), ('table', 'C', 4711)");
+            MysqlXADataSource driver = new MysqlXADataSource();
+            driver.setUrl(url);
+            XAConnection released = new MySqlXaDataSource(driver).getXAConnection(TestMySql.USER, TestMySql.PASSWORD);
+            Xid xid = new BranchXid(branch);
+            released.getXAResource().start(xid, XAResource.TMNOFLAGS);
+            try (Statement statement = released.getConnection().createStatement()) {
+                statement.execute("insert into nemcon_witness values ('" + branch + "', 'C', 1700000000000)");
+            }
+            released.getXAResource().end(xid, XAResource.TMSUCCESS);
+            released.getXAResource().prepare(xid);
+            released.close();
+            FakeRegistrar registrar = new FakeRegistrar();
+
+            try (NemconDataSource orders = builder(url, registrar).build()) {
+                RecoverableResource agent = registrar.resource(orders.name().value());
+                List<Listed> prepared = agent.prepared();
+
+                assertThat(prepared).extracting(Listed::branch).containsExactly(branch);
+                assertThat(agent.commit(prepared.get(0))).isEmpty();
+                assertThat(agent.ask(branch, new Witness("4711/1700000000000"))).isEqualTo(Testimony.COMMITTED);
+            }
+        }
+
+        @Test
+        void aMarkerTableThatCannotBeCreatedDuringASwitchoverIsCreatedAfterwards() throws SQLException {
+            FakeTransactions transactions = new FakeTransactions();
+            try (NemconDataSource orders = NemconDataSource.builder(transactions, new FakeRegistrar(), "orders")
+                    .url(url)
+                    .user(TestMySql.USER)
+                    .password(TestMySql.PASSWORD)
+                    .build()) {
+                FakeTransactions.Transaction transaction = transactions.begin();
+                TestMySql.execute("set global read_only = on");
+                try {
+                    assertThatThrownBy(orders::getConnection).hasMessageContaining("read-only");
+                } finally {
+                    TestMySql.execute("set global read_only = off");
+                }
+
+                try (Connection connection = orders.getConnection();
+                        Statement statement = connection.createStatement()) {
+                    statement.execute("do 0");
+                }
+
+                Branch branch = transaction.branch("orders");
+                assertThat(branch.prepare().witness().isPresent()).isTrue();
+                branch.rollback();
+                branch.release();
+            }
+        }
+
+        @Test
+        void saysAtStartUpThatLocalModeNeedsGtidsToNoticeLostCommits() throws SQLException {
+            try (NemconDataSource orders = builder(url).mode(Mode.LOCAL).build()) {
+                assertThat(orders.limits()).contains("gtid_mode");
+            }
+        }
+
+        @Test
+        void anAgentGivesUpAConnectionThatGetsNoAnswer() throws Exception {
+            FakeRegistrar registrar = new FakeRegistrar();
+            try (FaultProxy proxy = FaultProxy.start(TestMySql.port());
+                    NemconDataSource orders = builder(TestMySql.url("checks", proxy.port()), registrar)
+                            .verifyTimeout(Duration.ofSeconds(2))
+                            .build()) {
+                RecoverableResource agent = registrar.resource(orders.name().value());
+                proxy.strike("XA RECOVER", FaultProxy.Fault.SWALLOW_ANSWER);
+
+                assertThatThrownBy(agent::prepared).isInstanceOf(ResourceUnreachableException.class);
+
+                assertThat(agent.prepared()).isEmpty();
+            }
         }
 
         @Test

@@ -92,6 +92,15 @@ public final class StandIn {
         return new org.mariadb.jdbc.Connection(configuration, lock, lying);
     }
 
+    // ---- MySQL
+
+    public static Connection mySql(Connection real, Lie lie) {
+        return proxy(Connection.class, (method, args) -> {
+            Object answer = pass(real, method, args);
+            return method.getName().equals("createStatement") ? statement((Statement) answer, lie) : answer;
+        });
+    }
+
     // ---- XA
 
     /** The texts of the commands are {@code prepare}, {@code commit}, {@code commit one} and {@code rollback}. */

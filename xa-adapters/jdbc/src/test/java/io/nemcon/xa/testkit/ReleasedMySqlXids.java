@@ -1,4 +1,4 @@
-package io.nemcon.xa.mysql;
+package io.nemcon.xa.testkit;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -8,16 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.transaction.xa.Xid;
 
-/**
- * Gives Nemcon's XIDs a form that survives MySQL's crash recovery.
- *
- * <p>The recovery keeps XIDs in a sorted map, and silently rolls back a prepared branch that it does not find there.
- * That map's order is inconsistent between XIDs of different format ids, unless the one with the higher format id is
- * also the longer one, and it may compare only up to the first zero byte. Nemcon has two format ids, and zero bytes. So
- * on MySQL all its XIDs are text, and have the highest format id and the greatest length: they sort after those of other
- * transaction managers by either rule. This is a stored format.
- */
-final class MySqlXids {
+/** The XIDs that release cc0032a stores on MySQL. The adapter has its own code for them, which tests compare with this. */
+final class ReleasedMySqlXids {
 
     private static final int FORMAT_ID = Integer.MAX_VALUE;
     private static final HexFormat HEX = HexFormat.of();
@@ -26,7 +18,7 @@ final class MySqlXids {
 
     private record PlainXid(int getFormatId, byte[] getGlobalTransactionId, byte[] getBranchQualifier) implements Xid {}
 
-    private MySqlXids() {}
+    private ReleasedMySqlXids() {}
 
     /** Returns the XID to send to the server. One that is not Nemcon's stays as it is. */
     static Xid encode(Xid xid) {

@@ -1,4 +1,4 @@
-package io.nemcon.xa.mysql;
+package io.nemcon.xa.testkit;
 
 import java.io.PrintWriter;
 import java.sql.Connection;
@@ -15,7 +15,7 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
-/** Wraps Connector/J's {@code XADataSource}, so that all XIDs pass through {@link MySqlXids}. */
+/** Wraps Connector/J, so that tests prepare and list branches with the XIDs that release cc0032a stored. */
 public final class MySqlXaDataSource implements XADataSource {
 
     private final XADataSource driver;
@@ -104,37 +104,39 @@ public final class MySqlXaDataSource implements XADataSource {
 
         @Override
         public void start(Xid xid, int flags) throws XAException {
-            resource.start(MySqlXids.encode(xid), flags);
+            resource.start(ReleasedMySqlXids.encode(xid), flags);
         }
 
         @Override
         public void end(Xid xid, int flags) throws XAException {
-            resource.end(MySqlXids.encode(xid), flags);
+            resource.end(ReleasedMySqlXids.encode(xid), flags);
         }
 
         @Override
         public int prepare(Xid xid) throws XAException {
-            return resource.prepare(MySqlXids.encode(xid));
+            return resource.prepare(ReleasedMySqlXids.encode(xid));
         }
 
         @Override
         public void commit(Xid xid, boolean onePhase) throws XAException {
-            resource.commit(MySqlXids.encode(xid), onePhase);
+            resource.commit(ReleasedMySqlXids.encode(xid), onePhase);
         }
 
         @Override
         public void rollback(Xid xid) throws XAException {
-            resource.rollback(MySqlXids.encode(xid));
+            resource.rollback(ReleasedMySqlXids.encode(xid));
         }
 
         @Override
         public void forget(Xid xid) throws XAException {
-            resource.forget(MySqlXids.encode(xid));
+            resource.forget(ReleasedMySqlXids.encode(xid));
         }
 
         @Override
         public Xid[] recover(int flags) throws XAException {
-            return Arrays.stream(resource.recover(flags)).map(MySqlXids::decode).toArray(Xid[]::new);
+            return Arrays.stream(resource.recover(flags))
+                    .map(ReleasedMySqlXids::decode)
+                    .toArray(Xid[]::new);
         }
 
         @Override

@@ -1,0 +1,29 @@
+package io.nemcon.xa.failover;
+
+import io.nemcon.xa.spi.AdapterSettings;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The questions that {@link FailoverMonitor} asks one database. They are asked over a connection of the pool that is in
+ * no transaction, and leave it so. Thread-safe.
+ */
+public interface FailoverDialect {
+
+    /** Implemented by the adapter of a database that has such a dialect. */
+    interface Provider {
+        /** Returns null if the connected server is of a version that cannot answer the questions. */
+        @Nullable
+        FailoverDialect failoverDialect(AdapterSettings settings, Connection pooled) throws SQLException;
+    }
+
+    /** Identifies the server, and its run from one start to the next. */
+    String serverRun(Connection pooled) throws SQLException;
+
+    boolean isReadOnly(Connection pooled) throws SQLException;
+
+    /** Returns null if the database's adapter notices lost commits by other means. */
+    @Nullable
+    CommitEvidence evidence();
+}

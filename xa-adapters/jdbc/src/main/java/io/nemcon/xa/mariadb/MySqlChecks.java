@@ -1,0 +1,145 @@
+package io.nemcon.xa.mariadb;
+
+import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.vendor.WitnessRows;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Checks whether a MySQL server is safe for two-phase commit. Changes nothing there. */
+final class MySqlChecks {
+
+    private static final String MARKER_TABLE = "witness table";
+
+    /** A condition in SQL, and what is found if it does not hold. */
+    private record Check(String condition, Finding otherwise) {}
+
+    private static final List<Check> CHECKS = List.of(
+            new Check(
+                    "DATABASE() IS NOT NULL",
+                    Finding.problem(
+                            "database",
+                            "the URL names no database, but Nemcon needs one for its table of commit markers",
+                            "append the database name to the URL, as in jdbc:mysql://host:3306/orders")),
+            new Check(
+                    "@@xa_detach_on_prepare",
+                    Finding.problem(
+                            "xa_detach_on_prepare",
+                            "xa_detach_on_prepare is OFF, so recovery could not finish a prepared branch while a hung"
+                                    + " application keeps its connection open",
+                            "SET PERSIST xa_detach_on_prepare = ON; if transactions need temporary tables, use local mode")),
+            new Check(
+                    "@@default_storage_engine = 'InnoDB'",
+                    Finding.problem(
+                            "storage engine",
+                            "default_storage_engine is not InnoDB, and other engines don't take part in XA transactions",
+                            "SET PERSIST default_storage_engine = 'InnoDB'")),
+            new Check(
+                    "NOT @@log_bin OR @@binlog_format = 'ROW'",
+                    Finding.note(
+                            "replication",
+                            "binlog_format is not ROW, and XA transactions that are logged as statements can deadlock a"
+                                    + " replica",
+                            "SET PERSIST binlog_format = 'ROW'")),
+            new Check(
+                    "@@innodb_flush_log_at_trx_commit = 1",
+                    Finding.note(
+                            "durability",
+                            "innodb_flush_log_at_trx_commit is not 1; a crash may lose what the server has committed or"
+                                    + " prepared, and leave a transaction committed in only some of its databases",
+                            "SET PERSIST innodb_flush_log_at_trx_commit = 1")),
+            new Check(
+                    "NOT @@log_bin OR @@sync_binlog = 1",
+                    Finding.note(
+                            "durability",
+                            "sync_binlog is not 1; after a power failure the server may roll back what it has committed"
+                                    + " or prepared",
+                            "SET PERSIST sync_binlog = 1")));
+
+    private MySqlChecks() {}
+
+    static List<Finding> run(MariaDbInspection server, AdapterSettings settings) throws SQLException {
+        List<Finding> findings = new ArrayList<>();
+        findings.add(Finding.ok("server version", "MySQL " + server.text("SELECT VERSION()")));
+        for (Check check : CHECKS) {
+            if (!"1".equals(server.text("SELECT " + check.condition()))) {
+                findings.add(check.otherwise());
+            }
+        }
+        findings.add(preparedBranches(server, settings));
+        return findings;
+    }
+
+    static Finding unsupportedVersion(String version) {
+        return Finding.problem(
+                "server version",
+                version + " is not MySQL 8.0.30 or later, the first release that keeps XA transactions consistent"
+                        + " with the binary log after a crash",
+                "upgrade the server, or use local mode; for MariaDB begin the URL with jdbc:mariadb:");
+    }
+
+    private static Finding preparedBranches(MariaDbInspection server, AdapterSettings settings) throws SQLException {
+        try {
+            return Finding.ok("XA RECOVER", server.prepared().size() + " prepared branches on the server");
+        } catch (SQLException e) {
+            if (server.connection().isClosed()) {
+                throw e;
+            }
+            return Finding.problem(
+                    "XA RECOVER",
+                    "its prepared branches cannot be listed (" + MariaDbErrors.message(e) + ")",
+                    "GRANT XA_RECOVER_ADMIN ON *.* TO " + settings.userInWords()
+                            + ". Without that privilege the database can take part in local mode: mode(Mode.LOCAL) on"
+                            + " the builder, or nemcon.datasource.NAME.mode=local in Spring Boot");
+        }
+    }
+
+    /** A missing table is not created, because migration tools may need an empty schema. */
+    static Finding markerTable(MariaDbInspection server, WitnessRows rows, AdapterSettings settings)
+            throws SQLException {
+        if (rows.number(server.connection()) != null) {
+            return Finding.ok(MARKER_TABLE, rows.name() + " exists");
+        }
+        SQLException refusal = refusalToCreate(server, rows);
+        return refusal == null
+                ? Finding.ok(MARKER_TABLE, rows.name() + " will be created by the first transaction")
+                : Finding.note(
+                        MARKER_TABLE,
+                        "this user cannot create the commit marker table (" + MariaDbErrors.message(refusal)
+                                + "), so after a crash an operator may have to find out by hand whether a branch"
+                                + " committed",
+                        rows.create() + "; " + rows.grant(settings.userInWords()));
+    }
+
+    /** The server checks the privilege first, and then finds two columns of one name. */
+    private static @Nullable SQLException refusalToCreate(MariaDbInspection server, WitnessRows rows)
+            throws SQLException {
+        if (isEmptyTable(server, rows)) {
+            return null;
+        }
+        try {
+            server.execute("CREATE TABLE " + rows.name() + " (branch INT, branch INT)");
+            return null;
+        } catch (SQLException e) {
+            if (!MariaDbErrors.isRefusal(e)) {
+                throw e;
+            }
+            return MariaDbErrors.is(e, MariaDbErrors.DUPLICATE_COLUMN) ? null : e;
+        }
+    }
+
+    /** Whether an administrator has created the table, which gets its number with the first transaction. */
+    private static boolean isEmptyTable(MariaDbInspection server, WitnessRows rows) throws SQLException {
+        try {
+            server.text(rows.read());
+            return true;
+        } catch (SQLException e) {
+            if (!MariaDbErrors.isRefusal(e)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.nemcon.xa.mariadb;
+
+import io.nemcon.agent.NumberedPlace;
+import io.nemcon.agent.ResourceUnreachableException;
+import io.nemcon.agent.WitnessedBranch;
+import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.GroupId;
+import io.nemcon.core.protocol.Witness;
+import io.nemcon.core.recovery.Listed;
+import io.nemcon.core.recovery.Testimony;
+import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.local.QualifiedTable;
+import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.vendor.WitnessRows;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A MySQL database as its agent sees it. The server lets any session finish a prepared branch. */
+final class MySqlRecovery extends XaRecovery {
+
+    private final WitnessRows rows;
+
+    /** The number of the marker table, as {@link #place} returned it last; null if there was none. */
+    private @Nullable Long reportedNumber;
+
+    /** Whether the table was seen with another number since, because it was created, or created again. */
+    private boolean renumbered;
+
+    /** Key of the last marker that was listed; empty to begin with the first. */
+    private String lastListed = "";
+
+    MySqlRecovery(AdapterSettings settings, WitnessRows rows) {
+        super(settings);
+        this.rows = rows;
+    }
+
+    @Override
+    DecisionTable decisionTable(Connection connection) throws SQLException {
+        return new QualifiedTable(connection, connection.getCatalog());
+    }
+
+    @Override
+    public List<Listed> prepared() throws ResourceUnreachableException {
+        return askPrimary(this::preparedWithAges);
+    }
+
+    @Override
+    public String commit(Listed listed) throws ResourceUnreachableException {
+        BranchId branch = listed.branch();
+        return branch == null ? foreign(listed) : askPrimary(server -> answerTo(() -> server.commitPrepared(branch)));
+    }
+
+    @Override
+    public String rollback(Listed listed) throws ResourceUnreachableException {
+        BranchId branch = listed.branch();
+        return branch == null ? foreign(listed) : askPrimary(server -> answerTo(() -> server.rollbackPrepared(branch)));
+    }
+
+    @Override
+    Testimony marker(MariaDbInspection server, BranchId branch, Witness witness) throws SQLException {
+        return rows.ask(server.connection(), branch, witness);
+    }
+
+    @Override
+    public boolean mayBeSetBack() {
+        return connection() == null || renumbered;
+    }
+
+    @Override
+    public NumberedPlace place() throws ResourceUnreachableException {
+        return ask(server -> {
+            NumberedPlace place = rows.place(server.connection());
+            reportedNumber = place.number();
+            renumbered = false;
+            return place;
+        });
+    }
+
+    /** Leaves out branches that are still prepared, because the removal of such a marker would wait for its branch. */
+    @Override
+    public List<WitnessedBranch> oldWitnesses(GroupId group, int max) throws ResourceUnreachableException {
+        return ask(server -> {
+            Long number = rows.number(server.connection());
+            if (number == null) {
+                return List.of();
+            }
+            renumbered = !number.equals(reportedNumber);
+            WitnessRows.Old old = rows.old(server.connection(), group, name(), lastListed, max);
+            lastListed = old.last();
+            Set<String> prepared = server.prepared().stream().map(Listed::text).collect(Collectors.toSet());
+            return old.branches().stream()
+                    .filter(one -> !prepared.contains(one.branch().toString()))
+                    .toList();
+        });
+    }
+
+    @Override
+    public void removeWitnesses(GroupId group, List<BranchId> branches) throws ResourceUnreachableException {
+        ask(server -> {
+            rows.remove(server.connection(), group, branches);
+            return ACKNOWLEDGED;
+        });
+    }
+}

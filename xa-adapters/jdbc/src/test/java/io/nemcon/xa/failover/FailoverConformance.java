@@ -1,0 +1,350 @@
+package io.nemcon.xa.failover;
+
+import static io.nemcon.xa.failover.ReplicatedShop.PASSWORD;
+import static io.nemcon.xa.failover.ReplicatedShop.USER;
+import static io.nemcon.xa.failover.ReplicatedShop.databaseOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.nemcon.agent.RecoverableResource;
+import io.nemcon.client.branch.Branch;
+import io.nemcon.client.branch.BranchEnd;
+import io.nemcon.core.protocol.Vote;
+import io.nemcon.core.recovery.Listed;
+import io.nemcon.fixtures.database.InnoDbServer;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.testkit.FakeRegistrar;
+import io.nemcon.xa.testkit.FakeTransactions;
+import io.nemcon.xa.undo.Undo;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Switchovers, failovers and restores of a primary with an asynchronous replica, in every mode. The two servers
+ * replicate from each other, and the one that is not the primary is read-only.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class FailoverConformance {
+
+    private static final Set<Mode> MODES = EnumSet.allOf(Mode.class);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final String SUSPENDED = "is suspended by incident";
+
+    InnoDbServer primary;
+    InnoDbServer replica;
+    private FaultProxy address;
+    private Path folder;
+    private String prefix;
+    private int tests;
+    private int marks;
+
+    abstract InnoDbServer startPrimary();
+
+    abstract InnoDbServer startReplica(InnoDbServer primary) throws SQLException;
+
+    /** @param servers one or more of {@code host:port} */
+    abstract String url(String servers, String database);
+
+    /** Returns the global privileges that the manual asks for, separated by commas. */
+    abstract String globalPrivileges();
+
+    @BeforeAll
+    void startServers() throws SQLException {
+        primary = startPrimary();
+        replica = startReplica(primary);
+        primary.followFromNowOn(replica);
+        primary.execute(
+                "create user " + USER + " identified by '" + PASSWORD + "'",
+                "grant " + globalPrivileges() + " on *.* to " + USER,
+                "create database sync",
+                "create table sync.mark (id int primary key)");
+        replica.execute("set global read_only = on");
+    }
+
+    @AfterAll
+    void stopServers() {
+        replica.close();
+        primary.close();
+    }
+
+    @BeforeEach
+    void openTheAddress(@TempDir Path temporary) throws IOException {
+        folder = temporary;
+        prefix = "shop" + ++tests;
+        address = FaultProxy.start(primary.port());
+    }
+
+    @AfterEach
+    void bothServersStillReplicate() throws Exception {
+        address.close();
+        primary.execute("start replica");
+        replica.execute("start replica");
+        catchUp(primary, replica);
+        catchUp(replica, primary);
+    }
+
+    private void createDatabases(Set<Mode> modes) throws SQLException {
+        for (Mode mode : modes) {
+            String database = databaseOf(prefix, mode);
+            primary.execute(
+                    "create database " + database,
+                    "create table " + database + ".transfer (id int primary key)",
+                    "grant all on " + database + ".* to " + USER);
+            if (mode == Mode.UNDO) {
+                Undo.in(url("127.0.0.1:" + primary.port(), database), "root", "")
+                        .install("transfer");
+            }
+        }
+    }
+
+    private ReplicatedShop shop(Set<Mode> modes, String servers) throws SQLException {
+        return new ReplicatedShop(folder, prefix, modes, database -> url(servers, database));
+    }
+
+    private String movingAddress() {
+        return "127.0.0.1:" + address.port();
+    }
+
+    private String bothServers() {
+        return "127.0.0.1:" + primary.port() + ",127.0.0.1:" + replica.port();
+    }
+
+    static String ask(InnoDbServer server, String query) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(server.url(""));
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(query)) {
+            return row.next() ? row.getString(1) : null;
+        }
+    }
+
+    void catchUp(InnoDbServer source, InnoDbServer follower) throws SQLException {
+        int mark = ++marks;
+        source.execute("insert into sync.mark values (" + mark + ")");
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> ask(follower, "select 1 from sync.mark where id = " + mark) != null);
+    }
+
+    private String transfers(Mode mode) throws SQLException {
+        return ask(primary, "select group_concat(id order by id) from " + databaseOf(prefix, mode) + ".transfer");
+    }
+
+    /** Exchanges the roles of the servers, and moves the address. Open connections stay where they are. */
+    private void promoteReplica() throws SQLException {
+        InnoDbServer former = primary;
+        primary = replica;
+        replica = former;
+        primary.execute("set global read_only = off");
+        address.retarget(primary.port());
+    }
+
+    private void switchOver() throws SQLException {
+        primary.execute("set global read_only = on");
+        catchUp(primary, replica);
+        promoteReplica();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSwitchoverUnderOpenConnectionsNeedsNoOperator(boolean urlListsBothServers) throws Exception {
+        createDatabases(MODES);
+        catchUp(primary, replica);
+        try (ReplicatedShop shop = shop(MODES, urlListsBothServers ? bothServers() : movingAddress())) {
+            for (Mode mode : MODES) {
+                shop.transfer(mode, 1);
+            }
+
+            switchOver();
+
+            for (Mode mode : MODES) {
+                if (urlListsBothServers && mode == Mode.LOCAL) {
+                    continue; // Local mode leaves such a URL to the driver.
+                }
+                await().atMost(TIMEOUT).untilAsserted(() -> assertThat(portOf(shop.source(mode)))
+                        .isEqualTo(primary.port()));
+                shop.transfer(mode, 2);
+                assertThat(transfers(mode)).as("%s", mode).isEqualTo("1,2");
+            }
+        }
+    }
+
+    private static int portOf(DataSource source) throws SQLException {
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("select @@port")) {
+            row.next();
+            return row.getInt(1);
+        }
+    }
+
+    @Test
+    void aUrlWithTwoWritableServersIsRefused() throws Exception {
+        createDatabases(Set.of(Mode.TWO_PHASE));
+        catchUp(primary, replica);
+        replica.execute("set global read_only = off");
+        try {
+            assertThatThrownBy(() -> standalone(bothServers(), new FakeTransactions(), new FakeRegistrar()))
+                    .hasMessageContainingAll("more than one server", "SET GLOBAL read_only = ON");
+        } finally {
+            replica.execute("set global read_only = on");
+        }
+    }
+
+    private NemconDataSource standalone(String servers, FakeTransactions transactions, FakeRegistrar registrar)
+            throws SQLException {
+        return NemconDataSource.builder(transactions, registrar, "orders")
+                .url(url(servers, databaseOf(prefix, Mode.TWO_PHASE)))
+                .user(USER)
+                .password(PASSWORD)
+                .examine(false)
+                .build();
+    }
+
+    /** A commit on the former primary would stop its replication, which is checked after each test. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBranchThatIsPreparedDuringASwitchoverIsCommittedOnTheNewPrimary(boolean byAgent) throws Exception {
+        createDatabases(Set.of(Mode.TWO_PHASE));
+        FakeTransactions transactions = new FakeTransactions();
+        FakeRegistrar registrar = new FakeRegistrar();
+        try (NemconDataSource orders = standalone(movingAddress(), transactions, registrar)) {
+            FakeTransactions.Transaction transaction = transactions.begin();
+            try (Connection connection = orders.getConnection();
+                    Statement statement = connection.createStatement()) {
+                statement.execute("insert into transfer values (1)");
+            }
+            transactions.suspend();
+            Branch branch = transaction.branch("orders");
+            assertThat(branch.prepare().vote()).isEqualTo(Vote.YES);
+            RecoverableResource agent = registrar.resource("orders");
+            Listed prepared = agent.prepared().get(0);
+
+            switchOver();
+            replica.execute("stop replica");
+
+            if (byAgent) {
+                branch.release();
+                assertThatThrownBy(() -> agent.commit(prepared)).hasMessageContaining("read-only");
+                await().atMost(TIMEOUT).until(() -> agent.commit(prepared).isEmpty());
+            } else {
+                assertThat(branch.commit()).isEqualTo(BranchEnd.COMMITTED);
+                branch.release();
+            }
+            assertThat(transfers(Mode.TWO_PHASE)).isEqualTo("1");
+            assertThat(ask(replica, "xa recover"))
+                    .as("still prepared on the former primary")
+                    .isNotNull();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplicaThatLacksCommitsTakesNoNewWork(boolean applicationRestarts) throws Exception {
+        createDatabases(MODES);
+        ReplicatedShop shop = shop(MODES, movingAddress());
+        try {
+            for (Mode mode : MODES) {
+                shop.transfer(mode, 1);
+            }
+            catchUp(primary, replica);
+            replica.execute("stop replica");
+            primary.execute("stop replica");
+            for (Mode mode : MODES) {
+                shop.transfer(mode, 2);
+                shop.transfer(mode, 3);
+            }
+            if (applicationRestarts) {
+                shop.close();
+            }
+            primary.execute("set global read_only = on");
+            promoteReplica();
+            address.cutAll();
+            if (applicationRestarts) {
+                shop = shop(MODES, movingAddress());
+            }
+
+            for (Mode mode : MODES) {
+                assertRefusesNewWork(shop, mode);
+                assertThat(transfers(mode)).as("%s", mode).isEqualTo("1");
+            }
+        } finally {
+            shop.close();
+            forgetLostCommits();
+        }
+    }
+
+    /** A connection that was cut may fail first. A transfer that succeeds fails the test, because it leaves its row. */
+    private static void assertRefusesNewWork(ReplicatedShop shop, Mode mode) {
+        await().atMost(TIMEOUT).alias(mode.name()).untilAsserted(() -> assertThatThrownBy(() -> shop.transfer(mode, 9))
+                .hasMessageContaining("resource " + mode + " " + SUSPENDED));
+    }
+
+    /** The servers have diverged in this test's databases, so neither applies what the other has done there. */
+    private void forgetLostCommits() throws SQLException {
+        primary.followFromNowOn(replica);
+        replica.followFromNowOn(primary);
+    }
+
+    @Test
+    void aDumpThatIsRestoredUnderOpenConnectionsIsNoticedInTwoPhaseMode() throws Exception {
+        Set<Mode> modes = Set.of(Mode.TWO_PHASE);
+        String database = databaseOf(prefix, Mode.TWO_PHASE);
+        createDatabases(modes);
+        try (ReplicatedShop shop = shop(modes, movingAddress())) {
+            shop.transfer(Mode.TWO_PHASE, 1);
+            primary.execute(
+                    "use " + database,
+                    "create table backup like nemcon_witness",
+                    "insert into backup select * from nemcon_witness");
+            shop.transfer(Mode.TWO_PHASE, 2);
+
+            primary.execute(
+                    "use " + database,
+                    "delete from transfer where id = 2",
+                    "rename table nemcon_witness to lost, backup to nemcon_witness");
+
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThatThrownBy(() -> portOf(shop.source(Mode.TWO_PHASE)))
+                    .hasMessageContaining(SUSPENDED));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"truncate table nemcon_witness", "drop table nemcon_witness"})
+    void aMarkerTableThatWasEmptiedOrDroppedIsNotTakenForARestore(String cleanUp) throws Exception {
+        Set<Mode> modes = Set.of(Mode.TWO_PHASE);
+        createDatabases(modes);
+        try (ReplicatedShop shop = shop(modes, movingAddress())) {
+            shop.transfer(Mode.TWO_PHASE, 1);
+        }
+
+        primary.execute("use " + databaseOf(prefix, Mode.TWO_PHASE), cleanUp);
+
+        for (int id = 2; id <= 3; id++) {
+            try (ReplicatedShop shop = shop(modes, movingAddress())) {
+                shop.transfer(Mode.TWO_PHASE, id);
+            }
+        }
+        assertThat(transfers(Mode.TWO_PHASE)).isEqualTo("1,2,3");
+    }
+}

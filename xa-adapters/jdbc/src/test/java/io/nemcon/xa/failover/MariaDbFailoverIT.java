@@ -1,0 +1,30 @@
+package io.nemcon.xa.failover;
+
+import io.nemcon.fixtures.database.InnoDbServer;
+import java.sql.SQLException;
+
+/** Failovers of MariaDB. */
+class MariaDbFailoverIT extends FailoverConformance {
+
+    private static final String[] OPTIONS = {"--binlog-format=ROW", "--log-slave-updates=ON"};
+
+    @Override
+    InnoDbServer startPrimary() {
+        return InnoDbServer.startMariaDb(OPTIONS);
+    }
+
+    @Override
+    InnoDbServer startReplica(InnoDbServer primary) throws SQLException {
+        return primary.startReplica(OPTIONS);
+    }
+
+    @Override
+    String url(String servers, String database) {
+        return "jdbc:mariadb://" + servers + "/" + database;
+    }
+
+    @Override
+    String globalPrivileges() {
+        return "process";
+    }
+}

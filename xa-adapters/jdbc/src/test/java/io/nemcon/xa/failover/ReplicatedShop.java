@@ -1,0 +1,84 @@
+package io.nemcon.xa.failover;
+
+import io.nemcon.client.DecidedBy;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.spi.Mode;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
+
+/** An application with an embedded ledger, one database in each mode on the server under test, and a partner in H2. */
+final class ReplicatedShop implements AutoCloseable {
+
+    static final String USER = "app";
+    static final String PASSWORD = "s3cret";
+
+    private final Nemcon nemcon;
+    private final NemconDataSource partner;
+    private final Map<Mode, NemconDataSource> sources = new EnumMap<>(Mode.class);
+
+    /** @param urls returns the URL of a database by its name */
+    ReplicatedShop(Path folder, String prefix, Set<Mode> modes, UnaryOperator<String> urls) throws SQLException {
+        nemcon = Nemcon.open(NemconConfig.embedded(folder.resolve(prefix)).decidedBy(DecidedBy.AUTO));
+        partner = NemconDataSource.builder(nemcon, "partner")
+                .url("jdbc:h2:" + folder.resolve(prefix + "-partner"))
+                .examine(false)
+                .build();
+        execute(partner, "create table if not exists transfer (id int primary key)");
+        for (Mode mode : modes) {
+            sources.put(
+                    mode,
+                    NemconDataSource.builder(nemcon, mode.name())
+                            .url(urls.apply(databaseOf(prefix, mode)))
+                            .user(USER)
+                            .password(PASSWORD)
+                            .mode(mode)
+                            .maximumPoolSize(2)
+                            .build());
+        }
+    }
+
+    static String databaseOf(String prefix, Mode mode) {
+        return prefix + "_" + mode.name().toLowerCase(Locale.ROOT);
+    }
+
+    NemconDataSource source(Mode mode) {
+        return sources.get(mode);
+    }
+
+    /** Inserts the id in the database of this mode and in the partner, in one transaction. */
+    void transfer(Mode mode, int id) throws Exception {
+        nemcon.userTransaction().begin();
+        try {
+            execute(source(mode), "insert into transfer values (" + id + ")");
+            execute(partner, "insert into transfer values (" + (id * 10 + mode.ordinal()) + ")");
+        } catch (SQLException e) {
+            nemcon.userTransaction().rollback();
+            throw e;
+        }
+        nemcon.userTransaction().commit();
+    }
+
+    private static void execute(DataSource source, String sql) throws SQLException {
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    @Override
+    public void close() {
+        sources.values().forEach(NemconDataSource::close);
+        partner.close();
+        nemcon.close();
+    }
+}
