@@ -2,7 +2,6 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.redo.LeftReports;
-import io.nemcon.xa.redo.RedoCapture;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Trials;
 import java.sql.Connection;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * {@code nemcon undo install --capture redo}, and which SQL a branch needs for that. On MariaDB it is sent with other
  * statements, so it costs no message of its own. Thread-safe.
  */
-public final class MariaDbKeeping implements RedoCapture {
+final class MariaDbKeeping {
 
     private static final int CLEANED_AT_ONCE = 1_000;
 
@@ -32,7 +31,7 @@ public final class MariaDbKeeping implements RedoCapture {
 
     private volatile boolean kept;
 
-    public MariaDbKeeping(AdapterSettings settings) {
+    MariaDbKeeping(AdapterSettings settings) {
         this.place = MariaDbUndoLog.placeOf(settings);
         this.question = "SELECT EXISTS (SELECT 1 FROM information_schema.ROUTINES WHERE ROUTINE_NAME = 'nemcon_keep'"
                 + " AND ROUTINE_SCHEMA = " + (place.isEmpty() ? "DATABASE()" : literal(place)) + ")";
@@ -44,8 +43,8 @@ public final class MariaDbKeeping implements RedoCapture {
         return "'" + name.replace("\\", "\\\\").replace("'", "''") + "'";
     }
 
-    @Override
-    public boolean isInstalled(Connection connection) throws SQLException {
+    /** Whether the capture is installed, as the newest connection has found it. */
+    boolean isInstalled(Connection connection) throws SQLException {
         if (asked.putIfAbsent(connection, true) == null) {
             try (Statement statement = connection.createStatement();
                     ResultSet row = statement.executeQuery(question)) {
@@ -82,22 +81,18 @@ public final class MariaDbKeeping implements RedoCapture {
         return "CALL " + place + "nemcon_keep(" + MariaDbXid.pair(branch) + ")";
     }
 
-    @Override
-    public boolean begin(BranchId branch, Connection connection) throws SQLException {
-        boolean captured = wordsOf(branch, connection) != null;
-        if (captured) {
-            execute(connection, callBegin());
-        }
-        return captured;
+    /** Begins the capture with a statement of its own, as MySQL needs. Called in a branch before its work. */
+    void begin(Connection connection) throws SQLException {
+        execute(connection, callBegin());
     }
 
-    @Override
-    public void end(BranchId branch, Connection connection) throws SQLException {
+    /** Records whose the captured changes are. Called in the branch, before it is prepared or committed. */
+    void end(BranchId branch, Connection connection) throws SQLException {
         execute(connection, callEnd(branch));
     }
 
-    @Override
-    public void discard(Connection connection) throws SQLException {
+    /** Called instead of {@link #end} once the branch is rolled back. */
+    void discard(Connection connection) throws SQLException {
         execute(connection, "SET @nemcon_keeps = NULL");
     }
 
@@ -107,13 +102,12 @@ public final class MariaDbKeeping implements RedoCapture {
         }
     }
 
-    @Override
-    public LeftReports reports() {
+    LeftReports reports() {
         return reports;
     }
 
-    @Override
-    public boolean tidy(Connection connection) throws SQLException {
+    /** Removes some of the changes that are not needed any more. Returns whether there may be more. */
+    boolean tidy(Connection connection) throws SQLException {
         if (!isInstalled(connection)) {
             return false;
         }

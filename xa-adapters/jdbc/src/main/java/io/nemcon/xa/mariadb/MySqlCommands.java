@@ -70,7 +70,7 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
     void start() throws SQLException {
         execute("XA START " + xid);
         if (capture != null) {
-            capture.begin(id, connection);
+            capture.begin(connection);
         }
         answers.lift();
     }

@@ -27,6 +27,9 @@ import java.sql.SQLException;
  */
 final class MySqlDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
 
+    private static final String NO_TEMPORARY_TABLES =
+            "MySQL refuses temporary tables in XA transactions; use local mode if transactions need them.";
+
     private final AdapterSettings settings;
     private final boolean readsMayWrite;
     private final Witnesses markers;
@@ -41,7 +44,7 @@ final class MySqlDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
         this.settings = settings;
         this.readsMayWrite = readsMayWrite;
         this.markers = new Witnesses(
-                settings, () -> connections.open(settings.verifyTimeout().toMillis()), rows, true);
+                settings, () -> connections.open(settings.verifyTimeout().toMillis()), rows);
         this.keeping = new MariaDbKeeping(settings);
         this.lockWaits = new DatabaseLockWaits(settings, connections, new InnoDbLockWaits(true));
     }
@@ -107,7 +110,7 @@ final class MySqlDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
 
     @Override
     public String limits() {
-        return readsMayWrite ? MariaDbDatabase.READS_ARE_PREPARED : "";
+        return readsMayWrite ? NO_TEMPORARY_TABLES + " " + MariaDbDatabase.READS_ARE_PREPARED : NO_TEMPORARY_TABLES;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.nemcon.xa.mariadb;
 
+import io.nemcon.agent.BatchedMarkers;
 import io.nemcon.agent.NumberedPlace;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.WitnessedBranch;
@@ -14,13 +15,14 @@ import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.vendor.WitnessRows;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A MySQL database as its agent sees it. The server lets any session finish a prepared branch. */
-final class MySqlRecovery extends XaRecovery {
+final class MySqlRecovery extends XaRecovery implements BatchedMarkers {
 
     private final WitnessRows rows;
 
@@ -63,6 +65,18 @@ final class MySqlRecovery extends XaRecovery {
     @Override
     Testimony marker(MariaDbInspection server, BranchId branch, Witness witness) throws SQLException {
         return rows.ask(server.connection(), branch, witness);
+    }
+
+    @Override
+    public Set<BranchId> committedAmong(List<BranchId> branches) throws ResourceUnreachableException {
+        return askPrimary(server -> {
+            if (rows.number(server.connection()) == null || capturesChanges(server)) {
+                return Set.of();
+            }
+            List<BranchId> ended = new ArrayList<>(branches);
+            server.prepared().forEach(one -> ended.remove(one.branch()));
+            return rows.committedAmong(server.connection(), ended);
+        });
     }
 
     @Override

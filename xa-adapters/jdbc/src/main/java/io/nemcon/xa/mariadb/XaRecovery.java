@@ -109,10 +109,15 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> {
         return askPrimary(server -> {
             Testimony status = server.isPrepared(branch) ? Testimony.IN_PROGRESS : marker(server, branch, witness);
             boolean held = status == Testimony.COMMITTED
-                    && keeping.isInstalled(server.connection())
+                    && capturesChanges(server)
                     && keeping.reports().isHeldBack(server.connection(), branch);
             return held ? Testimony.IN_PROGRESS : status;
         });
+    }
+
+    /** Whether a committed branch may have to wait until an agent has copied its changes to a redo log. */
+    final boolean capturesChanges(MariaDbInspection server) throws SQLException {
+        return keeping.isInstalled(server.connection());
     }
 
     @Override

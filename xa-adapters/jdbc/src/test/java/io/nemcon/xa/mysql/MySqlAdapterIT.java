@@ -27,6 +27,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.XAConnection;
 import javax.sql.XADataSource;
 import javax.transaction.xa.XAResource;
@@ -194,6 +196,50 @@ class MySqlAdapterIT {
                 branch.rollback();
                 branch.release();
             }
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"utf8mb4", "latin1"})
+        void deletesOldMarkersWithAFewStatementsBesideAPreparedBranch(String characterSet) throws Exception {
+            TestMySql.execute("alter database checks character set " + characterSet);
+            Random random = new Random(3);
+            List<BranchId> old =
+                    Stream.generate(() -> branch(random)).limit(1_000).toList();
+            FakeTransactions transactions = new FakeTransactions();
+            FakeRegistrar registrar = new FakeRegistrar();
+            try (NemconDataSource orders = NemconDataSource.builder(transactions, registrar, "orders")
+                    .url(url)
+                    .user(TestMySql.USER)
+                    .password(TestMySql.PASSWORD)
+                    .build()) {
+                FakeTransactions.Transaction transaction = transactions.begin();
+                try (Connection connection = orders.getConnection();
+                        Statement statement = connection.createStatement()) {
+                    statement.execute("do 0");
+                }
+                Branch prepared = transaction.branch("orders");
+                assertThat(prepared.prepare().witness().isPresent()).isTrue();
+                TestMySql.execute(old.stream()
+                        .map(branch -> "('" + branch + "', 'C', 1)")
+                        .collect(Collectors.joining(", ", "insert ignore into checks.nemcon_witness values ", "")));
+                long before = statementsSoFar();
+
+                try {
+                    registrar.resource("orders").removeWitnesses(FakeTransactions.GROUP, old);
+                    assertThat(statementsSoFar() - before).isLessThan(100);
+                } finally {
+                    prepared.rollback();
+                    prepared.release();
+                }
+
+                assertThat(TestMySql.ask("select group_concat(branch order by branch) from checks.nemcon_witness"))
+                        .isEqualTo("horizon,table");
+            }
+        }
+
+        private static long statementsSoFar() throws SQLException {
+            return Long.parseLong(TestMySql.ask(
+                    "select variable_value from performance_schema.global_status where variable_name = 'Questions'"));
         }
 
         @Test
