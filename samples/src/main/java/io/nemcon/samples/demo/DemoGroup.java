@@ -5,6 +5,7 @@ import io.nemcon.harness.group.GroupLogin;
 import io.nemcon.harness.group.TmNodeProcess;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The group that the demo's apps use: one that the demo has started, or one that the user has. Thread-safe. */
 interface DemoGroup extends AutoCloseable {
@@ -20,6 +21,11 @@ interface DemoGroup extends AutoCloseable {
 
     /** Returns the process of the leader, if the demo may kill it. */
     Optional<TmNodeProcess> leaderToKill();
+
+    /** Returns how many commits the leader knows of; empty if no node leads, or if the demo may not kill it. */
+    default OptionalLong committedAtLeader() {
+        return OptionalLong.empty();
+    }
 
     /** Returns the nodes that the demo has started. */
     List<ChildProcess> processes();

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** A group of the demo's own. */
 record StartedGroup(TmGroup nodes) implements DemoGroup {
@@ -34,6 +35,11 @@ record StartedGroup(TmGroup nodes) implements DemoGroup {
     @Override
     public Optional<TmNodeProcess> leaderToKill() {
         return nodes.leader();
+    }
+
+    @Override
+    public OptionalLong committedAtLeader() {
+        return nodes.committedAtLeader();
     }
 
     @Override

@@ -23,6 +23,10 @@ final class Timeline {
     private static final double APP_DIES_AT = 0.65;
     private static final Duration LOOK_EVERY = Duration.ofMillis(50);
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(10);
+
+    /** The interval of an application's heartbeats. The first one tells a new leader which connection its session has. */
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(2);
+
     private static final Duration RESOLVE_POLL = Duration.ofMillis(10);
     private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(30);
 
@@ -55,6 +59,9 @@ final class Timeline {
         if (killLeader) {
             waitUntil(length, LEADER_DIES_AT);
             killLeader();
+        }
+        if (killLeader && killApp) {
+            awaitNewLeaderKnowsApps();
         }
         if (killApp) {
             waitUntil(length, APP_DIES_AT);
@@ -91,6 +98,27 @@ final class Timeline {
         }
         throw new IOException(
                 "no coordinator node became the leader within " + Durations.exact(LEADER_TIMEOUT.toMillis()));
+    }
+
+    /**
+     * Keeps the two failures apart. A new leader cannot tell that an application has died which it has never heard from,
+     * and waits for its whole session timeout. An election takes seconds while applications that do not need the leader
+     * keep all processors busy.
+     */
+    private void awaitNewLeaderKnowsApps() throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + RESOLVE_TIMEOUT.toNanos();
+        OptionalLong first = OptionalLong.empty();
+        while (System.nanoTime() < deadline) {
+            OptionalLong now = group.committedAtLeader();
+            if (first.isEmpty()) {
+                first = now;
+            } else if (now.orElse(0) > first.getAsLong()) {
+                break; // a node calls itself the leader before it takes requests
+            }
+            requireAllAlive();
+            Thread.sleep(LOOK_EVERY.toMillis());
+        }
+        Thread.sleep(HEARTBEAT_INTERVAL.toMillis());
     }
 
     private void killApp(TransferProcess app) throws IOException, SQLException, InterruptedException {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -178,6 +179,16 @@ public final class TmGroup implements AutoCloseable {
                 .flatMap(leader -> nodes.stream()
                         .filter(node -> node.endpoint().equals(leader))
                         .findFirst());
+    }
+
+    /** Returns how many commits the leader knows of; empty if no node leads. */
+    public OptionalLong committedAtLeader() {
+        return leaders.leader(nodes.stream()
+                        .filter(node -> node.process().isAlive())
+                        .map(TmNodeProcess::endpoint)
+                        .toList())
+                .map(status -> OptionalLong.of(status.committed()))
+                .orElse(OptionalLong.empty());
     }
 
     /** Returns the highest term that a node knows. Each election raises it, even if the same node wins. */
