@@ -17,6 +17,8 @@
  *   what the application was told is so, and a living one was told something.
  *
  * MODES      KNOWN the group knows where the session decides, and no operator interferes
+ *            CUT   the owner's connection to the leader closes, whether the owner is dead or not. Before the session ends, the leader
+ *                  aborts a transaction with a prepared branch, so that the databases are asked and agents finish it
  * PLANTED    see the table in README.md.
  * COVERn     asserts that something interesting never happens, and must fail too.
  */
@@ -49,6 +51,9 @@ bit in[2];                     /* where the session decides, as far as it was to
 bit ended, closed;             /* the session; its watermark has passed the transaction */
 byte outcome;                  /* NOROW: nothing is decided here */
 bit question, commitSent, wish;
+#ifdef CUT
+bit early;                     /* the leader has aborted the transaction because its owner was disconnected */
+#endif
 byte said[2];
 
 /* ---- the owner, and ghosts */
@@ -79,6 +84,13 @@ proctype Ledger() {
 end: do
   :: atomic { commitSent && PENDINGHERE -> outcome=COMMITTED }
   :: atomic { wish && PENDINGHERE -> wish=0; outcome=ABORTED }       /* an operator's */
+#ifdef CUT                     /* the agent may have listed the branch at any earlier time */
+  :: atomic { PENDINGHERE && (br[0]!=WORKING || br[1]!=WORKING) -> outcome=ABORTED; early=1;
+#ifdef BUG_CUTISFINAL          /* a closed connection is taken for proof that no database commits */
+       question=1; said[0]=NOTHERE; said[1]=NOTHERE;
+#endif
+     }
+#endif
   :: atomic { mayEnd && !ended -> mayEnd=0; ended=1 }
   :: atomic { dead && !ended -> ended=1 }
   :: atomic { question && outcome!=COMMITTED && (said[0]==COMMITTED || said[1]==COMMITTED) -> outcome=COMMITTED }
@@ -123,6 +135,9 @@ act: atomic {
     if :: br[i]==PREPARED -> br[i]=what;
 #ifdef COVER2                  /* an agent commits a branch of a dead client, for a database has said so */
           assert(!(what==DONE && dead && row[at]==COMMITTED && !commitSent));
+#endif
+#ifdef COVER4                  /* with CUT: an agent commits a branch while the session of its living owner goes on */
+          assert(!(what==DONE && early && !ended && !dead));
 #endif
        :: else fi; what=0 };
   goto end

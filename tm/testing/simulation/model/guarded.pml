@@ -11,6 +11,7 @@
  *   the lock has passed on, and the next holder has read what is there for good;
  *   what the application was told is so.
  *
+ * MODES      CUT   the leader aborts the transaction because its owner's connection has closed, as in decider.pml
  * PLANTED    see the table in README.md.
  * COVERn     asserts that something interesting never happens, and must fail too.
  */
@@ -53,7 +54,12 @@ bit sayDone, sayLeft, sayAborted, sayUnknown;
 bit dead, mayEnd, mayDie, wish, has;
 byte told, saw0, saw1;
 #define LIVING (!dead)
+#ifdef CUT
+bit early;
+#define LOST (ended || taken || unknown || early)
+#else
 #define LOST (ended || taken || unknown)
+#endif
 
 inline ask(k, result) {        /* asks by writing, and waits for whoever holds the key */
   atomic { !(held && k==at) ->
@@ -72,6 +78,12 @@ end: do
   :: atomic { dead && !ended -> ended=1 }
   :: atomic { wish && !free && outcome==NOROW -> wish=0; taken=1 }
   :: atomic { sayUnknown -> sayUnknown=0; if :: outcome==NOROW -> unknown=1 :: else fi }
+#ifdef CUT
+  :: atomic { !LOST && outcome==NOROW && br[0]!=WORKING -> early=1 }
+#ifdef BUG_CUTFREES            /* the lock passes on with the leader's abort */
+  :: atomic { early && !free && outcome==NOROW -> free=1 }
+#endif
+#endif
 #ifdef BUG_ENDFREES            /* a lock goes with its session, as one does that no database relies on */
   :: atomic { ended && !free && outcome==NOROW -> free=1 }
 #endif

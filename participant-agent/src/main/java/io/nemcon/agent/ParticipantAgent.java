@@ -3,6 +3,7 @@ package io.nemcon.agent;
 import io.nemcon.client.AgentPort;
 import io.nemcon.client.Nemcon;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.recovery.RecoverySettings;
 import io.nemcon.node.host.Host;
@@ -32,6 +33,7 @@ public final class ParticipantAgent implements AutoCloseable {
 
     private final AgentPort port;
     private final RecoverySettings settings;
+    private final DisconnectedOwners disconnected;
     private final Map<ResourceName, ResourceAgent> agents = new ConcurrentHashMap<>();
 
     /**
@@ -49,10 +51,17 @@ public final class ParticipantAgent implements AutoCloseable {
     private ParticipantAgent(AgentPort port, RecoverySettings settings) {
         this.port = port;
         this.settings = settings;
+        this.disconnected = new DisconnectedOwners(port.host());
         port.onAgentNews(new AgentPort.AgentNews() {
             @Override
             public void wanted(List<ResourceName> resources) {
                 resources.forEach(ParticipantAgent.this::wake);
+            }
+
+            @Override
+            public void ownersDisconnected(List<SessionId> sessions) {
+                disconnected.add(sessions);
+                agents.values().forEach(ResourceAgent::wakeIfActive);
             }
 
             @Override
@@ -82,7 +91,8 @@ public final class ParticipantAgent implements AutoCloseable {
 
     /** Like {@link #register(RecoverableResource)}, with other thresholds for the resource's health. */
     public void register(RecoverableResource resource, Watching watching) {
-        ResourceAgent agent = new ResourceAgent(port, resource, settings, watching, words::incrementAndGet, threads());
+        ResourceAgent agent =
+                new ResourceAgent(port, resource, settings, watching, words::incrementAndGet, threads(), disconnected);
         if (agents.putIfAbsent(resource.name(), agent) != null) {
             throw new IllegalStateException("resource '" + resource.name()
                     + "' is registered already; use one data source per resource, or another name");

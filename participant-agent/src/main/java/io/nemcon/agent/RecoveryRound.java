@@ -3,6 +3,7 @@ package io.nemcon.agent;
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
@@ -82,12 +83,17 @@ final class RecoveryRound {
         this.setBack = setBack;
     }
 
-    /** Runs the round. Returns how many branches need another one soon. */
-    int run() throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+    /**
+     * Runs the round. Returns how many branches need another one soon.
+     *
+     * @param disconnected sessions whose connection to the leader has closed a moment ago
+     */
+    int run(Set<SessionId> disconnected)
+            throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         boolean whole = false;
         try {
             steps.addAll(
-                    protocol.begin(TimeUnit.NANOSECONDS.toMillis(port.host().nanoTime())));
+                    protocol.begin(TimeUnit.NANOSECONDS.toMillis(port.host().nanoTime()), disconnected));
             while (!steps.isEmpty()) {
                 steps.addAll(carryOut(steps.remove()));
             }

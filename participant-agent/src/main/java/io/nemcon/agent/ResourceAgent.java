@@ -69,6 +69,7 @@ final class ResourceAgent implements AutoCloseable {
     private final AskedGroup group;
     private final RecoverableResource resource;
     private final RecoverySettings settings;
+    private final DisconnectedOwners disconnected;
     private final RepeatedFailure failure;
     private final Vitals vitals;
     private final ResourceReporter toldLeader;
@@ -149,7 +150,9 @@ final class ResourceAgent implements AutoCloseable {
             RecoverySettings settings,
             Watching watching,
             LongSupplier numbers,
-            AgentThreads threads) {
+            AgentThreads threads,
+            DisconnectedOwners disconnected) {
+        this.disconnected = disconnected;
         this.host = port.host();
         this.port = port;
         this.group = new AskedGroup(port);
@@ -188,6 +191,13 @@ final class ResourceAgent implements AutoCloseable {
         notified.set(true);
         pace.noteActivity();
         job.wake();
+    }
+
+    /** Like {@link #wake}, for a notification that does not concern a standby agent. */
+    void wakeIfActive() {
+        if (active) {
+            wake();
+        }
     }
 
     /** Has this agent register again, which tells it its role. Never blocks. */
@@ -351,7 +361,7 @@ final class ResourceAgent implements AutoCloseable {
         }
         boolean setBack = suspended || !found.suspended().isEmpty();
         RecoveryRound round = new RecoveryRound(port, resource, of, vitals, answers, markerChecks, setBack);
-        int left = round.run();
+        int left = round.run(disconnected.current());
         pace.noteCompleteRound(round.listed());
         if (round.hasDeferredChecks()) {
             job.wake();

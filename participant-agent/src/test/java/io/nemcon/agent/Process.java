@@ -68,6 +68,14 @@ final class Process implements AgentPort {
             }
 
             @Override
+            public void ownersDisconnected(List<SessionId> sessions) {
+                AgentNews listener = groupListener;
+                if (listener != null && !deaf) {
+                    listener.ownersDisconnected(sessions);
+                }
+            }
+
+            @Override
             public void ownerAsked(List<Gtrid> gtrids) {
                 for (Gtrid gtrid : gtrids) {
                     decide(gtrid, Decision.ABORT, Reason.OWNER_UNKNOWN);

@@ -100,6 +100,9 @@ public interface AgentPort {
         /** There may be branches to finish at these resources. */
         void wanted(List<ResourceName> resources);
 
+        /** The connections of these sessions to the leader have closed. The sessions have not ended yet. */
+        default void ownersDisconnected(List<SessionId> sessions) {}
+
         /** The client has a new session: agent registrations of the old one are gone. */
         void sessionReplaced();
     }

@@ -117,6 +117,7 @@ final class ClientAgentPort implements AgentPort {
     @Override
     public void onAgentNews(AgentNews listener) {
         sessions.onAgentWanted(listener::wanted);
+        sessions.onOwnersDisconnected(listener::ownersDisconnected);
         sessions.onReplaced(listener::sessionReplaced);
     }
 

@@ -19,6 +19,9 @@ public interface GroupNews {
     /** There may be work for the agent of these resources: a session ended, or this agent became the active one. */
     default void agentWanted(List<ResourceName> resources) {}
 
+    /** The connections of these sessions to the leader have closed, so agents may begin to recover their branches. */
+    default void ownersDisconnected(List<SessionId> sessions) {}
+
     /**
      * These transactions of this process have been pending for long. It decides ABORT for those that it doesn't know.
      */

@@ -80,6 +80,7 @@ public final class LedgerNode implements AutoCloseable {
     private final Watches watches;
     private final RecentHistory recent;
     private final Host.Timer ticker;
+    private final Disconnections disconnections;
     private final AtomicLong channels = new AtomicLong();
 
     /** Actions for the apply thread that the log had no room for. */
@@ -112,6 +113,11 @@ public final class LedgerNode implements AutoCloseable {
                 command -> proposeOwn(command, this.log.state().term()),
                 (session, gtrid) ->
                         attachments.tell(session, listener -> listener.votesWanted(session, List.of(gtrid))));
+        this.disconnections = new Disconnections(
+                () -> ledger,
+                duties.leases(),
+                attachments,
+                command -> proposeOwn(command, this.log.state().term()));
         this.detector = new DeadlockDetector(host, () -> ledger, attachments);
         this.effectDispatcher =
                 new EffectDispatcher(host, duties, joinedCommits, attachments, timeout, config.routineLog());
@@ -357,7 +363,7 @@ public final class LedgerNode implements AutoCloseable {
         if (!channel.isClosed()) {
             attachments.attach(session, channel);
         } else if (channel.isLost() && attachments.channelOf(session) == null) {
-            duties.leases().disconnected(session, host.nanoTime());
+            disconnections.disconnected(session, host.nanoTime());
         }
     }
 
@@ -366,7 +372,7 @@ public final class LedgerNode implements AutoCloseable {
             long nowNs = host.nanoTime();
             Set<SessionId> sessions = attachments.closed(channel);
             if (channel.isLost()) {
-                sessions.forEach(session -> duties.leases().disconnected(session, nowNs));
+                sessions.forEach(session -> disconnections.disconnected(session, nowNs));
             }
         });
     }
@@ -408,7 +414,7 @@ public final class LedgerNode implements AutoCloseable {
     }
 
     /** Asks the owners of these transactions whether they know them. Only the leader can: owners are attached to it. */
-    CompletableFuture<Void> inquire(List<Gtrid> gtrids) {
+    CompletableFuture<Void> inquire(List<Gtrid> gtrids, NodeChannel agent) {
         return atLeader(passedOn -> {
             Map<SessionId, List<Gtrid>> byOwner = new LinkedHashMap<>();
             for (Gtrid gtrid : gtrids) {
@@ -416,6 +422,7 @@ public final class LedgerNode implements AutoCloseable {
                         .add(gtrid);
             }
             byOwner.forEach((owner, asked) -> attachments.tell(owner, listener -> listener.ownerAsked(asked)));
+            disconnections.inquired(gtrids, agent);
             passedOn.complete(null);
         });
     }
@@ -474,6 +481,7 @@ public final class LedgerNode implements AutoCloseable {
             time.millis(); // each reading corrects it a little, also while no entry is written
         }
         duties.tick(host.nanoTime());
+        disconnections.tick(host.nanoTime());
         joinedCommits.tick(host.nanoTime());
         reads.tick(host.nanoTime());
         tellWatchers(host.nanoTime());

@@ -126,6 +126,12 @@ public final class LedgerProtocol {
     /** Notification: a {@code WaitCodec} notice. */
     public static final int WAITS_WANTED = 7;
 
+    /** Notification: sessions. Clients of earlier releases ignore it. */
+    public static final int OWNERS_DISCONNECTED = 8;
+
+    /** Sessions in one {@link #OWNERS_DISCONNECTED}. */
+    static final int DISCONNECTED_MAX = 1_000;
+
     private static final int RESOURCES_MAX = 10_000;
 
     private LedgerProtocol() {}
@@ -138,10 +144,31 @@ public final class LedgerProtocol {
         ByteReader in = new ByteReader(bytes);
         long index = in.readVar();
         in.requireEnd("a session id");
+        return sessionOf(index);
+    }
+
+    private static SessionId sessionOf(long index) {
         if (index <= 0) {
             throw new MalformedBytesException("session id " + index + " is not positive");
         }
         return new SessionId(index);
+    }
+
+    public static byte[] encodeSessions(List<SessionId> sessions) {
+        ByteWriter out = new ByteWriter();
+        out.writeVar(sessions.size());
+        sessions.forEach(session -> out.writeVar(session.index()));
+        return out.toByteArray();
+    }
+
+    public static List<SessionId> decodeSessions(byte[] bytes) {
+        ByteReader in = new ByteReader(bytes);
+        List<SessionId> sessions = new ArrayList<>();
+        for (int left = in.readCount(DISCONNECTED_MAX); left > 0; left--) {
+            sessions.add(sessionOf(in.readVar()));
+        }
+        in.requireEnd("a list of session ids");
+        return sessions;
     }
 
     public static byte[] encodeGtrid(Gtrid gtrid) {

@@ -144,7 +144,7 @@ final class NodeChannel implements GroupChannel {
 
     @Override
     public CompletableFuture<Void> inquire(List<Gtrid> gtrids) {
-        return node.inquire(gtrids);
+        return node.inquire(gtrids, this);
     }
 
     @Override

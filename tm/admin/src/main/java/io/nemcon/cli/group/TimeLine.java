@@ -133,7 +133,7 @@ final class TimeLine {
             case PREPARE_UNANSWERED -> ": a database did not answer the prepare request";
             case TIMEOUT -> ": the transaction timed out";
             case SESSION_ENDED -> ": the session of the application that began it had ended";
-            case OWNER_UNKNOWN -> ": the application that began it does not know it";
+            case OWNER_UNKNOWN -> ": the application that began it does not know it, or was disconnected";
             case BELOW_WATERMARK -> ": the application that began it had already abandoned it";
             case OPERATOR -> ": an operator decided";
             case LIMIT_REACHED -> ": a limit of the group was reached";

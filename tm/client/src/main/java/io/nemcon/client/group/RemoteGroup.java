@@ -229,6 +229,8 @@ public final class RemoteGroup implements GroupChannel {
         try {
             switch (method) {
                 case LedgerProtocol.AGENT_WANTED -> listener.agentWanted(LedgerProtocol.decodeResources(payload));
+                case LedgerProtocol.OWNERS_DISCONNECTED ->
+                    listener.ownersDisconnected(LedgerProtocol.decodeSessions(payload));
                 case LedgerProtocol.OWNER_ASKED -> listener.ownerAsked(LedgerProtocol.decodeGtrids(payload));
                 case LedgerProtocol.SESSION_ENDED -> listener.sessionEnded(LedgerProtocol.decodeSession(payload));
                 case LedgerProtocol.VOTES_WANTED -> {

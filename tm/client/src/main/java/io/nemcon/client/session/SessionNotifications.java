@@ -33,6 +33,7 @@ final class SessionNotifications implements GroupNews {
     private final AtomicInteger waiting = new AtomicInteger();
     private final List<Runnable> replacedListeners = new CopyOnWriteArrayList<>();
     private volatile @Nullable Consumer<List<ResourceName>> agent;
+    private volatile Consumer<List<SessionId>> disconnected = owners -> {};
     private volatile @Nullable JoinedListener joined;
     private volatile Consumer<WaitNotice> waits = notice -> {};
 
@@ -42,6 +43,10 @@ final class SessionNotifications implements GroupNews {
 
     void tellAgent(Consumer<List<ResourceName>> listener) {
         agent = listener;
+    }
+
+    void tellDisconnected(Consumer<List<SessionId>> listener) {
+        disconnected = listener;
     }
 
     void tellJoined(JoinedListener listener) {
@@ -67,6 +72,11 @@ final class SessionNotifications implements GroupNews {
         if (listener != null) {
             listener.accept(resources);
         }
+    }
+
+    @Override
+    public void ownersDisconnected(List<SessionId> owners) {
+        disconnected.accept(owners);
     }
 
     @Override

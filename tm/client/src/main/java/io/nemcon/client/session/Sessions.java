@@ -234,6 +234,11 @@ public final class Sessions implements AutoCloseable {
         events.tellAgent(listener);
     }
 
+    /** Sets the listener that is told which other sessions have lost their connection to the leader. Must not block. */
+    public void onOwnersDisconnected(Consumer<List<SessionId>> listener) {
+        events.tellDisconnected(listener);
+    }
+
     /** Tells each transaction whose timeout has passed. Called by a timer. */
     public void ringAlarms(long nowNanos) {
         List<TransactionSlot> due = new ArrayList<>();

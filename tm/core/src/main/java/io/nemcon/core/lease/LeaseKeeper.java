@@ -137,6 +137,12 @@ public final class LeaseKeeper {
         }
     }
 
+    /** Whether the session is within its grace period: its connection has died, and it has not renewed its lease since. */
+    public boolean isDisconnected(SessionId session) {
+        Lease lease = leases.get(session);
+        return lease != null && lease.disconnected && !lease.expiring;
+    }
+
     /** Returns the sessions whose lease is over, each once: their end has to be proposed. */
     public List<SessionId> due(long nowNs) {
         List<SessionId> due = new ArrayList<>();

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,6 +150,15 @@ public final class Ledger {
     /** Returns the sessions that are alive. A new leader grants leases to them. */
     public List<Answer.SessionInfo> aliveSessions() {
         return sessions.alive().stream().map(QueryRunner::info).toList();
+    }
+
+    /** Returns the sessions that are the active agent of at least one resource. */
+    public List<SessionId> activeAgents() {
+        return resources.all().stream()
+                .map(Resources.Resource::active)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
     }
 
     /** Returns the sessions that have joined this transaction, in that order; empty once it is decided. */

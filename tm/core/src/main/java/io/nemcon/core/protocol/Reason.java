@@ -14,7 +14,7 @@ public enum Reason {
     TIMEOUT,
     /** The session that began it had ended before a decision. */
     SESSION_ENDED,
-    /** An agent found a prepared branch, and the application no longer knew the transaction. */
+    /** An agent found a prepared branch, and the application no longer knew the transaction or was disconnected. */
     OWNER_UNKNOWN,
     /** The application had already reported to the group that it would not commit this transaction. */
     BELOW_WATERMARK,

@@ -1,9 +1,11 @@
 package io.nemcon.core.recovery;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.Answer.OutcomeOf;
 import io.nemcon.core.protocol.Answer.Unfinished;
@@ -49,6 +51,10 @@ import java.util.Set;
  * <p><b>Branches in undo mode</b> show their work before the decision. An aborted one has to be rolled back even if it
  * is not listed, because it may still vote: its resource then refuses the vote, and only the witness confirms that.
  *
+ * <p><b>A disconnected owner</b> has probably died, but its session lasts for a grace period. Only what is safe beside a
+ * living owner is done earlier: decided branches are finished, and the group is asked to settle those that a database may
+ * have decided. Everything else waits for the end of the session.
+ *
  * <p><b>A branch is lost</b> only if two rounds find no proof of its commit. While this agent was paused, another one
  * may have reported the branch and removed its witness.
  */
@@ -67,6 +73,9 @@ public final class RecoveryProtocol {
 
     /** Age of a decision at which a living owner has reported everything that only it can prove. */
     private static final long LOST_AFTER_MS = 30_000;
+
+    /** Age at which a branch of a disconnected owner is taken over. An owner that is alive has finished it by then. */
+    private static final long DISCONNECTED_AFTER_MS = 100;
 
     private final GroupId group;
     private final ResourceName resource;
@@ -87,6 +96,7 @@ public final class RecoveryProtocol {
 
     private Phase phase = Phase.IDLE;
     private long nowMs;
+    private Set<SessionId> disconnected = Set.of();
     private Unfinished unfinished = new Unfinished(0, false, List.of());
 
     /** The unfinished branches by id. */
@@ -125,7 +135,17 @@ public final class RecoveryProtocol {
 
     /** Starts a round. */
     public List<RecoveryStep> begin(long monotonicMs) {
+        return begin(monotonicMs, Set.of());
+    }
+
+    /**
+     * Starts a round.
+     *
+     * @param disconnectedOwners sessions whose connection to the leader has closed a moment ago
+     */
+    public List<RecoveryStep> begin(long monotonicMs, Set<SessionId> disconnectedOwners) {
         require(Phase.IDLE);
+        disconnected = disconnectedOwners;
         nowMs = monotonicMs;
         listed = List.of();
         ownerless.clear();
@@ -251,7 +271,9 @@ public final class RecoveryProtocol {
     private void act(Listed one, OutcomeOf outcome, Set<Gtrid> inquiries) {
         // the group has no record of a one-phase commit, and what it presumes of one does not count
         Outcome known = one.onePhase() && !open.containsKey(one.known()) ? Outcome.COMMITTED : outcome.outcome();
+        boolean early = outcome.ownerAlive() && isTakenOverEarly(one, known);
         boolean ownersTurn = outcome.ownerAlive()
+                && !early
                 && known != Outcome.PENDING
                 && ages.decided(one.known(), one, known, nowMs) < settings.lateAfterMs();
         if (known != Outcome.FORGOTTEN && !outcome.ownerAlive()) {
@@ -272,16 +294,37 @@ public final class RecoveryProtocol {
             }
             case PENDING -> {
                 long preparedMs = ages.prepared(one.known(), one, nowMs);
-                boolean late = !outcome.ownerAlive() || preparedMs >= settings.lateAfterMs();
+                boolean late = !outcome.ownerAlive() || early || preparedMs >= settings.lateAfterMs();
                 if (late && one.known().mayBeDecidedElsewhere()) {
                     doubts.add(one, outcome.ownerAlive());
                 }
-                if (preparedMs >= settings.inquireAfterMs()) {
+                if (early || preparedMs >= settings.inquireAfterMs()) {
                     inquiries.add(outcome.gtrid());
                 }
             }
             case FORGOTTEN -> forgotten.add(one);
         }
+    }
+
+    /**
+     * Whether this round deals with the branch because its owner is disconnected. Not without a witness: an owner that
+     * comes back could not tell what became of its branch. Nor if only the group can decide the transaction: its owner
+     * may reconnect, and still commit it.
+     */
+    private boolean isTakenOverEarly(Listed one, Outcome known) {
+        if (!hasWitness || !disconnected.contains(one.known().gtrid().session())) {
+            return false;
+        }
+        boolean databaseMayDecide =
+                one.known().mayBeDecidedElsewhere() && !one.decider().equals(DeciderTag.GROUP);
+        if (known == Outcome.PENDING && !databaseMayDecide) {
+            return false;
+        }
+        if (ages.prepared(one.known(), one, nowMs) < DISCONNECTED_AFTER_MS) {
+            left++;
+            return false;
+        }
+        return true;
     }
 
     /** Returns the age of this group's oldest prepared branch in the newest list; -1 if there is none. */

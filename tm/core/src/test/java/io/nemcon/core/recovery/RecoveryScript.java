@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -65,7 +66,9 @@ final class RecoveryScript implements Script {
                 nowMs += StoryLine.milliseconds(storyLine.at(1));
                 yield List.of();
             }
-            case "begin" -> recovery.begin(nowMs);
+            case "begin" ->
+                recovery.begin(
+                        nowMs, storyLine.from(1).contains("disconnected") ? Set.of(new SessionId(4_096)) : Set.of());
             case "abandon" -> {
                 recovery.abandon();
                 yield List.of();

@@ -13,7 +13,7 @@ const REASONS = {
     PREPARE_UNANSWERED: "A database did not answer when it was asked to prepare.",
     TIMEOUT: "The transaction timed out.",
     SESSION_ENDED: "Its application ended before it had decided.",
-    OWNER_UNKNOWN: "Its application was asked, and does not know it.",
+    OWNER_UNKNOWN: "Its application does not know it, or was disconnected.",
     BELOW_WATERMARK: "Its application had already abandoned it.",
     OPERATOR: "An operator decided.",
     LIMIT_REACHED: "A limit of the group did not let it commit. The application's error names the limit.",

@@ -24,6 +24,11 @@ record PushedNotifications(WirePeer peer) implements GroupNews {
     }
 
     @Override
+    public void ownersDisconnected(List<SessionId> sessions) {
+        push(LedgerProtocol.OWNERS_DISCONNECTED, LedgerProtocol.encodeSessions(sessions));
+    }
+
+    @Override
     public void ownerAsked(List<Gtrid> gtrids) {
         push(LedgerProtocol.OWNER_ASKED, LedgerProtocol.encodeGtrids(gtrids));
     }

@@ -22,6 +22,7 @@ class RequestNamesTest {
             "WATCH_LOST",
             "AGENT_WANTED",
             "OWNER_ASKED",
+            "OWNERS_DISCONNECTED",
             "SESSION_ENDED",
             "VOTES_WANTED",
             "JOINED_DECIDED",

@@ -146,6 +146,8 @@ public final class TraceFormat {
     static String ofPush(int method, byte[] payload) {
         return switch (method) {
             case LedgerProtocol.AGENT_WANTED -> "news: agent wanted " + LedgerProtocol.decodeResources(payload);
+            case LedgerProtocol.OWNERS_DISCONNECTED ->
+                "news: owners disconnected " + LedgerProtocol.decodeSessions(payload);
             case LedgerProtocol.OWNER_ASKED -> "news: owner asked " + of(LedgerProtocol.decodeGtrids(payload));
             case LedgerProtocol.SESSION_ENDED -> "news: session ended " + LedgerProtocol.decodeSession(payload);
             case LedgerProtocol.VOTES_WANTED -> {

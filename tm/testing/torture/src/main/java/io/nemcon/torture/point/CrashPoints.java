@@ -103,6 +103,11 @@ public final class CrashPoints {
             before(CrashPoint.NODE_BEFORE_LEADER_STARTED, NODE + "LeaderDuties.proposeFirstEntry", 0, GROUP_NOT_ASKED),
             before(CrashPoint.NODE_BEFORE_EXPIRY_PROPOSED, NODE + "LeaderDuties.proposeEnd", 1, GROUP_NOT_ASKED),
             before(CrashPoint.NODE_BEFORE_AGENT_WANTED, SERVER + "ledger.PushedNotifications.agentWanted", 1, LOST),
+            before(
+                    CrashPoint.NODE_BEFORE_AGENT_WANTED,
+                    SERVER + "ledger.PushedNotifications.ownersDisconnected",
+                    1,
+                    LOST),
             before(CrashPoint.NODE_BEFORE_OWNER_ASKED, SERVER + "ledger.PushedNotifications.ownerAsked", 1, LOST),
             before(CrashPoint.NODE_BEFORE_VOTES_ASKED, SERVER + "ledger.PushedNotifications.votesWanted", 2, LOST),
             before(CrashPoint.NODE_BEFORE_OUTCOME_TOLD, SERVER + "ledger.PushedNotifications.joinedDecided", 2, LOST),
