@@ -122,7 +122,12 @@ class HostLockTest {
         CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
         Host.Worker worker = host.start("interrupted", () -> {
             lock.lock();
-            interrupted.complete(Thread.interrupted());
+            try {
+                host.sleep(1);
+                interrupted.complete(false);
+            } catch (InterruptedException kept) {
+                interrupted.complete(true);
+            }
             lock.unlock();
         });
         worker.interrupt();
