@@ -1,5 +1,6 @@
 package io.nemcon.xa.h2;
 
+import io.nemcon.xa.handle.WorkListener;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -9,8 +10,10 @@ import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.UndoExaminee;
 import io.nemcon.xa.undo.install.UndoSchema;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Adapter for H2: embedded, in memory or as a server. */
 public final class H2Adapter implements DatabaseAdapter, RedoDialect.Provider, LocalDialect {
@@ -56,6 +59,11 @@ public final class H2Adapter implements DatabaseAdapter, RedoDialect.Provider, L
     @Override
     public String productName() {
         return "H2";
+    }
+
+    @Override
+    public @Nullable WorkListener workListener(Connection connection) throws SQLException {
+        return H2Work.of(connection);
     }
 
     @Override

@@ -3,12 +3,14 @@ package io.nemcon.xa.h2;
 import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.h2.api.ErrorCode;
+import org.h2.jdbc.JdbcConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +73,17 @@ final class H2Work implements WorkListener, ObservedWork {
 
     H2Work(H2Transaction transaction) {
         this.transaction = transaction;
+    }
+
+    /** Returns null if a wrapper hides H2's own connection, or H2's classes are not visible from here. */
+    static @Nullable WorkListener of(Connection connection) throws SQLException {
+        try {
+            return connection.isWrapperFor(JdbcConnection.class)
+                    ? new H2Work(new H2Transaction(connection.unwrap(JdbcConnection.class)))
+                    : null;
+        } catch (NoClassDefFoundError inAnotherClassLoader) {
+            return null;
+        }
     }
 
     @Override

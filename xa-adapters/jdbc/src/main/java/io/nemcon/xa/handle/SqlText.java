@@ -42,7 +42,7 @@ public record SqlText(String sql, boolean onlyReads, boolean mayEnd) {
 
     private static final Pattern BEGINNING = Pattern.compile("[A-Za-z_]+(?: +[A-Za-z_]+){0,2}");
 
-    static SqlText of(String sql) {
+    public static SqlText of(String sql) {
         return new SqlText(sql, onlyReads(sql), mayEnd(sql));
     }
 

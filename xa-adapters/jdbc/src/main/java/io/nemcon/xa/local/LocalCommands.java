@@ -45,7 +45,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     private final AdapterSettings settings;
     private final Connection connection;
     private final WorkGate gate;
-    private final LocalWork work;
+    private final WatchedLocalWork work;
     private final SharedConnection other;
     private final Decision decision;
     private final @Nullable TransactionNumbers numbers;
@@ -56,6 +56,9 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     /** Whether the one-phase commit failed with an error that does not rule out a commit. */
     private boolean commitUnclear;
 
+    /** A commit that fails may remove the marker's savepoint too. */
+    private boolean commitSent;
+
     private boolean answersLimited;
     private int networkTimeoutBefore = -1;
 
@@ -64,7 +67,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
             AdapterSettings settings,
             Connection connection,
             WorkGate gate,
-            LocalWork work,
+            WatchedLocalWork work,
             SharedConnection other,
             Decision decision,
             @Nullable TransactionNumbers numbers) {
@@ -88,6 +91,16 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         return work;
     }
 
+    /** Makes sure that the transaction to be committed is still the one that did the work. */
+    @Override
+    public Optional<String> obstacle() {
+        if (work.trouble() == null) {
+            limitAnswers();
+            work.marker().release();
+        }
+        return Optional.ofNullable(work.trouble());
+    }
+
     @Override
     public boolean endIfReadOnly() throws SQLException {
         if (work.mayHaveWritten()) {
@@ -100,6 +113,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     @Override
     public void commitOnePhase() throws SQLException {
         limitAnswers();
+        commitSent = true;
         try {
             DriverCalls.run(connection::commit);
         } catch (SQLException e) {
@@ -150,6 +164,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
             throw e;
         }
         decisionFailed = true;
+        commitSent = true;
         DriverCalls.run(() -> {
             connection.clearWarnings();
             connection.commit();
@@ -190,6 +205,9 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     @Override
     public void rollback() throws SQLException {
         limitAnswers();
+        if (!commitSent) {
+            work.marker().rollBackTo();
+        }
         DriverCalls.run(() -> {
             connection.rollback();
             if (commitUnclear) {
@@ -250,6 +268,9 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     public void reset() throws SQLException {
         if (connection.isClosed()) {
             throw new SQLException("the connection is closed", "08003");
+        }
+        if (work.marker().wasMissing() || !work.partCommitted().isEmpty()) {
+            throw new SQLException("its transaction ended early, so the state of its session is unknown", "25000");
         }
         if (networkTimeoutBefore >= 0) {
             DriverConnections.behind(connection).setNetworkTimeout(HERE, networkTimeoutBefore);

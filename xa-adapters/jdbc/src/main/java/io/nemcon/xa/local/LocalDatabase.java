@@ -42,13 +42,14 @@ public final class LocalDatabase implements AdaptedDatabase {
 
     private static final String LIMITS =
             "A transaction can use only one database that can't prepare; all its other databases must support"
-                    + " two-phase commit. Nemcon does not detect a commit inside a stored procedure.";
+                    + " two-phase commit. A commit inside a stored procedure is reported, but cannot be prevented.";
 
     private final AdapterSettings settings;
     private final @Nullable ReservingDataSource source;
     private final SharedConnection connection;
     private final DecisionTable table;
-    private final boolean definitionsCommit;
+    private final LocalDialect dialect;
+    private final CommitRules rules;
     private final Finding decidedBy;
 
     /** Null if the database has no transaction numbers that show a restore. */
@@ -62,7 +63,8 @@ public final class LocalDatabase implements AdaptedDatabase {
             @Nullable ReservingDataSource source,
             SharedConnection connection,
             DecisionTable table,
-            boolean definitionsCommit,
+            LocalDialect dialect,
+            CommitRules rules,
             Finding decidedBy,
             @Nullable TransactionNumbers numbers,
             String ownLimits) {
@@ -73,7 +75,8 @@ public final class LocalDatabase implements AdaptedDatabase {
         this.source = source;
         this.connection = connection;
         this.table = table;
-        this.definitionsCommit = definitionsCommit;
+        this.dialect = dialect;
+        this.rules = rules;
         this.decisions = new Decisions(settings, table, connection, true);
     }
 
@@ -102,7 +105,8 @@ public final class LocalDatabase implements AdaptedDatabase {
                         reserving,
                         shared,
                         table,
-                        facts.dataDefinitionCausesTransactionCommit(),
+                        dialect,
+                        CommitRules.of(connection),
                         DecisionCheck.decidedBy(table, connection, true),
                         dialect.transactionNumbers(settings.name(), connection),
                         dialect.localLimits(settings.url()));
@@ -162,7 +166,7 @@ public final class LocalDatabase implements AdaptedDatabase {
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         Connection own = borrowed.connection();
-        LocalWork work = new LocalWork(definitionsCommit);
+        WatchedLocalWork work = new WatchedLocalWork(own, rules, dialect.workListener(own));
         WorkGate gate = new WorkGate(id, own, context, work);
         return new TwoPhaseBranch(
                 id,

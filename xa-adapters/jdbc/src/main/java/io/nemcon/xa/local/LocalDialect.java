@@ -2,6 +2,7 @@ package io.nemcon.xa.local;
 
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.handle.WorkListener;
 import io.nemcon.xa.spi.Adapters;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -34,6 +35,14 @@ public interface LocalDialect {
     /** Returns sentences about what the database with this URL can't guarantee in local mode; may be empty. */
     default String localLimits(String url) {
         return "";
+    }
+
+    /**
+     * Returns a listener that refuses and detects the statements that end a transaction on this connection, in addition
+     * to what local mode does for every database; null if there is none. It hears of the start and failure of work.
+     */
+    default @Nullable WorkListener workListener(Connection connection) throws SQLException {
+        return null;
     }
 
     static LocalDialect of(Connection connection) throws SQLException {

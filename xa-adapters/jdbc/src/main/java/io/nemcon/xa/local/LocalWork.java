@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalWork implements WorkListener, ObservedWork {
 
-    private static final Set<String> DEFINITIONS =
+    static final Set<String> DEFINITIONS =
             Set.of("create", "alter", "drop", "truncate", "rename", "grant", "revoke", "comment");
 
     /** MariaDB's error code at which it rolls back the whole transaction, though the SQLState does not say so. */
@@ -35,12 +35,15 @@ public final class LocalWork implements WorkListener, ObservedWork {
     @Override
     public void requireAllowed(String firstWord, String sql) throws SQLException {
         if (definitionsCommit && DEFINITIONS.contains(firstWord)) {
-            throw new SQLException(
-                    firstWord.toUpperCase(Locale.ROOT)
-                            + " is refused inside a transaction: it would make this database commit implicitly; run it"
-                            + " outside a transaction",
-                    "25001");
+            throw refusal(firstWord.toUpperCase(Locale.ROOT));
         }
+    }
+
+    static SQLException refusal(String command) {
+        return new SQLException(
+                command + " is refused inside a transaction: it would make this database commit implicitly; run it"
+                        + " outside a transaction",
+                "25001");
     }
 
     @Override
@@ -63,10 +66,14 @@ public final class LocalWork implements WorkListener, ObservedWork {
         if (firstFailure.isEmpty()) {
             firstFailure = "; a statement had failed before: " + error.getMessage();
         }
-        String state = String.valueOf(error.getSQLState());
-        if (state.startsWith("40") || error.getErrorCode() == RECORD_CHANGED && state.equals("HY000")) {
+        if (rollsBack(error)) {
             rolledBackBy = error;
         }
+    }
+
+    static boolean rollsBack(SQLException error) {
+        String state = String.valueOf(error.getSQLState());
+        return state.startsWith("40") || error.getErrorCode() == RECORD_CHANGED && state.equals("HY000");
     }
 
     @Override

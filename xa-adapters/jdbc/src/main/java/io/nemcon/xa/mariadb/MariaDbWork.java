@@ -1,12 +1,12 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.engine.ObservedWork;
+import io.nemcon.xa.handle.MySqlStatements;
 import io.nemcon.xa.handle.PlainReads;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
 import io.nemcon.xa.mariadb.undo.NewTables;
 import java.sql.SQLException;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,11 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks the work on a branch's connection. Thread-safe. */
 final class MariaDbWork implements WorkListener, ObservedWork {
-
-    private static final Pattern TEMPORARY =
-            Pattern.compile("\\b(?:create|drop)\\b[^;]*\\btemporary\\b", Pattern.CASE_INSENSITIVE);
-
-    private static final Pattern COMPOUND = Pattern.compile("\\bbegin\\s+not\\b", Pattern.CASE_INSENSITIVE);
 
     /** SQLSTATE class "transaction rollback", as of a deadlock. */
     private static final String ROLLED_BACK_CLASS = "40";
@@ -84,16 +79,10 @@ final class MariaDbWork implements WorkListener, ObservedWork {
      */
     @Override
     public void requireAllowed(String firstWord, String sql) throws SQLException {
-        boolean commits =
-                switch (firstWord) {
-                    case "alter", "truncate", "rename", "lock", "start" -> true;
-                    case "create", "drop" -> !TEMPORARY.matcher(sql).find();
-                    case "begin" -> !COMPOUND.matcher(sql).find();
-                    default -> false;
-                };
-        if (commits) {
+        String command = MySqlStatements.endingCommand(firstWord, sql);
+        if (!command.isEmpty()) {
             throw new SQLException(
-                    firstWord.toUpperCase(Locale.ROOT)
+                    command
                             + " is refused inside a transaction: it would make the server commit implicitly; run it"
                             + " outside a transaction",
                     "2D000");

@@ -1,0 +1,198 @@
+package io.nemcon.xa.local;
+
+import io.nemcon.xa.handle.SqlText;
+import io.nemcon.xa.local.CommitRules.Family;
+import io.nemcon.xa.local.CommitRules.Savepoints;
+import io.nemcon.xa.spi.DriverCalls;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.sql.Statement;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects that a statement has ended a local transaction, by a savepoint that ends with it. The savepoint is set before
+ * the first statement that is not proven harmless, and before the application's first savepoint, so that a rollback to
+ * that one does not remove it.
+ *
+ * <p>It is checked before the commit and the rollback. After a suspect statement it is also checked before the next
+ * write, unless its release would take the application's savepoints along. It is not checked directly after the
+ * statement, because that would discard results and warnings that the application has not read yet.
+ *
+ * <p>Used by the thread that works on the connection, and then by the one that ends the branch.
+ */
+final class TransactionMarker {
+
+    private static final String NAME = "nemcon_local";
+    private static final int MYSQL_NO_SUCH_SAVEPOINT = 1305;
+
+    private final Connection connection;
+    private final CommitRules rules;
+
+    private volatile boolean wanted;
+    private volatile boolean isSet;
+    private volatile boolean applicationHasSavepoints;
+
+    /** The savepoint in a database whose SQL is not known. */
+    private volatile @Nullable Savepoint ofDriver;
+
+    /** A suspect statement that was accepted and may run next, for example in a batch. */
+    private volatile @Nullable String accepted;
+
+    /** The latest suspect statement since the savepoint was set. */
+    private volatile @Nullable String suspect;
+
+    /** Whether the database may have rolled back because of an error, which also removes the savepoint. */
+    private volatile boolean mayBeRolledBack;
+
+    private volatile @Nullable String failedCheck;
+    private volatile boolean missing;
+
+    TransactionMarker(Connection connection, CommitRules rules) {
+        this.connection = connection;
+        this.rules = rules;
+    }
+
+    /** Notes a statement that is going to run. Throws if it may end the transaction and that could not be detected. */
+    void accept(String firstWord, String sql) throws SQLException {
+        boolean isSuspect = rules.isSuspect(sql);
+        if (rules.savepoints() == Savepoints.NONE) {
+            if (isSuspect) {
+                throw new SQLException(
+                        (firstWord.isEmpty() ? "this statement" : firstWord.toUpperCase(Locale.ROOT))
+                                + " is refused inside a transaction: it could commit, and Nemcon cannot detect that"
+                                + " because this database has no savepoints; run it outside a transaction",
+                        "25001");
+            }
+            return;
+        }
+        if (isSuspect) {
+            accepted = sql;
+        }
+        if (firstWord.equals("savepoint")) {
+            applicationHasSavepoints = true;
+        }
+        if (!wanted && (isSuspect || applicationHasSavepoints || rules.mayRunCodeThatEnds(sql))) {
+            wanted = true;
+        }
+    }
+
+    /** Called before each piece of work. Throws if the transaction is known to have ended. */
+    void starting(SqlText text) throws SQLException {
+        if (!wanted) {
+            return;
+        }
+        String next = !text.sql().isEmpty() && rules.isSuspect(text.sql()) ? text.sql() : accepted;
+        accepted = null;
+        boolean due = suspect != null || mayBeRolledBack && next != null;
+        if (due && !applicationHasSavepoints && (next != null || !text.onlyReads())) {
+            release();
+        }
+        if (failedCheck != null) {
+            throw new SQLException(failedCheck, "2D000");
+        }
+        if (!isSet) {
+            set();
+        }
+        if (next != null) {
+            suspect = next;
+        }
+    }
+
+    /** @param rollsBack whether the error says that the database has rolled back */
+    void failed(boolean rollsBack) {
+        if (failedCheck == null && (rollsBack || suspect == null)) {
+            mayBeRolledBack = true;
+        }
+    }
+
+    private void set() throws SQLException {
+        if (rules.family() == Family.UNKNOWN) {
+            ofDriver = DriverCalls.answer(connection::setSavepoint);
+        } else {
+            execute("SAVEPOINT " + NAME);
+        }
+        isSet = true;
+        suspect = null;
+        mayBeRolledBack = false;
+    }
+
+    /** Releases the savepoint if that proves that it exists. After a failure, {@link #failedCheck} says why. */
+    void release() {
+        if (!isSet || failedCheck != null || rules.savepoints() != Savepoints.RELEASE) {
+            return;
+        }
+        try {
+            Savepoint savepoint = ofDriver;
+            if (savepoint == null) {
+                execute("RELEASE SAVEPOINT " + NAME);
+            } else {
+                DriverCalls.run(() -> connection.releaseSavepoint(savepoint));
+            }
+            isSet = false;
+        } catch (SQLException e) {
+            failedCheck = "the database's transaction has ended or failed during or after " + describeSuspect() + " ("
+                    + e.getMessage() + ")";
+        }
+    }
+
+    /** Finds out whether the transaction has ended before. Called directly before its rollback. */
+    void rollBackTo() throws SQLException {
+        if (!isSet) {
+            return;
+        }
+        isSet = false;
+        try {
+            Savepoint savepoint = ofDriver;
+            if (savepoint == null) {
+                execute("ROLLBACK TO SAVEPOINT " + NAME);
+            } else {
+                DriverCalls.run(() -> connection.rollback(savepoint));
+            }
+        } catch (SQLException e) {
+            if (!saysMissing(e)) {
+                throw e;
+            }
+            missing = true;
+        }
+    }
+
+    private boolean saysMissing(SQLException error) throws SQLException {
+        return rules.family() == Family.MYSQL
+                ? error.getErrorCode() == MYSQL_NO_SUCH_SAVEPOINT
+                : !String.valueOf(error.getSQLState()).startsWith("08") && !connection.isClosed();
+    }
+
+    /** Returns why the transaction cannot go on; null if no check has failed. */
+    @Nullable
+    String failedCheck() {
+        return failedCheck;
+    }
+
+    /** Whether the rollback did not find the savepoint. The session may then be in auto-commit mode, or hold locks. */
+    boolean wasMissing() {
+        return missing;
+    }
+
+    /** See {@link io.nemcon.client.branch.Branch#partCommitted}. */
+    String partCommitted() {
+        return missing && !mayBeRolledBack
+                ? describeSuspect()
+                        + " ended the transaction in the database, and what was done before may be committed"
+                : "";
+    }
+
+    private String describeSuspect() {
+        String sql = suspect;
+        return sql == null ? "a statement" : SqlText.of(sql).beginning();
+    }
+
+    private void execute(String sql) throws SQLException {
+        DriverCalls.run(() -> {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(sql);
+            }
+        });
+    }
+}
