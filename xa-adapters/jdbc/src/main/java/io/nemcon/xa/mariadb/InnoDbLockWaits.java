@@ -5,6 +5,7 @@ import io.nemcon.client.internal.WaitingBranch;
 import io.nemcon.core.deadlock.LockHolder;
 import io.nemcon.core.deadlock.ServerWaits;
 import io.nemcon.xa.mariadb.undo.GuardWaits;
+import io.nemcon.xa.waits.InvisibleWaitsException;
 import io.nemcon.xa.waits.LockWaitDialect;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class InnoDbLockWaits implements LockWaitDialect {
 
     private static final int ATTEMPTS = 4;
+    private static final int ATTEMPTS_OF_CHECK = 16;
     private static final int ROWS_MAX = 100_000;
 
     /** Sleeps until the server's clock is at the next multiple of 150 ms. */
@@ -62,7 +65,8 @@ public final class InnoDbLockWaits implements LockWaitDialect {
     public ServerWaits read(Connection connection, List<Long> connections) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             ServerWaits empty = serverOf(statement);
-            Map<Long, List<LockHolder>> blockers = rowLockBlockers(statement, empty.server());
+            Map<Long, List<LockHolder>> blockers = Objects.requireNonNullElseGet(
+                    rowLockBlockers(statement, empty.server(), ATTEMPTS), HashMap::new); // the next report asks again
             Set<Long> involved = new LinkedHashSet<>(connections);
             blockers.values().stream()
                     .flatMap(List::stream)
@@ -74,26 +78,48 @@ public final class InnoDbLockWaits implements LockWaitDialect {
         }
     }
 
-    private Map<Long, List<LockHolder>> rowLockBlockers(Statement statement, String server) throws SQLException {
+    /** The server has to show this session's own transaction and statement, through the same query. */
+    @Override
+    public void requireVisible(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            if (rowLockBlockers(statement, serverOf(statement).server(), ATTEMPTS_OF_CHECK) == null) {
+                throw new InvisibleWaitsException(
+                        "information_schema.INNODB_TRX does not show the current transactions",
+                        "let no other program read that table more than five times a second, and let no proxy send"
+                                + " queries to another server");
+            }
+            GuardWaits.of(statement, List.of(0L));
+        }
+    }
+
+    /** Returns null if the server has not shown its current state. */
+    private @Nullable Map<Long, List<LockHolder>> rowLockBlockers(Statement statement, String server, int attempts)
+            throws SQLException {
         String mark = "'nemcon waits " + questions.incrementAndGet() + "'";
         statement.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT");
         try {
-            for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+            for (int attempt = 1; attempt <= attempts; attempt++) {
                 Map<Long, List<LockHolder>> blockers = currentBlockers(statement, mark, server);
                 if (blockers != null) {
                     return blockers;
                 }
             }
-            return new HashMap<>(); // the next report asks again
+            return null;
         } finally {
             statement.execute("ROLLBACK");
         }
     }
 
-    private static ServerWaits serverOf(Statement statement) throws SQLException {
+    /** MySQL's table of lock waits exists without the Performance Schema too, but is always empty then. */
+    private ServerWaits serverOf(Statement statement) throws SQLException {
         String started = ConnectionOwners.serverStarted(statement.getConnection());
-        try (ResultSet row = statement.executeQuery("SELECT CONCAT(@@hostname, ':', @@port), " + started)) {
+        try (ResultSet row = statement.executeQuery(
+                "SELECT CONCAT(@@hostname, ':', @@port), " + started + ", @@performance_schema")) {
             row.next();
+            if (mySql && !row.getBoolean(3)) {
+                throw new InvisibleWaitsException(
+                        "performance_schema is OFF", "set performance_schema = ON and restart the server");
+            }
             return new ServerWaits(row.getString(1) + " " + row.getLong(2), row.getLong(2), Map.of());
         }
     }

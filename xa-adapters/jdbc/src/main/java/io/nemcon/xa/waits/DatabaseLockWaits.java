@@ -41,7 +41,10 @@ public final class DatabaseLockWaits implements LockWaitSource, AutoCloseable {
             return connection.run(open -> dialect.read(open, connections));
         } catch (SQLException e) {
             throw new SQLException(
-                    "resource " + settings.name() + ": " + describe(e) + "; if a privilege is missing, run " + grant(),
+                    "resource " + settings.name() + ": " + describe(e) + "; "
+                            + (e instanceof InvisibleWaitsException invisible
+                                    ? invisible.remedy()
+                                    : "if a privilege is missing, run " + grant()),
                     e.getSQLState());
         }
     }
@@ -49,7 +52,10 @@ public final class DatabaseLockWaits implements LockWaitSource, AutoCloseable {
     /** Returns a note for the doctor if the lock waits can't be read, or not all that occur in this mode. */
     public Optional<Finding> check(Mode mode) {
         try {
-            connection.run(open -> dialect.read(open, List.of(0L)));
+            connection.run(open -> {
+                dialect.requireVisible(open);
+                return true;
+            });
             if (mode == Mode.UNDO && !connection.run(dialect::showsGuardWaits)) {
                 return Optional.of(Finding.note(
                         "lock waits",
@@ -63,7 +69,7 @@ public final class DatabaseLockWaits implements LockWaitSource, AutoCloseable {
             return Optional.of(Finding.note(
                     "lock waits",
                     describe(e) + ", so a deadlock that spans this database ends only by a timeout",
-                    grant()));
+                    e instanceof InvisibleWaitsException invisible ? invisible.remedy() : grant()));
         } finally {
             release();
         }

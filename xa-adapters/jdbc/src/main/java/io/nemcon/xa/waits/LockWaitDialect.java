@@ -11,6 +11,15 @@ public interface LockWaitDialect {
     /** See {@link LockWaitSource#read}. The connection is in auto-commit mode, and is left so. */
     ServerWaits read(Connection connection, List<Long> connections) throws SQLException;
 
+    /**
+     * Throws unless {@link #read} would see a wait. An empty answer alone does not prove that.
+     *
+     * @throws InvisibleWaitsException if the cause is not a missing privilege
+     */
+    default void requireVisible(Connection connection) throws SQLException {
+        read(connection, List.of(0L));
+    }
+
     /** Whether {@link #read} also returns waits for guarded rows. An undo log of an earlier release does not show them. */
     boolean showsGuardWaits(Connection connection) throws SQLException;
 
