@@ -27,6 +27,8 @@ public final class MySqlStatements {
     private static final Pattern AUTOCOMMIT_ON = caseless(
             "set\\s+(?:(?:session|local)\\s+|@@(?:(?:session|local)\\.)?)?autocommit\\s*:?=\\s*(?:1|on|true)\\b");
 
+    private static final Pattern AUTOCOMMIT_OFF = caseless("set\\s+autocommit\\s*=\\s*(?:0|off|false)\\s*");
+
     /** Words with which SET does more than set a variable, and comments, which the server may execute. */
     private static final Pattern MORE_THAN_SET = caseless("autocommit|password|statement|role|resource|persist|/\\*");
 
@@ -75,7 +77,9 @@ public final class MySqlStatements {
         }
         String word = sql.substring(start, end).toLowerCase(Locale.ROOT);
         return switch (word) {
-            case "set" -> !MORE_THAN_SET.matcher(sql).region(end, sql.length()).find();
+            case "set" ->
+                AUTOCOMMIT_OFF.matcher(sql).region(start, sql.length()).matches()
+                        || !MORE_THAN_SET.matcher(sql).region(end, sql.length()).find();
             case "rollback" -> SqlText.endOfTransaction(sql, start) == null;
             default -> HARMLESS.contains(word);
         };

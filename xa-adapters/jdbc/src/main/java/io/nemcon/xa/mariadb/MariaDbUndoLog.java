@@ -7,6 +7,7 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
 import io.nemcon.xa.mariadb.undo.NewTables;
 import io.nemcon.xa.redo.ReachedNumber;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -57,6 +58,7 @@ final class MariaDbUndoLog implements UndoLog {
      */
     private volatile boolean triggersCount;
 
+    private volatile boolean intentSupportChecked;
     private volatile Set<String> checkedTables = Set.of();
     private volatile NewTables newTables = NewTables.NONE;
 
@@ -307,6 +309,8 @@ final class MariaDbUndoLog implements UndoLog {
      */
     String damage(Connection connection, boolean toBegin) throws SQLException {
         Set<String> tables = toBegin ? tables(connection) : null; // first, so that the check covers all of these
+        // Before the call too, which ends the transaction that these queries may begin.
+        boolean supported = !toBegin || intentSupportChecked || canRecordIntent(connection);
         try (PreparedStatement call = connection.prepareStatement("CALL " + place + "nemcon_damage()");
                 ResultSet row = call.executeQuery()) {
             row.next();
@@ -320,6 +324,7 @@ final class MariaDbUndoLog implements UndoLog {
             }
             if (tables != null) {
                 checkedTables = tables; // NewTables refuses those that are new among them
+                noteIntentSupport(supported);
             }
             String written = row.getMetaData().getColumnCount() > 4 ? row.getString(4) : null;
             if (unknown == null) {
@@ -342,6 +347,27 @@ final class MariaDbUndoLog implements UndoLog {
                 return "this user may not use the undo log (" + words(e) + "); " + FIX + " --grant-to " + user;
             }
             throw e;
+        }
+    }
+
+    private static boolean canRecordIntent(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(MariaDbUndoSchema.HAS_RECORD_INTENT)) {
+            return row.next();
+        }
+    }
+
+    /** Warns if branches cannot write intent records, as with an undo log of an earlier release. */
+    private void noteIntentSupport(boolean supported) {
+        intentSupportChecked = true;
+        if (!supported) {
+            LOG.warn(
+                    "resource {}: the undo log lacks the procedure nemcon_record_intent, or this user may not call it. If a"
+                            + " stored procedure commits and the application is then killed, that work is neither"
+                            + " undone nor reported; {} --grant-to {}",
+                    resource,
+                    FIX,
+                    user);
         }
     }
 

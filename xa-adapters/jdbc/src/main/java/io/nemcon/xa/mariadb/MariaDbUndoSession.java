@@ -75,6 +75,9 @@ final class MariaDbUndoSession implements UndoSession {
 
     /** Costs a message only if the connection was used alone before, or not at all. */
     void begin() throws SQLException {
+        if (!work.isReadOnly()) {
+            work.recordIntentBy(this::recordIntent);
+        }
         if (work.isReadOnly()) {
             answers.set();
             leave(connection, place); // there is nothing to capture, and no number could be drawn
@@ -86,6 +89,22 @@ final class MariaDbUndoSession implements UndoSession {
             execute("CALL " + place.prefix() + "nemcon_join()");
             connection.setAutoCommit(false); // Connector/J does not learn that from the server
             answers.lift();
+        }
+    }
+
+    /**
+     * Inserts the branch's row before its vote, so that a statement which commits leaves an undecided branch. An undo
+     * log of an earlier release cannot do that, and {@link MariaDbUndoLog} warns of it.
+     */
+    private void recordIntent() throws SQLException {
+        try {
+            execute("CALL " + place.prefix() + "nemcon_record_intent(" + MariaDbXid.pair(id) + ")");
+        } catch (SQLException e) {
+            if (!MariaDbErrors.is(e, MariaDbErrors.NO_SUCH_ROUTINE)
+                    && !MariaDbErrors.is(e, MariaDbErrors.ROUTINE_REFUSED)
+                    && !MariaDbErrors.is(e, MariaDbErrors.READ_ONLY_TRANSACTION)) {
+                throw e;
+            }
         }
     }
 
@@ -101,8 +120,6 @@ final class MariaDbUndoSession implements UndoSession {
         return work;
     }
 
-    /** Statements that came after it were let through, in a transaction of their own. */
-    /** Whatever ends the transaction by the way is refused before it runs. */
     @Override
     public boolean endedReadOnly() throws SQLException {
         if (work.mayHaveWritten()) {

@@ -32,6 +32,11 @@ final class MariaDbWork implements WorkListener, ObservedWork {
 
     private static final Pattern DECIDED_ROWS = Pattern.compile("nemcon_settled", Pattern.CASE_INSENSITIVE);
 
+    /** Records the branch in the undo log before a statement that could commit. */
+    interface IntentRecord {
+        void send() throws SQLException;
+    }
+
     /** Null where all committed work is seen at once. */
     private final @Nullable Runnable beforeDecidedRows;
 
@@ -43,6 +48,11 @@ final class MariaDbWork implements WorkListener, ObservedWork {
 
     /** Whether a query has named a new table, which an updatable result set could then change without any text. */
     private volatile boolean readsNewTable;
+
+    /** Null if there is none to send: it was sent, or the server refuses a commit by itself. */
+    private volatile @Nullable IntentRecord intent;
+
+    private volatile boolean intentDue;
 
     private volatile boolean plain = true;
     private volatile boolean any;
@@ -72,10 +82,15 @@ final class MariaDbWork implements WorkListener, ObservedWork {
         this.beforeDecidedRows = beforeDecidedRows;
     }
 
+    /** Has it sent once, before the first statement that could commit. */
+    void recordIntentBy(IntentRecord sender) {
+        intent = sender;
+    }
+
     /**
-     * Refuses statements before which the server would commit, and says why. The server refuses these too, also those
-     * that are not recognized here, but only with an error code. XA statements it would carry out, because a branch is
-     * ended by its name.
+     * Refuses statements before which the server would commit, and says why. In an XA branch the server refuses these
+     * too, also those that are not recognized here, but only with an error code. XA statements it would carry out,
+     * because a branch is ended by its name.
      */
     @Override
     public void requireAllowed(String firstWord, String sql) throws SQLException {
@@ -94,6 +109,10 @@ final class MariaDbWork implements WorkListener, ObservedWork {
                     "2D000");
         }
         requireNoNewTable(sql);
+        // Also before a savepoint, so that no rollback to it removes the intent record.
+        if (intent != null && (firstWord.equals("savepoint") || !MySqlStatements.cannotEnd(sql))) {
+            intentDue = true;
+        }
         if (!PLAIN.contains(firstWord) || hides(sql)) {
             plain = false;
         }
@@ -137,6 +156,12 @@ final class MariaDbWork implements WorkListener, ObservedWork {
     public void starting(SqlText text) throws SQLException {
         if (readsNewTable && text.sql().isEmpty() && !text.onlyReads()) {
             throw newTableRefusal();
+        }
+        IntentRecord due = intentDue ? intent : null;
+        if (due != null) {
+            moreThanReads = true;
+            due.send();
+            intent = null;
         }
         if (uncaptured != null && !text.onlyReads()) {
             uncaptured.starting(text.sql());

@@ -275,7 +275,7 @@ public class LocalHiddenEndIT {
         @Test
         void theIsolationLevelCanBeSetAfterAnotherStatementThatNeedsTheSavepoint() throws SQLException {
             Transaction transaction = transactions.begin();
-            execute(orders, "set autocommit = 0");
+            execute(orders, "set @a = ';', @b = 1");
             execute(orders, "set transaction isolation level serializable");
             execute(orders, WITHDRAW_TEN);
 

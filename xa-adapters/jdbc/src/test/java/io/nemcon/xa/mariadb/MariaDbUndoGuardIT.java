@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.client.branch.OnePhaseEnd;
+import io.nemcon.core.id.BranchId;
+import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.undo.ChangedRowException;
 import io.nemcon.xa.undo.UndoLog.State;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -350,6 +354,95 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
         assertThat(answer.why()).contains("committed or rolled back");
         assertThat(all("person", "pet")).isEqualTo(before);
         commit(voted(orders, "update person set age = 14 where id = 1"));
+    }
+
+    /** Ends a branch's session as the death of its application would, and returns the branches that an agent finds. */
+    private List<BranchId> abandon(Transaction transaction) throws SQLException {
+        try (Connection own = orders.getConnection()) {
+            own.abort(Runnable::run);
+        }
+        ending(transaction);
+        try (Connection agent = connect()) {
+            return log.open(agent).stream().map(Listed::branch).toList();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"commit", "start transaction", "set autocommit = 1", "drop table if exists nothing"})
+    void workThatARoutineCommitsIsGuardedAndUndoneIfTheApplicationDies(String commits) throws Exception {
+        execute(
+                "drop procedure if exists hidden",
+                "create procedure hidden () begin " + commits + "; delete from pet where id = 2; commit; end");
+        String before = all("person", "pet");
+        Transaction transaction = transactions.begin();
+        execute(orders, "update person set age = 11 where id = 1");
+        try (Connection connection = orders.getConnection()) {
+            Savepoint savepoint = connection.setSavepoint();
+            execute(orders, "prepare s from 'do 1'");
+            execute(orders, "execute s");
+            connection.rollback(savepoint);
+        }
+        execute(orders, "call hidden()");
+
+        assertThat(abandon(transaction)).containsExactly(id(transaction));
+
+        assertRefused("update person set age = 12 where id = 1");
+        assertUndone(transaction, before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"insert into pet values (9, 1)", "update pet set owner = 3", "delete from pet"})
+    void aRoutineCannotWriteAfterItsRollbackOrAfterTheUndo(String write) throws Exception {
+        execute(
+                "drop procedure if exists hidden",
+                "create procedure hidden (again boolean) begin if again then rollback; " + write
+                        + "; end if; commit; end");
+        String before = all("person", "pet");
+        transactions.begin();
+        assertThatThrownBy(() -> execute(orders, "call hidden(true)")).hasMessageContaining("cannot write any more");
+        transactions.rollback();
+
+        Transaction transaction = transactions.begin();
+        execute(orders, "update person set age = 11 where id = 1");
+        execute(orders, "call hidden(false)");
+        assertUndone(transaction, before);
+        assertThatThrownBy(() -> execute(orders, write)).hasMessageContaining("cannot write any more");
+        transactions.rollback();
+
+        commit(voted(orders, write));
+    }
+
+    @Test
+    void aBranchThatCallsARoutineSeesItsOwnChangesAndVotesAsAnyOther() throws Exception {
+        execute(
+                "drop procedure if exists older",
+                "create procedure older () update person set age = age + 1 where id = 1");
+        String age = "select age from nemcon_settled_person where id = 1";
+        transactions.begin();
+        execute(orders, "call older()");
+        assertThat(query(orders, age)).isEqualTo("11");
+        assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
+
+        Transaction transaction = voted(orders, "call older()", "call older()");
+
+        assertThat(ask(age)).isEqualTo("11");
+        assertRefused("update person set age = 0 where id = 1");
+        commit(transaction);
+        assertThat(ask(age)).isEqualTo("13");
+    }
+
+    @Test
+    void aRoutineThatTurnsAutoCommitOnLeavesTheConnectionSound() throws Exception {
+        execute("drop procedure if exists hidden", "create procedure hidden () set autocommit = 1");
+        String before = all("person", "pet");
+        orders.close();
+        NemconDataSource single = open(builder("orders").maximumPoolSize(1));
+        transactions.begin();
+        execute(single, "update person set age = 11 where id = 1");
+        execute(single, "call hidden()");
+        transactions.rollback();
+
+        assertUndone(voted(single, "update person set age = 12 where id = 1"), before);
     }
 
     @Test

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.undo.UndoLog.State;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -22,6 +25,33 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
             assertThat(log.damage(connection, true)).isEmpty();
             assertThat(schema.verify(connection)).isEmpty();
         }
+    }
+
+    /** The scripts are those that the first release has installed for the table account. They never change. */
+    @Test
+    void anUndoLogOfAnEarlierReleaseWorksAndIsUpdatedWhileABranchIsUndecided() throws Exception {
+        try (Connection connection = connect();
+                InputStream script = MariaDbUndoMigrationIT.class.getResourceAsStream(
+                        ServerKind.isMySql(connection) ? "earlier-mysql.sql" : "earlier-mariadb.sql")) {
+            execute(new String(script.readAllBytes(), StandardCharsets.UTF_8).split("\n;;\n"));
+        }
+        execute("create procedure withdraw () " + WITHDRAW_TEN, "create procedure commits () commit");
+        assertIntact();
+        NemconDataSource orders = open("orders");
+        commit(voted(orders, "call withdraw()"));
+        Transaction undecided = voted(orders, "call withdraw()");
+
+        assertThat(install().notes()).anyMatch(note -> note.contains("again with --grant-to"));
+
+        assertIntact();
+        assertThatThrownBy(() -> execute("set innodb_lock_wait_timeout = 0", WITHDRAW_TEN))
+                .hasMessageContaining(undecided.gtrid.toString());
+        assertThat(undo(undecided)).isEqualTo(State.UNDONE);
+        withdrawTen(orders);
+        execute(orders, "call commits()");
+        assertThat(ask("select count(*) from nemcon_branch where state = 'V'")).isEqualTo("1");
+        transactions.rollback();
+        assertThat(ask("select balance from account where id = 1")).isEqualTo("90");
     }
 
     @Test
@@ -106,7 +136,7 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
                 watched("create table item (id int primary key, n int)", "insert into item values (1, 0), (2, 0)");
         commit(voted(orders, "update item set n = 1 where id = 1"));
         Transaction undecided = voted(orders, "update item set n = 1 where id = 2");
-        execute("drop procedure nemcon_await");
+        execute("drop procedure nemcon_await", "drop procedure nemcon_guard_row", "drop procedure nemcon_require_open");
 
         assertThatThrownBy(() -> execute("update item set n = 5 where id = 2"))
                 .hasMessageContaining("nemcon undo install");

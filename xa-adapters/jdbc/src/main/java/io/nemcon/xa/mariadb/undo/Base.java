@@ -17,6 +17,7 @@ final class Base {
     static final List<String> CALLED = List.of(
             "nemcon_join",
             "nemcon_leave",
+            "nemcon_record_intent",
             "nemcon_vote",
             "nemcon_rollback",
             "nemcon_commit",

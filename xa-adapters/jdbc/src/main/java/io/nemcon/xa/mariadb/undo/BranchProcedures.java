@@ -6,6 +6,12 @@ import java.util.List;
 /**
  * SQL of the procedures that a connection calls for its branches. A savepoint named {@code nemcon} is the first thing
  * in each transaction: where it is missing in the end, something has ended the transaction by the way.
+ *
+ * <p>Before a statement that could commit, a branch writes an <em>intent record</em>: it inserts its row as an undecided
+ * branch, which the vote would otherwise do. Whatever commits its work then commits that row too, so the work is
+ * guarded, and an agent undoes it if the application dies. Each later write locks the row and requires it to be
+ * undecided, because a procedure may go on after its own ROLLBACK, or after the undo. Until the vote, the row's place
+ * is equal to its number.
  */
 final class BranchProcedures {
 
@@ -18,7 +24,19 @@ final class BranchProcedures {
     /** A statement has ended the transaction. */
     static final int ENDED_BEFORE = 30_304;
 
+    /** The statement by which a trigger refuses the write of a branch whose intent record is gone or undone. */
+    static final String CHECK_INTENT = "IF @nemcon_intent IS NOT NULL THEN CALL nemcon_require_open(); END IF;\n";
+
     private BranchProcedures() {}
+
+    /** Has to exist before the triggers that call it. */
+    static Step requireOpen() {
+        return new Step(
+                "raises an error if the branch of this session's intent record was rolled back or undone",
+                SqlTemplate.of("branches.sql", "requireOpen")
+                        .with("endedBefore", ENDED_BEFORE)
+                        .text());
+    }
 
     /**
      * Images of the tables that the branch has changed: an undo sees whether somebody has removed some. Triggers count
@@ -43,7 +61,7 @@ final class BranchProcedures {
                         """
                         CREATE OR REPLACE PROCEDURE nemcon_join () MODIFIES SQL DATA SQL SECURITY DEFINER
                         BEGIN
-                          %sSET @nemcon_capture = IF(%s > 0, 1, NULL), @nemcon_silent = NULL, @nemcon_images = 0;
+                          %sSET @nemcon_capture = IF(%s > 0, 1, NULL), @nemcon_silent = NULL, @nemcon_images = 0, @nemcon_intent = NULL;
                           COMMIT;
                           SET autocommit = 0;
                           SAVEPOINT nemcon;
@@ -53,7 +71,7 @@ final class BranchProcedures {
                         """
                         CREATE OR REPLACE PROCEDURE nemcon_leave () SQL SECURITY DEFINER
                         BEGIN
-                          SET @nemcon_capture = NULL, @nemcon_silent = NULL;
+                          SET @nemcon_capture = NULL, @nemcon_silent = NULL, @nemcon_intent = NULL;
                           SET autocommit = 1;
                         END"""),
                 new Step(
@@ -79,6 +97,14 @@ final class BranchProcedures {
                                 .with("ownNumber", dialect.mine())
                                 .with("drawNumber", dialect.draw())
                                 .with("nextNumber", dialect.next())
+                                .text()),
+                // After the two above, whose earlier versions do not expect the branch's row.
+                new Step(
+                        "records a branch before a statement that could commit, so that such a commit can be undone",
+                        SqlTemplate.of("branches.sql", "recordIntent")
+                                .with("ownNumber", dialect.mine())
+                                .with("undoneBefore", UNDONE_BEFORE)
+                                .with("announceVote", EndNotifications.voted(dialect, "me"))
                                 .text()),
                 new Step(
                         "phase two: marks branches as committed; the argument is the gtrid and bqual of each,"

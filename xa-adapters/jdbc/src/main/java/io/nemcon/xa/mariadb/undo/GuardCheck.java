@@ -22,7 +22,7 @@ final class GuardCheck {
 
     static final String STATE = "40001";
 
-    /** The error of GET_LOCK in those versions of Galera that do not have it. */
+    /** The error of GET_LOCK on a server that does not support it. */
     private static final int NOT_SUPPORTED = 1235;
 
     private GuardCheck() {}
@@ -51,6 +51,17 @@ final class GuardCheck {
                 "waits until the branch @nemcon_guard is committed, and raises an error if it is not",
                 "CREATE OR REPLACE PROCEDURE nemcon_await (IN what TEXT CHARACTER SET utf8mb4) MODIFIES SQL DATA SQL SECURITY DEFINER\nBEGIN\n"
                         + SqlPieces.indented(2, body(dialect, isolation)) + "\nEND");
+    }
+
+    /** Returns the procedure that checks the mark of a row before it is changed. It repeats the body of the other one, because a second call for each row would slow large updates by a third. */
+    static Step rowProcedure(Dialect dialect, String isolation) {
+        return new Step(
+                "waits for the branch that has marked a row, unless that is the session's own",
+                SqlTemplate.of("guards.sql", "guardRow")
+                        .with("setMe", KeyGuards.setMe(dialect))
+                        .with("checkIntent", BranchProcedures.CHECK_INTENT)
+                        .with("waitForBranch", SqlPieces.indented(4, body(dialect, isolation)))
+                        .text());
     }
 
     private static String body(Dialect dialect, String isolation) {

@@ -51,8 +51,9 @@ final class KeyGuards {
         for (UniqueKey key : table.keys()) {
             String changed = "NOT (" + key.same("OLD", "NEW") + ")";
             changes.add(changed);
-            looks.add(keyTaken(key, changed));
-            notes.append(giveUp(key, changed));
+            String when = table.keys().size() == 1 ? null : changed; // the enclosing condition is the same
+            looks.add(keyTaken(key, when));
+            notes.append(giveUp(key, when));
         }
         return onlyIf(String.join(" OR ", changes), notes(notes) + looks(looks));
     }

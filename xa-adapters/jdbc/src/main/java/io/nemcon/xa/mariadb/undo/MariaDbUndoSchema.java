@@ -19,6 +19,10 @@ import java.util.stream.Collectors;
  */
 public final class MariaDbUndoSchema implements UndoSchema {
 
+    /** Returns a row if the undo log has the procedure that writes an intent record, and this user has a privilege on it. */
+    public static final String HAS_RECORD_INTENT = "SELECT 1 FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA ="
+            + " DATABASE() AND ROUTINE_NAME = 'nemcon_record_intent'";
+
     @Override
     public Script install(Connection connection, Choice choice) throws SQLException {
         Catalog catalog = new Catalog(connection);
@@ -95,8 +99,18 @@ public final class MariaDbUndoSchema implements UndoSchema {
                     + " does"
                     + " not own the tables, run nemcon undo install again with --grant-to and that user");
         }
+        if (!kept
+                && !before.isEmpty()
+                && choice.roles().isEmpty()
+                && !catalog.dialect().losesGrants()
+                && catalog.text(HAS_RECORD_INTENT) == null) {
+            notes.add("the procedure nemcon_record_intent is new: if an application's user does not own the tables, run"
+                    + " nemcon undo install again with --grant-to and that user");
+        }
         if (!kept) {
             TriggerMemory.warning(catalog.dialect(), tables).ifPresent(notes::add);
+            TriggerMemory.cacheWarning(catalog.dialect(), tables, TriggerMemory.TableCache.of(catalog))
+                    .ifPresent(notes::add);
         }
         return new Script(steps, List.of(), notes);
     }
@@ -149,6 +163,8 @@ public final class MariaDbUndoSchema implements UndoSchema {
             steps.addAll(new TableParts(table).steps(words));
         }
         steps.add(GuardCheck.procedure(words, isolation));
+        steps.add(BranchProcedures.requireOpen());
+        steps.add(GuardCheck.rowProcedure(words, isolation));
         for (WatchedTable table : tables) {
             steps.addAll(new Cascades(table, tables).procedures());
             steps.addAll(words.triggers(table, new TableTriggers(words, table, tables).steps()));

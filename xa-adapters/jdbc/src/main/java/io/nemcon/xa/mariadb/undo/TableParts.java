@@ -74,7 +74,7 @@ final class TableParts {
         return new Step("saves each change to " + table.name() + ", with the old and the new row", image());
     }
 
-    /** As transactions that are decided have left it. */
+    /** As transactions that are decided have left it. A branch that has only an intent record sees its own changes. */
     Step settled() {
         String key = SqlPieces.join(
                 table.rowKey().parts(),
@@ -84,10 +84,10 @@ final class TableParts {
         return new Step("shows " + table.name() + " without the changes of undecided transactions", """
                 CREATE OR REPLACE SQL SECURITY DEFINER VIEW %1$s AS
                   SELECT %2$s FROM %3$s t
-                    WHERE t.%4$s IS NULL OR NOT EXISTS (SELECT 1 FROM nemcon_branch b WHERE b.tx = ABS(t.%4$s) AND b.state IN ('V', 'U'))
+                    WHERE t.%4$s IS NULL OR NOT EXISTS (SELECT 1 FROM nemcon_branch b WHERE b.tx = ABS(t.%4$s) AND b.state IN ('V', 'U') AND b.place <> b.tx)
                   UNION ALL
                   SELECT %5$s FROM nemcon_branch b JOIN %6$s i ON i.tx = b.tx
-                    WHERE b.state IN ('V', 'U') AND i.op <> 'I'
+                    WHERE b.state IN ('V', 'U') AND b.place <> b.tx AND i.op <> 'I'
                       AND NOT EXISTS (SELECT 1 FROM %6$s earlier WHERE earlier.tx = i.tx AND earlier.seq < i.seq AND %7$s)""".formatted(
                 Names.of("settled", table),
                 SqlPieces.join(table.columns(), ", ", column -> "t." + column.quoted()),

@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The triggers of one watched table. They are kept short, because the server parses them for each open instance of the
- * table, and call procedures only where a branch may be in the way. They declare no variables where every row comes
- * by, which costs more than all else, and have no comments, which the client that loads a dump would remove.
+ * The triggers of one watched table. The server keeps some 20 KB for each of their statements in each open instance of
+ * the table, so what is the same for all tables is in procedures. What names the table's columns is not, because each
+ * session keeps its own copy of the procedures that it has used, and sessions outnumber instances. The triggers declare
+ * no variables where every row comes by, which costs more than all else, and have no comments, which the client that
+ * loads a dump would remove.
  *
  * <pre>
  * before    refuses to touch a row that belongs to an undecided branch, and marks the new one
@@ -248,16 +250,10 @@ final class TableTriggers {
         return " AND (@nemcon_capture = 2 OR ABS(NEW." + Names.MARK + ") = " + KeyGuards.ME + ")";
     }
 
-    /** Few rows bear a mark, and it is looked into only where it is not this branch's own. */
+    /** Also sets the number of the session's branch. */
     private String guardRow() {
-        return KeyGuards.setMe(dialect) + "IF OLD." + Names.MARK + " IS NOT NULL AND NOT ABS(OLD." + Names.MARK
-                + ") <=> "
-                + KeyGuards.ME + " THEN\n  SET @nemcon_guard = ABS(OLD." + Names.MARK + ");\n"
-                + SqlPieces.indented(
-                        2,
-                        GuardCheck.call("CONCAT('row ', " + table.shownKey("OLD") + ", "
-                                + SqlPieces.text(" of " + table.name()) + ")"))
-                + "\nEND IF;\n";
+        return "CALL nemcon_guard_row(OLD." + Names.MARK + ", CONCAT('row ', " + table.shownKey("OLD") + ", "
+                + SqlPieces.text(" of " + table.name()) + "));\n";
     }
 
     // ---- after
@@ -274,6 +270,7 @@ final class TableTriggers {
     private String image(String op, boolean old, boolean young) {
         return "IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> " + table.number() + "))"
                 + (op.equals("U") ? marked() : "") + " THEN\n"
+                + (old ? "" : "  " + BranchProcedures.CHECK_INTENT)
                 + insertImage(op, old, young, KeyGuards.ME) + "  SET " + Names.changed(table)
                 + " = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);\n"
                 + Rehearsal.request(table, !old ? "DELETE" : young ? "UPDATE" : "INSERT", all) + "END IF;\n";

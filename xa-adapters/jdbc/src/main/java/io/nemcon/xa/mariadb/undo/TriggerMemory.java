@@ -1,6 +1,7 @@
 package io.nemcon.xa.mariadb.undo;
 
 import io.nemcon.xa.undo.install.UndoSchema.Step;
+import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,8 +12,9 @@ import java.util.Queue;
 import java.util.Set;
 
 /**
- * Estimates the server's memory for guards. Before a statement runs, MariaDB opens every table that a cascade could
- * reach and parses its triggers, once for each session that runs such a statement at the same time.
+ * Estimates the server's memory for guards. The server parses a table's triggers for each instance that it opens, and
+ * keeps them in its table cache. Before a statement runs, MariaDB also opens every table that a cascade could reach,
+ * once for each session that runs such a statement at the same time.
  */
 final class TriggerMemory {
 
@@ -22,10 +24,48 @@ final class TriggerMemory {
     private static final long MEGABYTE = 1 << 20;
     private static final long WARN_FROM_MEGABYTES = 512;
 
+    /** Memory for each character of the triggers of an open table, as MySQL 8.4 and MariaDB 11.4 take it. */
+    private static final long CACHED_BYTES_PER_CHARACTER = 160;
+
+    private static final long WARN_OF_CACHE_FROM_MEGABYTES = 128;
+
+    /**
+     * The server's cache of open tables.
+     *
+     * @param size how many open instances of tables it keeps
+     * @param partitions each of these opens a table anew for the sessions that it serves
+     */
+    record TableCache(long size, long partitions) {
+        static TableCache of(Catalog catalog) throws SQLException {
+            return catalog.query(
+                            "SELECT @@table_open_cache, @@table_open_cache_instances",
+                            row -> new TableCache(row.getLong(1), row.getLong(2)))
+                    .get(0);
+        }
+    }
+
     private TriggerMemory() {}
 
-    /** Returns a warning about the table whose writes take the most memory; empty if all of them take little. */
-    static Optional<String> warning(Dialect dialect, List<WatchedTable> tables) {
+    /** Returns a warning about the triggers in the whole table cache; empty if they take little memory. */
+    static Optional<String> cacheWarning(Dialect dialect, List<WatchedTable> tables, TableCache cache) {
+        long characters = characters(dialect, tables).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        long bytesPerInstance = characters * CACHED_BYTES_PER_CHARACTER / Math.max(1, tables.size());
+        long megabytes = Math.min(cache.size(), tables.size() * cache.partitions()) * bytesPerInstance / MEGABYTE;
+        if (megabytes < WARN_OF_CACHE_FROM_MEGABYTES) {
+            return Optional.empty();
+        }
+        return Optional.of("the server keeps the undo triggers in memory for each open instance of a table, even if the"
+                + " table is only read: about " + megabytes + " MB for these " + tables.size()
+                + " tables with table_open_cache_instances = " + cache.partitions() + ", and up to "
+                + cache.size() * bytesPerInstance / MEGABYTE + " MB if concurrent sessions fill table_open_cache = "
+                + cache.size() + "; if the server lacks that memory, lower these two settings, or guard only the tables"
+                + " that transactions change");
+    }
+
+    /** Returns the length of each table's triggers, by its name. */
+    private static Map<String, Long> characters(Dialect dialect, List<WatchedTable> tables) {
         Map<String, Long> characters = new HashMap<>();
         for (WatchedTable table : tables) {
             List<Step> triggers = new TableTriggers(dialect, table, tables).steps();
@@ -33,6 +73,12 @@ final class TriggerMemory {
                     table.name(),
                     triggers.stream().mapToLong(step -> step.sql().length()).sum());
         }
+        return characters;
+    }
+
+    /** Returns a warning about the table whose writes take the most memory; empty if all of them take little. */
+    static Optional<String> warning(Dialect dialect, List<WatchedTable> tables) {
+        Map<String, Long> characters = characters(dialect, tables);
         String worst = "";
         long most = 0;
         for (WatchedTable table : tables) {

@@ -24,14 +24,20 @@ BEGIN
   ELSEIF how <> 1 THEN
 ${countImages}
   END IF;
-  ${drawNumber}INSERT INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since, images, shipped)
-    VALUES (me, the_gtrid, the_bqual, IF(how = 1, 'O', 'V'), ${nextNumber}, SUBSTRING_INDEX(USER(), '@', 1), UNIX_TIMESTAMP(SYSDATE(3)) * 1000, images_now, IF(@nemcon_silent = 1, 2, 0));
+  IF @nemcon_intent = me THEN
+    CALL nemcon_require_open();
+    ${drawNumber}UPDATE nemcon_branch SET state = IF(how = 1, 'O', 'V'), place = ${nextNumber}, since = UNIX_TIMESTAMP(SYSDATE(3)) * 1000, images = images_now WHERE tx = me;
+    DELETE FROM nemcon_news WHERE number = -me;
+  ELSE
+    ${drawNumber}INSERT INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since, images, shipped)
+      VALUES (me, the_gtrid, the_bqual, IF(how = 1, 'O', 'V'), ${nextNumber}, SUBSTRING_INDEX(USER(), '@', 1), UNIX_TIMESTAMP(SYSDATE(3)) * 1000, images_now, IF(@nemcon_silent = 1, 2, 0));
+  END IF;
   IF how <> 1 THEN
     ${announceVote}
   END IF;
   COMMIT;
   SAVEPOINT nemcon;
-  SET @nemcon_images = 0;
+  SET @nemcon_images = 0, @nemcon_intent = NULL;
   IF @nemcon_waited IS NOT NULL THEN
     SELECT @nemcon_waited AS nemcon_waited;
     SET @nemcon_waited = NULL;
@@ -44,12 +50,20 @@ CREATE OR REPLACE PROCEDURE nemcon_rollback (IN the_gtrid VARBINARY(28), IN the_
 BEGIN
   DECLARE me BIGINT DEFAULT ${ownNumber};
   DECLARE ended BOOLEAN DEFAULT FALSE;
+  DECLARE has_intent BOOLEAN DEFAULT @nemcon_intent = me;
   BEGIN
     DECLARE EXIT HANDLER FOR 1305 SET ended = TRUE;
     RELEASE SAVEPOINT nemcon;
   END;
   ROLLBACK;
-  IF ended AND EXISTS (SELECT 1 FROM nemcon_images WHERE tx = me) THEN
+  SET @nemcon_intent = NULL;
+  IF ended THEN
+    SET autocommit = 0;
+  END IF;
+  IF ended AND has_intent THEN
+    CALL nemcon_undo(the_gtrid, the_bqual, FALSE);
+    ${drawNumber}DO ${nextNumber}; -- the next branch needs a number that no row has
+  ELSEIF ended AND EXISTS (SELECT 1 FROM nemcon_images WHERE tx = me) THEN
     ${drawNumber}INSERT INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since)
       VALUES (me, the_gtrid, the_bqual, 'V', ${nextNumber}, SUBSTRING_INDEX(USER(), '@', 1), UNIX_TIMESTAMP(SYSDATE(3)) * 1000);
     ${announceVote}
@@ -59,6 +73,31 @@ BEGIN
   COMMIT;
   SAVEPOINT nemcon;
   SET @nemcon_images = 0;
+END
+
+--- recordIntent
+CREATE OR REPLACE PROCEDURE nemcon_record_intent (IN the_gtrid VARBINARY(28), IN the_bqual VARBINARY(12))
+  MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE me BIGINT DEFAULT ${ownNumber};
+  DECLARE EXIT HANDLER FOR 1062 SIGNAL SQLSTATE '40000'
+    SET MYSQL_ERRNO = ${undoneBefore}, MESSAGE_TEXT = 'the branch was undone before it voted';
+  IF @nemcon_capture = 1 AND NOT (@nemcon_intent <=> me) THEN
+    INSERT INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since)
+      VALUES (me, the_gtrid, the_bqual, 'V', me, SUBSTRING_INDEX(USER(), '@', 1), UNIX_TIMESTAMP(SYSDATE(3)) * 1000);
+    ${announceVote}
+    SET @nemcon_intent = me;
+  END IF;
+END
+
+--- requireOpen
+CREATE OR REPLACE PROCEDURE nemcon_require_open () READS SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE still_open INT;
+  SELECT COUNT(*) INTO still_open FROM nemcon_branch b FORCE INDEX (PRIMARY) WHERE b.tx = @nemcon_intent AND b.state = 'V' LOCK IN SHARE MODE;
+  IF still_open = 0 THEN
+    SIGNAL SQLSTATE '40000' SET MYSQL_ERRNO = ${endedBefore}, MESSAGE_TEXT = 'the branch was rolled back or undone, so it cannot write any more; look for COMMIT, ROLLBACK and DDL in routines';
+  END IF;
 END
 
 --- commit

@@ -58,14 +58,18 @@ END IF;
 
 --- missingColumnHandler
 DECLARE EXIT HANDLER FOR ${unknownColumn}, ${unknownRoutine}
-BEGIN
-  IF @nemcon_capture IS NULL THEN
-    SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
-  END IF;
-  IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+  IF @nemcon_capture IS NOT NULL OR EXISTS (SELECT 1 FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE) THEN
     SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = ${unknownColumn}, MESSAGE_TEXT = ${message};
   END IF;
-END;
+
+--- guardRow
+CREATE OR REPLACE PROCEDURE nemcon_guard_row (IN mark BIGINT, IN what TEXT CHARACTER SET utf8mb4) MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  ${setMe}  ${checkIntent}  IF mark IS NOT NULL AND NOT ABS(mark) <=> @nemcon_me THEN
+    SET @nemcon_guard = ABS(mark);
+${waitForBranch}
+  END IF;
+END
 
 --- keepRestoredValues
 IF @nemcon_restores = ${tableNumber} THEN

@@ -2,12 +2,14 @@ package io.nemcon.xa.mariadb.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.xa.mariadb.undo.TriggerMemory.TableCache;
 import io.nemcon.xa.undo.install.UndoSchema.Step;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +91,25 @@ class UndoScriptTest {
         assertThat(TriggerMemory.warning(new MariaDbDialect(), family))
                 .hasValueSatisfying(warning -> assertThat(warning).contains("a write to person", "MB of memory"));
         assertThat(TriggerMemory.warning(new MariaDbDialect(), TABLES)).isEmpty();
+    }
+
+    @Test
+    void theTableCacheIsEstimatedByItsPartitionsAndLimitedByItsSize() {
+        List<WatchedTable> tables = new ArrayList<>();
+        for (int number = 1; number <= 32; number++) {
+            List<UniqueKey> keys = List.of(key("PRIMARY", 1, ID));
+            tables.add(table("t" + number, number, List.of(ID, MAIL), keys, List.of(), List.of(), List.of()));
+        }
+        Dialect dialect = new MySqlDialect(Set.of());
+
+        assertThat(TriggerMemory.cacheWarning(dialect, tables, new TableCache(4000, 16)))
+                .hasValueSatisfying(warning -> assertThat(warning)
+                        .containsPattern("about [34]\\d\\d MB for these 32 tables")
+                        .contains("table_open_cache = 4000"));
+        assertThat(TriggerMemory.cacheWarning(dialect, tables, new TableCache(4000, 2)))
+                .isEmpty();
+        assertThat(TriggerMemory.cacheWarning(dialect, tables, new TableCache(100, 16)))
+                .isEmpty();
     }
 
     private static String stored() throws Exception {

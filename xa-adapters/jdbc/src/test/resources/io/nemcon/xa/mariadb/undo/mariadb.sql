@@ -136,6 +136,59 @@ BEGIN
   END IF;
 END
 ;;
+CREATE OR REPLACE PROCEDURE nemcon_require_open () READS SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE still_open INT;
+  SELECT COUNT(*) INTO still_open FROM nemcon_branch b FORCE INDEX (PRIMARY) WHERE b.tx = @nemcon_intent AND b.state = 'V' LOCK IN SHARE MODE;
+  IF still_open = 0 THEN
+    SIGNAL SQLSTATE '40000' SET MYSQL_ERRNO = 30304, MESSAGE_TEXT = 'the branch was rolled back or undone, so it cannot write any more; look for COMMIT, ROLLBACK and DDL in routines';
+  END IF;
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_guard_row (IN mark BIGINT, IN what TEXT CHARACTER SET utf8mb4) MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
+  IF @nemcon_intent IS NOT NULL THEN CALL nemcon_require_open(); END IF;
+  IF mark IS NOT NULL AND NOT ABS(mark) <=> @nemcon_me THEN
+    SET @nemcon_guard = ABS(mark);
+    SET @nemcon_state = NULL;
+    IF @@transaction_isolation <> 'SERIALIZABLE' THEN
+      SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
+    END IF;
+    IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
+      SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
+      SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
+      look: WHILE @nemcon_behind IS NOT NULL DO
+        SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
+        SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
+        WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
+          SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
+              IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
+            INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
+          SET @nemcon_at = @nemcon_at - 1;
+        END WHILE;
+        SET @nemcon_known = @nemcon_told;
+        IF @nemcon_state = 'C' THEN LEAVE look; END IF;
+        IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > 3600, 50, @@innodb_lock_wait_timeout) THEN
+          SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
+            INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
+          SET @nemcon_whose = LEFT(CONCAT(what, ' belongs to ', IFNULL(@nemcon_whose, 'a transaction younger than this one'),
+            IF(@nemcon_state = 'U', ', which is being undone', ', which is not decided yet'), '; try again'), 300);
+          SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
+        END IF;
+        SET @nemcon_waited = 1;
+        IF UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits < 0.1 THEN
+          DO SLEEP(0.002);
+        ELSE BEGIN
+          DECLARE CONTINUE HANDLER FOR 1235 DO SLEEP(0.02);
+          DO GET_LOCK(CONCAT('nemcon wait ', CRC32(DATABASE()), ' ', CONNECTION_ID(), ' ', @nemcon_guard), 0), SLEEP(GREATEST(0.02, 0.002)), RELEASE_LOCK(CONCAT('nemcon wait ', CRC32(DATABASE()), ' ', CONNECTION_ID(), ' ', @nemcon_guard));
+          SET @nemcon_waits = IF(IS_USED_LOCK(CONCAT('nemcon cancel ', CONNECTION_ID())) IS NULL, @nemcon_waits, 0);
+        END; END IF;
+      END WHILE;
+    END IF;
+  END IF;
+END
+;;
 CREATE OR REPLACE TRIGGER `nemcon_bi_person` BEFORE INSERT ON `person` FOR EACH ROW
 BEGIN
   SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
@@ -145,20 +198,11 @@ END
 CREATE OR REPLACE TRIGGER `nemcon_bu_person` BEFORE UPDATE ON `person` FOR EACH ROW
 BEGIN
   DECLARE EXIT HANDLER FOR 1054, 1305
-  BEGIN
-    IF @nemcon_capture IS NULL THEN
-      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
-    END IF;
-    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+    IF @nemcon_capture IS NOT NULL OR EXISTS (SELECT 1 FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE) THEN
       SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one, or routines are missing';
     END IF;
-  END;
   IF @nemcon_capture IS NOT NULL OR OLD.nemcon_tx IS NOT NULL THEN
-    SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
-    IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
-      SET @nemcon_guard = ABS(OLD.nemcon_tx);
-      CALL nemcon_await(CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of person'));
-    END IF;
+    CALL nemcon_guard_row(OLD.nemcon_tx, CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of person'));
     BEGIN
       DECLARE EXIT HANDLER FOR 1054 IF @nemcon_capture IS NOT NULL THEN RESIGNAL; END IF;
       IF NOT (NEW.`id` <=> OLD.`id` AND BINARY NEW.`mail` <=> BINARY OLD.`mail`) THEN
@@ -204,35 +248,22 @@ END
 CREATE OR REPLACE TRIGGER `nemcon_bd_person` BEFORE DELETE ON `person` FOR EACH ROW
 BEGIN
   DECLARE EXIT HANDLER FOR 1054, 1305
-  BEGIN
-    IF @nemcon_capture IS NULL THEN
-      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
-    END IF;
-    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+    IF @nemcon_capture IS NOT NULL OR EXISTS (SELECT 1 FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE) THEN
       SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one, or routines are missing';
     END IF;
-  END;
   IF @nemcon_capture IS NOT NULL OR OLD.nemcon_tx IS NOT NULL THEN
-    SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
-    IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
-      SET @nemcon_guard = ABS(OLD.nemcon_tx);
-      CALL nemcon_await(CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of person'));
-    END IF;
+    CALL nemcon_guard_row(OLD.nemcon_tx, CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of person'));
   END IF;
 END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_ai_person` AFTER INSERT ON `person` FOR EACH ROW
 BEGIN
   DECLARE EXIT HANDLER FOR 1054, 1305
-  BEGIN
-    IF @nemcon_capture IS NULL THEN
-      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
-    END IF;
-    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+    IF @nemcon_capture IS NOT NULL OR EXISTS (SELECT 1 FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE) THEN
       SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one, or routines are missing';
     END IF;
-  END;
   IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) THEN
+    IF @nemcon_intent IS NOT NULL THEN CALL nemcon_require_open(); END IF;
     INSERT INTO `nemcon_image_person` (tx, seq, op, `new_id`, `new_mail`)
       VALUES (@nemcon_me, UUID_SHORT(), 'I', NEW.`id`, NEW.`mail`);
     SET @nemcon_changed_1 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
@@ -258,14 +289,9 @@ END
 CREATE OR REPLACE TRIGGER `nemcon_au_person` AFTER UPDATE ON `person` FOR EACH ROW
 BEGIN
   DECLARE EXIT HANDLER FOR 1054, 1305
-  BEGIN
-    IF @nemcon_capture IS NULL THEN
-      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
-    END IF;
-    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+    IF @nemcon_capture IS NOT NULL OR EXISTS (SELECT 1 FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE) THEN
       SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one, or routines are missing';
     END IF;
-  END;
   IF NOT (NEW.`id` <=> OLD.`id`) THEN
     IF NOT (NEW.`id` <=> OLD.`id`) THEN
       SET @nemcon_below = 9223372036854775807;
@@ -281,14 +307,9 @@ END
 CREATE OR REPLACE TRIGGER `nemcon_ad_person` AFTER DELETE ON `person` FOR EACH ROW
 BEGIN
   DECLARE EXIT HANDLER FOR 1054, 1305
-  BEGIN
-    IF @nemcon_capture IS NULL THEN
-      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
-    END IF;
-    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+    IF @nemcon_capture IS NOT NULL OR EXISTS (SELECT 1 FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE) THEN
       SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table person or a related one, or routines are missing';
     END IF;
-  END;
   IF @nemcon_capture IS NOT NULL THEN
     IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) THEN
       INSERT INTO `nemcon_image_person` (tx, seq, op, `old_id`, `old_mail`)
@@ -380,20 +401,11 @@ END
 CREATE OR REPLACE TRIGGER `nemcon_bu_pet` BEFORE UPDATE ON `pet` FOR EACH ROW
 BEGIN
   DECLARE EXIT HANDLER FOR 1054, 1305
-  BEGIN
-    IF @nemcon_capture IS NULL THEN
-      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
-    END IF;
-    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+    IF @nemcon_capture IS NOT NULL OR EXISTS (SELECT 1 FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE) THEN
       SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one, or routines are missing';
     END IF;
-  END;
   IF @nemcon_capture IS NOT NULL OR OLD.nemcon_tx IS NOT NULL THEN
-    SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
-    IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
-      SET @nemcon_guard = ABS(OLD.nemcon_tx);
-      CALL nemcon_await(CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of pet'));
-    END IF;
+    CALL nemcon_guard_row(OLD.nemcon_tx, CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of pet'));
     BEGIN
       DECLARE EXIT HANDLER FOR 1054 IF @nemcon_capture IS NOT NULL THEN RESIGNAL; END IF;
       IF NOT (NEW.`id` <=> OLD.`id` AND NEW.`owner` <=> OLD.`owner`) OR @nemcon_capture IS NOT NULL AND NOT (NEW.`id` <=> OLD.`id` AND NEW.`owner` <=> OLD.`owner` AND NEW.`changed` <=> OLD.`changed`) THEN
@@ -420,54 +432,37 @@ BEGIN
   END IF;
   IF NOT (OLD.`id` <=> NEW.`id`) THEN
     IF @nemcon_capture IS NOT NULL THEN
-      IF NOT (OLD.`id` <=> NEW.`id`) THEN
-        INSERT INTO `nemcon_gone_2_8d99534b` VALUES (OLD.`id`, @nemcon_me) ON DUPLICATE KEY UPDATE nemcon_tx = @nemcon_me;
-      END IF;
+      INSERT INTO `nemcon_gone_2_8d99534b` VALUES (OLD.`id`, @nemcon_me) ON DUPLICATE KEY UPDATE nemcon_tx = @nemcon_me;
     END IF;
-    IF NOT (OLD.`id` <=> NEW.`id`) THEN
-      SET @nemcon_guard = NULL;
-      BEGIN
-        DECLARE EXIT HANDLER FOR 1062 SELECT nemcon_tx INTO @nemcon_guard FROM `nemcon_gone_2_8d99534b` WHERE `nemcon_gone_2_8d99534b`.`id` = NEW.`id` FOR UPDATE;
-        INSERT INTO `nemcon_gone_2_8d99534b` VALUES (NEW.`id`, 0);
-        DELETE FROM `nemcon_gone_2_8d99534b` WHERE `nemcon_gone_2_8d99534b`.`id` = NEW.`id`;
-      END;
-      IF @nemcon_guard <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) THEN CALL nemcon_await(CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(NEW.`id`, 60)), 60), ' of pet')); END IF;
-    END IF;
+    SET @nemcon_guard = NULL;
+    BEGIN
+      DECLARE EXIT HANDLER FOR 1062 SELECT nemcon_tx INTO @nemcon_guard FROM `nemcon_gone_2_8d99534b` WHERE `nemcon_gone_2_8d99534b`.`id` = NEW.`id` FOR UPDATE;
+      INSERT INTO `nemcon_gone_2_8d99534b` VALUES (NEW.`id`, 0);
+      DELETE FROM `nemcon_gone_2_8d99534b` WHERE `nemcon_gone_2_8d99534b`.`id` = NEW.`id`;
+    END;
+    IF @nemcon_guard <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) THEN CALL nemcon_await(CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(NEW.`id`, 60)), 60), ' of pet')); END IF;
   END IF;
 END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_bd_pet` BEFORE DELETE ON `pet` FOR EACH ROW
 BEGIN
   DECLARE EXIT HANDLER FOR 1054, 1305
-  BEGIN
-    IF @nemcon_capture IS NULL THEN
-      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
-    END IF;
-    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+    IF @nemcon_capture IS NOT NULL OR EXISTS (SELECT 1 FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE) THEN
       SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one, or routines are missing';
     END IF;
-  END;
   IF @nemcon_capture IS NOT NULL OR OLD.nemcon_tx IS NOT NULL THEN
-    SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
-    IF OLD.nemcon_tx IS NOT NULL AND NOT ABS(OLD.nemcon_tx) <=> @nemcon_me THEN
-      SET @nemcon_guard = ABS(OLD.nemcon_tx);
-      CALL nemcon_await(CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of pet'));
-    END IF;
+    CALL nemcon_guard_row(OLD.nemcon_tx, CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of pet'));
   END IF;
 END
 ;;
 CREATE OR REPLACE TRIGGER `nemcon_ai_pet` AFTER INSERT ON `pet` FOR EACH ROW
 BEGIN
   DECLARE EXIT HANDLER FOR 1054, 1305
-  BEGIN
-    IF @nemcon_capture IS NULL THEN
-      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
-    END IF;
-    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+    IF @nemcon_capture IS NOT NULL OR EXISTS (SELECT 1 FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE) THEN
       SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one, or routines are missing';
     END IF;
-  END;
   IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 2)) THEN
+    IF @nemcon_intent IS NOT NULL THEN CALL nemcon_require_open(); END IF;
     INSERT INTO `nemcon_image_pet` (tx, seq, op, `new_id`, `new_owner`, `new_changed`)
       VALUES (@nemcon_me, UUID_SHORT(), 'I', NEW.`id`, NEW.`owner`, NEW.`changed`);
     SET @nemcon_changed_2 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
@@ -486,14 +481,9 @@ END
 CREATE OR REPLACE TRIGGER `nemcon_au_pet` AFTER UPDATE ON `pet` FOR EACH ROW
 BEGIN
   DECLARE EXIT HANDLER FOR 1054, 1305
-  BEGIN
-    IF @nemcon_capture IS NULL THEN
-      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
-    END IF;
-    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+    IF @nemcon_capture IS NOT NULL OR EXISTS (SELECT 1 FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE) THEN
       SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one, or routines are missing';
     END IF;
-  END;
   IF NOT (NEW.`owner` <=> OLD.`owner`) THEN
     IF @nemcon_capture IS NOT NULL THEN
       IF NOT (NEW.`owner` <=> OLD.`owner`) AND OLD.`owner` IS NOT NULL THEN
@@ -510,14 +500,9 @@ END
 CREATE OR REPLACE TRIGGER `nemcon_ad_pet` AFTER DELETE ON `pet` FOR EACH ROW
 BEGIN
   DECLARE EXIT HANDLER FOR 1054, 1305
-  BEGIN
-    IF @nemcon_capture IS NULL THEN
-      SELECT COUNT(*) INTO @nemcon_undecided FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE;
-    END IF;
-    IF @nemcon_capture IS NOT NULL OR @nemcon_undecided > 0 THEN
+    IF @nemcon_capture IS NOT NULL OR EXISTS (SELECT 1 FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE) THEN
       SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table pet or a related one, or routines are missing';
     END IF;
-  END;
   IF @nemcon_capture IS NOT NULL THEN
     IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 2)) THEN
       INSERT INTO `nemcon_image_pet` (tx, seq, op, `old_id`, `old_owner`, `old_changed`)
@@ -598,18 +583,18 @@ END
 ;;
 CREATE OR REPLACE SQL SECURITY DEFINER VIEW `nemcon_settled_person` AS
   SELECT t.`id`, t.`mail` FROM `person` t
-    WHERE t.nemcon_tx IS NULL OR NOT EXISTS (SELECT 1 FROM nemcon_branch b WHERE b.tx = ABS(t.nemcon_tx) AND b.state IN ('V', 'U'))
+    WHERE t.nemcon_tx IS NULL OR NOT EXISTS (SELECT 1 FROM nemcon_branch b WHERE b.tx = ABS(t.nemcon_tx) AND b.state IN ('V', 'U') AND b.place <> b.tx)
   UNION ALL
   SELECT i.`old_id` AS `id`, i.`old_mail` AS `mail` FROM nemcon_branch b JOIN `nemcon_image_person` i ON i.tx = b.tx
-    WHERE b.state IN ('V', 'U') AND i.op <> 'I'
+    WHERE b.state IN ('V', 'U') AND b.place <> b.tx AND i.op <> 'I'
       AND NOT EXISTS (SELECT 1 FROM `nemcon_image_person` earlier WHERE earlier.tx = i.tx AND earlier.seq < i.seq AND earlier.`new_id` = i.`old_id`)
 ;;
 CREATE OR REPLACE SQL SECURITY DEFINER VIEW `nemcon_settled_pet` AS
   SELECT t.`id`, t.`owner`, t.`changed` FROM `pet` t
-    WHERE t.nemcon_tx IS NULL OR NOT EXISTS (SELECT 1 FROM nemcon_branch b WHERE b.tx = ABS(t.nemcon_tx) AND b.state IN ('V', 'U'))
+    WHERE t.nemcon_tx IS NULL OR NOT EXISTS (SELECT 1 FROM nemcon_branch b WHERE b.tx = ABS(t.nemcon_tx) AND b.state IN ('V', 'U') AND b.place <> b.tx)
   UNION ALL
   SELECT i.`old_id` AS `id`, i.`old_owner` AS `owner`, i.`old_changed` AS `changed` FROM nemcon_branch b JOIN `nemcon_image_pet` i ON i.tx = b.tx
-    WHERE b.state IN ('V', 'U') AND i.op <> 'I'
+    WHERE b.state IN ('V', 'U') AND b.place <> b.tx AND i.op <> 'I'
       AND NOT EXISTS (SELECT 1 FROM `nemcon_image_pet` earlier WHERE earlier.tx = i.tx AND earlier.seq < i.seq AND earlier.`new_id` = i.`old_id`)
 ;;
 CREATE OR REPLACE SQL SECURITY DEFINER VIEW nemcon_branches AS
@@ -765,7 +750,7 @@ END
 ;;
 CREATE OR REPLACE PROCEDURE nemcon_join () MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
-  SET @nemcon_capture = IF(NEXTVAL(nemcon_number) > 0, 1, NULL), @nemcon_silent = NULL, @nemcon_images = 0;
+  SET @nemcon_capture = IF(NEXTVAL(nemcon_number) > 0, 1, NULL), @nemcon_silent = NULL, @nemcon_images = 0, @nemcon_intent = NULL;
   COMMIT;
   SET autocommit = 0;
   SAVEPOINT nemcon;
@@ -773,7 +758,7 @@ END
 ;;
 CREATE OR REPLACE PROCEDURE nemcon_leave () SQL SECURITY DEFINER
 BEGIN
-  SET @nemcon_capture = NULL, @nemcon_silent = NULL;
+  SET @nemcon_capture = NULL, @nemcon_silent = NULL, @nemcon_intent = NULL;
   SET autocommit = 1;
 END
 ;;
@@ -819,14 +804,20 @@ BEGIN
       SELECT images_now + COUNT(*), NULL INTO images_now, @nemcon_changed_2 FROM `nemcon_image_pet` i WHERE i.tx = me;
     END IF;
   END IF;
-  INSERT INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since, images, shipped)
-    VALUES (me, the_gtrid, the_bqual, IF(how = 1, 'O', 'V'), NEXTVAL(nemcon_number), SUBSTRING_INDEX(USER(), '@', 1), UNIX_TIMESTAMP(SYSDATE(3)) * 1000, images_now, IF(@nemcon_silent = 1, 2, 0));
+  IF @nemcon_intent = me THEN
+    CALL nemcon_require_open();
+    UPDATE nemcon_branch SET state = IF(how = 1, 'O', 'V'), place = NEXTVAL(nemcon_number), since = UNIX_TIMESTAMP(SYSDATE(3)) * 1000, images = images_now WHERE tx = me;
+    DELETE FROM nemcon_news WHERE number = -me;
+  ELSE
+    INSERT INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since, images, shipped)
+      VALUES (me, the_gtrid, the_bqual, IF(how = 1, 'O', 'V'), NEXTVAL(nemcon_number), SUBSTRING_INDEX(USER(), '@', 1), UNIX_TIMESTAMP(SYSDATE(3)) * 1000, images_now, IF(@nemcon_silent = 1, 2, 0));
+  END IF;
   IF how <> 1 THEN
     INSERT INTO nemcon_news (number, behind) VALUES (-me, LASTVAL(nemcon_number));
   END IF;
   COMMIT;
   SAVEPOINT nemcon;
-  SET @nemcon_images = 0;
+  SET @nemcon_images = 0, @nemcon_intent = NULL;
   IF @nemcon_waited IS NOT NULL THEN
     SELECT @nemcon_waited AS nemcon_waited;
     SET @nemcon_waited = NULL;
@@ -838,12 +829,20 @@ CREATE OR REPLACE PROCEDURE nemcon_rollback (IN the_gtrid VARBINARY(28), IN the_
 BEGIN
   DECLARE me BIGINT DEFAULT LASTVAL(nemcon_number);
   DECLARE ended BOOLEAN DEFAULT FALSE;
+  DECLARE has_intent BOOLEAN DEFAULT @nemcon_intent = me;
   BEGIN
     DECLARE EXIT HANDLER FOR 1305 SET ended = TRUE;
     RELEASE SAVEPOINT nemcon;
   END;
   ROLLBACK;
-  IF ended AND EXISTS (SELECT 1 FROM nemcon_images WHERE tx = me) THEN
+  SET @nemcon_intent = NULL;
+  IF ended THEN
+    SET autocommit = 0;
+  END IF;
+  IF ended AND has_intent THEN
+    CALL nemcon_undo(the_gtrid, the_bqual, FALSE);
+    DO NEXTVAL(nemcon_number); -- the next branch needs a number that no row has
+  ELSEIF ended AND EXISTS (SELECT 1 FROM nemcon_images WHERE tx = me) THEN
     INSERT INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since)
       VALUES (me, the_gtrid, the_bqual, 'V', NEXTVAL(nemcon_number), SUBSTRING_INDEX(USER(), '@', 1), UNIX_TIMESTAMP(SYSDATE(3)) * 1000);
     INSERT INTO nemcon_news (number, behind) VALUES (-me, LASTVAL(nemcon_number));
@@ -853,6 +852,20 @@ BEGIN
   COMMIT;
   SAVEPOINT nemcon;
   SET @nemcon_images = 0;
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_record_intent (IN the_gtrid VARBINARY(28), IN the_bqual VARBINARY(12))
+  MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE me BIGINT DEFAULT LASTVAL(nemcon_number);
+  DECLARE EXIT HANDLER FOR 1062 SIGNAL SQLSTATE '40000'
+    SET MYSQL_ERRNO = 30302, MESSAGE_TEXT = 'the branch was undone before it voted';
+  IF @nemcon_capture = 1 AND NOT (@nemcon_intent <=> me) THEN
+    INSERT INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since)
+      VALUES (me, the_gtrid, the_bqual, 'V', me, SUBSTRING_INDEX(USER(), '@', 1), UNIX_TIMESTAMP(SYSDATE(3)) * 1000);
+    INSERT INTO nemcon_news (number, behind) VALUES (-me, LASTVAL(nemcon_number));
+    SET @nemcon_intent = me;
+  END IF;
 END
 ;;
 CREATE OR REPLACE PROCEDURE nemcon_commit (IN branches MEDIUMBLOB) MODIFIES SQL DATA SQL SECURITY DEFINER
@@ -1040,7 +1053,7 @@ BEGIN
   RETURN MD5(CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now));
 END
 ;;
-CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT 'f2497378' MODIFIES SQL DATA SQL SECURITY DEFINER
+CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT 'b9a3a867' MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
   DECLARE new_tables, written, called MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
   SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR ', ') INTO new_tables FROM (SELECT t.TABLE_NAME FROM information_schema.TABLES t WHERE t.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')
