@@ -29,7 +29,9 @@ record CommitRules(Family family, boolean definitionsCommit, Savepoints savepoin
         /** Only a rollback to a savepoint shows whether it exists. */
         ROLLBACK,
         /** The release of a savepoint fails if it does not exist. */
-        RELEASE
+        RELEASE,
+        /** Like {@link #RELEASE}, but the statement SAVEPOINT fails while another savepoint exists. */
+        RELEASE_UNNESTED
     }
 
     private static final Set<String> ORDINARY = Set.of("""
@@ -65,7 +67,11 @@ record CommitRules(Family family, boolean definitionsCommit, Savepoints savepoin
             connection.releaseSavepoint(ended);
             return proven;
         } catch (SQLException refused) {
-            return stale ? Savepoints.RELEASE : proven;
+            if (!stale) {
+                return proven;
+            }
+            boolean derby = "Apache Derby".equals(connection.getMetaData().getDatabaseProductName());
+            return derby ? Savepoints.RELEASE_UNNESTED : Savepoints.RELEASE;
         } finally {
             connection.rollback();
             connection.setAutoCommit(true);

@@ -34,6 +34,9 @@ final class TransactionMarker {
     private volatile boolean isSet;
     private volatile boolean applicationHasSavepoints;
 
+    /** Whether the savepoint was given up for one of the application that cannot be nested in it. */
+    private volatile boolean yielded;
+
     /** The savepoint in a database whose SQL is not known. */
     private volatile @Nullable Savepoint ofDriver;
 
@@ -57,13 +60,9 @@ final class TransactionMarker {
     /** Notes a statement that is going to run. Throws if it may end the transaction and that could not be detected. */
     void accept(String firstWord, String sql) throws SQLException {
         boolean isSuspect = rules.isSuspect(sql);
-        if (rules.savepoints() == Savepoints.NONE) {
+        if (rules.savepoints() == Savepoints.NONE || yielded) {
             if (isSuspect) {
-                throw new SQLException(
-                        (firstWord.isEmpty() ? "this statement" : firstWord.toUpperCase(Locale.ROOT))
-                                + " is refused inside a transaction: it could commit, and Nemcon cannot detect that"
-                                + " because this database has no savepoints; run it outside a transaction",
-                        "25001");
+                throw undetectable(firstWord);
             }
             return;
         }
@@ -78,6 +77,14 @@ final class TransactionMarker {
         }
     }
 
+    private static SQLException undetectable(String firstWord) {
+        return new SQLException(
+                (firstWord.isEmpty() ? "this statement" : firstWord.toUpperCase(Locale.ROOT))
+                        + " is refused inside a transaction: it could commit, and Nemcon cannot set a savepoint in this"
+                        + " database to detect that; run it outside a transaction",
+                "25001");
+    }
+
     /** Called before each piece of work. Throws if the transaction is known to have ended. */
     void starting(SqlText text) throws SQLException {
         if (!wanted) {
@@ -86,13 +93,20 @@ final class TransactionMarker {
         String next = !text.sql().isEmpty() && rules.isSuspect(text.sql()) ? text.sql() : accepted;
         accepted = null;
         boolean due = suspect != null || mayBeRolledBack && next != null;
-        if (due && !applicationHasSavepoints && (next != null || !text.onlyReads())) {
+        if (rules.savepoints() == Savepoints.RELEASE_UNNESTED
+                && text.firstWord().equals("savepoint")) {
+            yielded = true;
+            release();
+        } else if (due && !applicationHasSavepoints && (next != null || !text.onlyReads())) {
             release();
         }
         if (failedCheck != null) {
             throw new SQLException(failedCheck, "2D000");
         }
-        if (!isSet) {
+        if (yielded && next != null) {
+            throw undetectable(SqlText.of(next).firstWord());
+        }
+        if (!isSet && !yielded) {
             set();
         }
         if (next != null) {
@@ -120,7 +134,7 @@ final class TransactionMarker {
 
     /** Releases the savepoint if that proves that it exists. After a failure, {@link #failedCheck} says why. */
     void release() {
-        if (!isSet || failedCheck != null || rules.savepoints() != Savepoints.RELEASE) {
+        if (!isSet || failedCheck != null || rules.savepoints() == Savepoints.ROLLBACK) {
             return;
         }
         try {

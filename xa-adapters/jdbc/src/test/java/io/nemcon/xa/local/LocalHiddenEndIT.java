@@ -401,12 +401,26 @@ public class LocalHiddenEndIT {
             return List.of("call idle()", "lock table account in exclusive mode");
         }
 
+        /** Derby refuses a savepoint in SQL while there is any other. */
+        @Test
+        void aSavepointInSqlWorksAndCallsAreRefusedFromThenOn() throws SQLException {
+            withdrawTen(orders);
+            execute(orders, "savepoint before_more on rollback retain cursors");
+            execute(orders, WITHDRAW_TEN);
+            execute(orders, "rollback to savepoint before_more");
+
+            assertThatThrownBy(() -> execute(orders, "call commits()")).hasMessageContaining("is refused inside");
+
+            assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
+            assertThat(balance()).isEqualTo(90);
+        }
+
         @Test
         void withoutSavepointsAStatementThatCouldCommitIsRefused() throws SQLException {
             NemconDataSource limited = open(builder("limited").dataSource(StandIn.dataSource(this::withoutSavepoints)));
             Transaction transaction = withdrawTen(limited);
 
-            assertThatThrownBy(() -> execute(limited, "call commits()")).hasMessageContaining("has no savepoints");
+            assertThatThrownBy(() -> execute(limited, "call commits()")).hasMessageContaining("cannot set a savepoint");
 
             assertThat(rollBack(transaction)).isEmpty();
             assertThat(balance()).isEqualTo(100);

@@ -432,20 +432,6 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aRoutineThatTurnsAutoCommitOnLeavesTheConnectionSound() throws Exception {
-        execute("drop procedure if exists hidden", "create procedure hidden () set autocommit = 1");
-        String before = all("person", "pet");
-        orders.close();
-        NemconDataSource single = open(builder("orders").maximumPoolSize(1));
-        transactions.begin();
-        execute(single, "update person set age = 11 where id = 1");
-        execute(single, "call hidden()");
-        transactions.rollback();
-
-        assertUndone(voted(single, "update person set age = 12 where id = 1"), before);
-    }
-
-    @Test
     void imagesThatSomebodyHasRemovedAreMissedBeforeAnUndo() throws Exception {
         Transaction transaction = voted(
                 orders, "update person set age = 11 where id = 1", "update person set age = 12 where id in (2, 3)");

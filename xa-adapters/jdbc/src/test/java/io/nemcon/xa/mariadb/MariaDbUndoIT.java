@@ -14,6 +14,20 @@ import org.junit.jupiter.api.Test;
 class MariaDbUndoIT extends MariaDbUndoBank {
 
     @Test
+    void aRoutineThatTurnsAutoCommitOnLeavesTheConnectionSound() throws Exception {
+        execute("create procedure hidden () set autocommit = 1");
+        install();
+        String before = all("account");
+        NemconDataSource single = open(builder("orders").maximumPoolSize(1));
+        withdrawTen(single);
+        execute(single, "call hidden()");
+        transactions.rollback();
+
+        assertThat(undo(voted(single, WITHDRAW_TEN))).isEqualTo(State.UNDONE);
+        assertThat(all("account")).isEqualTo(before);
+    }
+
+    @Test
     void theSnapshotIsTakenByTheApplicationsFirstRead() throws Exception {
         NemconDataSource orders = watched();
         transactions.begin();
