@@ -332,7 +332,9 @@ class RealHostTest {
         @Override
         public void run() {
             entered.complete(null);
-            stopped.join();
+            while (!stopped.isDone()) {
+                Thread.onSpinWait(); // a blocking wait would clear the interrupt status
+            }
             try {
                 file.write(ByteBuffer.allocate(1));
                 host.sleep(2 * LONG_NS);

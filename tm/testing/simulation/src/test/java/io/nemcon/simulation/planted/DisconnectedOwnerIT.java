@@ -11,17 +11,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.simulation.machine.Crew;
 import io.nemcon.simulation.machine.Trace;
 import io.nemcon.simulation.world.World;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * An application loses its connection and pauses at its last resource commit, and goes on before its session ends. The
- * pause is too short for agents to ask the last resource unless the leader has reported the disconnection.
+ * An application loses its connection and pauses at its last resource commit, and goes on before its session ends.
  */
 class DisconnectedOwnerIT {
 
     private static final int APPS = 3;
     private static final int SEEDS = 3;
+
+    /** The leader notifies an agent, which inquires; after the abort it notifies again, and the database is asked. */
+    private static final List<String> EARLY_RECOVERY =
+            List.of("owners disconnected", "INQUIRE", "owners disconnected", "Settled[");
 
     private final Crew crew = new Crew();
 
@@ -45,8 +49,18 @@ class DisconnectedOwnerIT {
             assertThat(new World(scenario, seed, null, crew, trace).run())
                     .as("seed %d", seed)
                     .isNull();
-            settled += trace.lines().stream().anyMatch(line -> line.contains("Settled[")) ? 1 : 0;
+            settled += hasInOrder(trace.lines(), EARLY_RECOVERY) ? 1 : 0;
         }
         assertThat(settled).isPositive();
+    }
+
+    private static boolean hasInOrder(List<String> lines, List<String> parts) {
+        int found = 0;
+        for (String line : lines) {
+            if (found < parts.size() && line.contains(parts.get(found))) {
+                found++;
+            }
+        }
+        return found == parts.size();
     }
 }
