@@ -90,10 +90,14 @@ final class Admission {
     }
 
     /** Has the commit of this branch remembered, so that a server which lacks it is not admitted. */
-    void observe(WorkBranch branch, BranchId id, Connection pooled) {
+    void observe(WorkBranch branch, BranchId id, Connection pooled) throws SQLException {
         FailoverMonitor observer = monitor;
         if (observer != null && branch instanceof TwoPhaseBranch observed) {
             observed.onCommit(witness -> observer.committed(pooled, id, witness));
+            if (observer.awaitsPromotion(pooled)) {
+                observed.refuseWrites("it began while its server was read-only, before a new primary could be checked"
+                        + " for lost commits; retry the transaction");
+            }
         }
     }
 

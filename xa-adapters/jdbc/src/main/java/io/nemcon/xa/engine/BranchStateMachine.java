@@ -61,6 +61,9 @@ public class BranchStateMachine implements Branch {
     /** Whether the answer to that commit was lost. */
     private boolean decisionLookedUp;
 
+    /** Why the branch may not commit any change; null if it may. */
+    private @Nullable String writeRefusal;
+
     /** @param resolveTimeout how long the outcome of an unanswered command is looked for */
     public BranchStateMachine(
             BranchId id, Host host, Duration resolveTimeout, ConnectionLease connection, LocalTransaction transaction) {
@@ -69,6 +72,11 @@ public class BranchStateMachine implements Branch {
         this.resolveTimeout = resolveTimeout;
         this.connection = connection;
         this.transaction = transaction;
+    }
+
+    /** Has the branch rolled back at its end, for this reason, unless it has only read. Called before its work. */
+    public final void refuseWrites(String reason) {
+        writeRefusal = reason;
     }
 
     // ---- phase one
@@ -454,7 +462,9 @@ public class BranchStateMachine implements Branch {
         if (!connection.isIdle()) {
             return Optional.of("a statement is still running in another thread; wait for it before the commit");
         }
-        return transaction.obstacle();
+        return writeRefusal != null && transaction.work().mayHaveWritten()
+                ? Optional.of(writeRefusal)
+                : transaction.obstacle();
     }
 
     /** Returns the error as text. Gives the connection up, unless the error is a plain refusal. */

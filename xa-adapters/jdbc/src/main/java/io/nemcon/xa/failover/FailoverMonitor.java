@@ -101,6 +101,15 @@ public final class FailoverMonitor {
         }
     }
 
+    /**
+     * Whether this connection was let through because its server was read-only, although the data source is meant for a
+     * primary. If that server is promoted, nobody has checked it for lost commits yet.
+     */
+    public boolean awaitsPromotion(Connection pooled) throws SQLException {
+        Examined last = examined.get(pooled.unwrap(Connection.class));
+        return usesPrimary && last != null && last.readOnly();
+    }
+
     /** Returns a text that changes whenever the group has to be asked again whether the database has lost commits. */
     public String incarnation(Connection pooled) throws SQLException {
         return dialect.serverRun(pooled) + "/" + generation.get();

@@ -199,6 +199,33 @@ abstract class FailoverConformance {
     }
 
     @Test
+    void aBranchThatBeganBeforeItsServerWasPromotedCannotCommitChanges() throws Exception {
+        createDatabases(Set.of(Mode.TWO_PHASE));
+        FakeTransactions transactions = new FakeTransactions();
+        try (NemconDataSource orders = standalone(movingAddress(), transactions, new FakeRegistrar())) {
+            transactions.begin();
+            orders.getConnection().close(); // MySQL's first branch creates the marker table.
+            transactions.rollback();
+            primary.execute("set global read_only = on");
+            catchUp(primary, replica);
+            address.retarget(replica.port());
+            await().atMost(TIMEOUT).until(() -> portOf(orders) == replica.port());
+            FakeTransactions.Transaction transaction = transactions.begin();
+
+            try (Connection connection = orders.getConnection();
+                    Statement statement = connection.createStatement()) {
+                promoteReplica();
+                statement.execute("insert into transfer values (1)");
+            }
+
+            Branch branch = transaction.branch("orders");
+            assertThat(branch.prepare().why()).contains("began while its server was read-only");
+            branch.release();
+            assertThat(transfers(Mode.TWO_PHASE)).isNull();
+        }
+    }
+
+    @Test
     void aUrlWithTwoWritableServersIsRefused() throws Exception {
         createDatabases(Set.of(Mode.TWO_PHASE));
         catchUp(primary, replica);
