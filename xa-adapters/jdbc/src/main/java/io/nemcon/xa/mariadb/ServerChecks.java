@@ -1,6 +1,5 @@
 package io.nemcon.xa.mariadb;
 
-import io.nemcon.xa.diagnosis.CommitMode;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.mariadb.undo.ServerKind;
 import java.sql.SQLException;
@@ -123,8 +122,7 @@ final class ServerChecks {
             unableToPrepare(
                     "Galera",
                     "wsrep_on is ON, and a Galera cluster does not support XA transactions",
-                    "point the URL at a MariaDB server outside the cluster, where SELECT @@GLOBAL.wsrep_on is 0;"
-                            + " a Galera cluster would need " + CommitMode.UNDO_REDO.label() + " mode");
+                    "point the URL at a MariaDB server outside the cluster, where SELECT @@GLOBAL.wsrep_on is 0");
         }
     }
 
