@@ -26,6 +26,7 @@ final class TransactionMarker {
 
     private static final String NAME = "nemcon_local";
     private static final int MYSQL_NO_SUCH_SAVEPOINT = 1305;
+    private static final int VALIDATION_SECONDS = 5;
 
     private final Connection connection;
     private final CommitRules rules;
@@ -172,10 +173,11 @@ final class TransactionMarker {
         }
     }
 
+    /** Not every driver reports a lost connection by the standard SQLState, or knows that it is closed. */
     private boolean saysMissing(SQLException error) throws SQLException {
         return rules.family() == Family.MYSQL
                 ? error.getErrorCode() == MYSQL_NO_SUCH_SAVEPOINT
-                : !String.valueOf(error.getSQLState()).startsWith("08") && !connection.isClosed();
+                : !String.valueOf(error.getSQLState()).startsWith("08") && connection.isValid(VALIDATION_SECONDS);
     }
 
     /** Returns why the transaction cannot go on; null if no check has failed. */

@@ -87,6 +87,7 @@ class MySqlConformance extends VendorConformance {
         }
         used = true;
         TestMySql.empty(NAME);
+        TestMySql.execute("set global log_bin_trust_function_creators = on"); // Undo mode creates triggers.
     }
 
     @Override
@@ -121,6 +122,10 @@ class MySqlConformance extends VendorConformance {
 
     @Override
     public String backendOf(Connection connection) throws SQLException {
+        if (connection.isWrapperFor(org.mariadb.jdbc.Connection.class)) { // Undo mode prefers this driver.
+            return Long.toString(
+                    connection.unwrap(org.mariadb.jdbc.Connection.class).getThreadId());
+        }
         return Long.toString(
                 connection.unwrap(com.mysql.cj.jdbc.JdbcConnection.class).getId());
     }
