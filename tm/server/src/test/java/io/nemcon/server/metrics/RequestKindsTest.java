@@ -40,7 +40,8 @@ class RequestKindsTest {
     void everyMethodHasAName() throws IllegalAccessException {
         for (Field constant : LedgerProtocol.class.getFields()) {
             int method = constant.getInt(null);
-            if (method != LedgerProtocol.PROPOSE) { // that is named after its command
+            // A proposal is named after its command, and a notification is not a request.
+            if (method != LedgerProtocol.PROPOSE && !constant.getName().equals("OWNERS_DISCONNECTED")) {
                 assertThat(kinds.of(method, new byte[0])).as(constant.getName()).isNotEqualTo("unknown");
             }
         }
