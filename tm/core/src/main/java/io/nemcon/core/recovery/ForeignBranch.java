@@ -13,7 +13,7 @@ import java.util.Map;
 final class ForeignBranch {
 
     /** When each branch of the latest scan was first listed. XA does not tell the age of a branch. */
-    private Map<String, Long> firstListedMs = Map.of();
+    private Map<String, Long> firstListedMs = new HashMap<>();
 
     /** Reports those that have been prepared for so long that a person should know. */
     void report(

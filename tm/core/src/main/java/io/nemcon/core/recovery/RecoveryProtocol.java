@@ -96,7 +96,7 @@ public final class RecoveryProtocol {
 
     private Phase phase = Phase.IDLE;
     private long nowMs;
-    private Set<SessionId> disconnected = Set.of();
+    private Set<SessionId> disconnected = new HashSet<>();
     private Unfinished unfinished = new Unfinished(0, false, List.of());
 
     /** The unfinished branches by id. */
@@ -135,7 +135,7 @@ public final class RecoveryProtocol {
 
     /** Starts a round. */
     public List<RecoveryStep> begin(long monotonicMs) {
-        return begin(monotonicMs, Set.of());
+        return begin(monotonicMs, new HashSet<>());
     }
 
     /**
