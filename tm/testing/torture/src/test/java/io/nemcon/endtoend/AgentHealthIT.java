@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.fixtures.database.PlainSql;
-import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.group.AgentProcess;
 import io.nemcon.torture.indoubt.Site;
-import java.net.ConnectException;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.List;
@@ -19,63 +16,31 @@ import org.junit.jupiter.api.Test;
 /** A standalone agent's process is asked how it is while a real server's prepared transactions run short. */
 class AgentHealthIT extends EndToEnd {
 
-    private static final int STARTS_MAX = 3;
-
-    private int port;
-
     @Test
     void anAgentIsUnwellWhileTooManyTransactionsArePreparedAndWarnsOnce() throws Exception {
         Site site = teardown.add(Site.start(folder, 20, 1));
         List<BankLogin> logins = site.logins("agent");
-        AgentProcess agent = teardown.add(started(site, logins));
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(health().body())
+        AgentProcess agent = teardown.add(AgentProcess.start(
+                "agent", site.group().endpoints(), logins, List.of("health.preparedWarning=10"), folder));
+        agent.awaitActive(logins);
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(agent.health().body())
                 .contains("\"healthy\":true,\"resources\"", "\"active\":true")
                 .doesNotContain("\"active\":false", "\"preparedMax\":null"));
-        assertThat(health().statusCode()).isEqualTo(200);
+        assertThat(agent.health().statusCode()).isEqualTo(200);
 
         DataSource database = site.databases().both().get(0).plain();
         int prepared = prepareATenth(database);
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(health().statusCode()).isEqualTo(503));
-        assertThat(health().body())
+                .untilAsserted(() -> assertThat(agent.health().statusCode()).isEqualTo(503));
+        assertThat(agent.health().body())
                 .contains("\"prepared\":" + prepared, "the warning threshold is 10 %", "\"agent\":\"agent\"");
 
         rollbackAll(database, prepared);
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(health().statusCode()).isEqualTo(200));
+                .untilAsserted(() -> assertThat(agent.health().statusCode()).isEqualTo(200));
         assertThat(Files.readAllLines(agent.log()))
                 .filteredOn(line -> line.contains("the warning threshold is 10 %"))
                 .hasSize(1);
-    }
-
-    /** Returns once it answers; started again with another port if somebody took that one meanwhile. */
-    private AgentProcess started(Site site, List<BankLogin> logins) throws Exception {
-        for (int attempt = 1; ; attempt++) {
-            port = FreePorts.find(1).get(0);
-            AgentProcess agent = AgentProcess.start(
-                    "agent",
-                    site.group().endpoints(),
-                    logins,
-                    List.of("health.port=" + port, "health.preparedWarning=10"),
-                    folder);
-            await().atMost(TIMEOUT).until(() -> !agent.process().isAlive() || answers());
-            if (agent.process().isAlive()) {
-                return agent;
-            }
-            assertThat(attempt).as(agent.process().obituary()).isLessThan(STARTS_MAX);
-        }
-    }
-
-    private boolean answers() throws Exception {
-        try {
-            return health().statusCode() > 0;
-        } catch (ConnectException notYet) {
-            return false;
-        }
-    }
-
-    private HttpResponse<String> health() throws Exception {
-        return ask(port, "/health");
     }
 
     /** By somebody else: an agent does not touch them. */

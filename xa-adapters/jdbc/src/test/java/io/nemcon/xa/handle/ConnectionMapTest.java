@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ConnectionMapTest {
 
+    /** The map must not even call {@code equals} or {@code hashCode}, which Mockito cannot intercept. */
     private static Connection connection() {
         return (Connection) Proxy.newProxyInstance(
                 ConnectionMapTest.class.getClassLoader(),

@@ -2,6 +2,7 @@ package io.nemcon.xa.handle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
 
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
@@ -11,7 +12,6 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.sql.CallableStatement;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -68,17 +68,13 @@ class ForwardingTest implements WorkListener {
 
     /** Returns an object of the driver, which records its calls. */
     private <T> T driver(Class<T> type) {
-        return type.cast(
-                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {type}, (proxy, method, args) -> {
-                    if (method.getName().equals("equals")) {
-                        return proxy == args[0];
-                    }
-                    calls.add(describe(method, args == null ? new Object[0] : args));
-                    Class<?> result = method.getReturnType();
-                    return Statement.class.isAssignableFrom(result) || result == ResultSet.class
-                            ? driver(result)
-                            : sample(result, 0);
-                }));
+        return mock(type, call -> {
+            calls.add(describe(call.getMethod(), call.getRawArguments()));
+            Class<?> result = call.getMethod().getReturnType();
+            return Statement.class.isAssignableFrom(result) || result == ResultSet.class
+                    ? driver(result)
+                    : sample(result, 0);
+        });
     }
 
     private static String describe(Method method, Object[] args) {

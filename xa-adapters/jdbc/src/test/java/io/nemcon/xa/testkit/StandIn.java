@@ -1,5 +1,10 @@
 package io.nemcon.xa.testkit;
 
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.withSettings;
+
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -37,12 +42,14 @@ public final class StandIn {
 
     /** A data source that does nothing but open connections. */
     public static DataSource dataSource(Opening opening) {
-        return proxy(DataSource.class, (method, args) -> switch (method.getName()) {
-            case "getConnection" -> opening.open();
-            case "isWrapperFor" -> false;
-            case "getLoginTimeout" -> 0;
-            default -> null;
-        });
+        DataSource source = mock(DataSource.class, withSettings().stubOnly());
+        try {
+            doAnswer(call -> opening.open()).when(source).getConnection();
+            doAnswer(call -> opening.open()).when(source).getConnection(any(), any());
+        } catch (SQLException notWhileStubbing) {
+            throw new AssertionError(notWhileStubbing);
+        }
+        return source;
     }
 
     // ---- PostgreSQL

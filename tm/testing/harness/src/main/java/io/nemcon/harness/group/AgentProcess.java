@@ -1,9 +1,15 @@
 package io.nemcon.harness.group;
 
 import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.fixtures.process.JvmLaunch;
 import io.nemcon.harness.database.BankLogin;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,8 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A standalone agent, started as an operator would: {@code nemcon agent --config FILE}. */
-public record AgentProcess(String name, Path log, ChildProcess process) implements AutoCloseable {
+public record AgentProcess(String name, Path log, int healthPort, ChildProcess process) implements AutoCloseable {
 
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final long ASK_AGAIN_MS = 20;
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
@@ -28,6 +35,8 @@ public record AgentProcess(String name, Path log, ChildProcess process) implemen
             throws IOException {
         Path config = folder.resolve(name + ".properties");
         List<String> lines = new ArrayList<>(List.of("agent.name=" + name, "group.nodes=" + endpoints));
+        int healthPort = FreePorts.port();
+        lines.add("health.port=" + healthPort);
         lines.addAll(settings);
         for (BankLogin login : logins) {
             lines.add("resource." + login.database() + ".url=" + login.url());
@@ -42,7 +51,7 @@ public record AgentProcess(String name, Path log, ChildProcess process) implemen
                 GroupLaunch.COMMAND_LINE,
                 List.of("agent", "--config", config.toString()));
         process.ignoreOutput();
-        return new AgentProcess(name, log, process);
+        return new AgentProcess(name, log, healthPort, process);
     }
 
     /**
@@ -52,14 +61,29 @@ public record AgentProcess(String name, Path log, ChildProcess process) implemen
      */
     public void awaitActive(List<BankLogin> logins) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-        for (BankLogin login : logins) {
-            while (!Files.readString(log).contains("active agent of resource " + login.database())) {
-                if (!process.isAlive() || System.nanoTime() > deadline) {
-                    throw new IOException("an agent did not start: " + process.obituary());
-                }
-                Thread.sleep(ASK_AGAIN_MS);
+        while (!isActive(logins)) {
+            if (!process.isAlive() || System.nanoTime() > deadline) {
+                throw new IOException("an agent did not start: " + process.obituary());
             }
+            Thread.sleep(ASK_AGAIN_MS);
         }
+    }
+
+    private boolean isActive(List<BankLogin> logins) throws IOException, InterruptedException {
+        try {
+            List<String> resources = List.of(health().body().split("\\{\"resource\":"));
+            return logins.stream().allMatch(login -> resources.stream()
+                    .anyMatch(
+                            json -> json.startsWith('"' + login.database() + '"') && json.contains("\"active\":true")));
+        } catch (ConnectException notListeningYet) {
+            return false;
+        }
+    }
+
+    /** Returns the response of its health check. */
+    public HttpResponse<String> health() throws IOException, InterruptedException {
+        URI uri = URI.create("http://127.0.0.1:" + healthPort + "/health");
+        return HTTP.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
     }
 
     /** Sends SIGKILL: an agent has nothing to save. */

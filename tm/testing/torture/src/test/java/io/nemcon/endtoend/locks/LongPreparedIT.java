@@ -42,16 +42,14 @@ class LongPreparedIT extends EndToEnd {
 
     private ServerDatabases databases;
     private String node;
-    private int healthPort;
+    private AgentProcess agent;
     private final NemconShell shell = new NemconShell();
 
     @BeforeEach
     void start() throws Exception {
         databases = startDatabases();
         databases.create(1, 100);
-        List<Integer> ports = FreePorts.find(2);
-        node = "127.0.0.1:" + ports.get(0);
-        healthPort = ports.get(1);
+        node = FreePorts.address();
     }
 
     private TmServer node(Host machine) throws Exception {
@@ -67,8 +65,8 @@ class LongPreparedIT extends EndToEnd {
 
     private void agentAs(String user) throws Exception {
         List<BankLogin> logins = logins(user);
-        teardown.add(AgentProcess.start("beside", node, logins, List.of("health.port=" + healthPort), folder))
-                .awaitActive(logins);
+        agent = teardown.add(AgentProcess.start("beside", node, logins, folder));
+        agent.awaitActive(logins);
     }
 
     private Puppet shop() throws Exception {
@@ -83,7 +81,7 @@ class LongPreparedIT extends EndToEnd {
     }
 
     private HttpResponse<String> health() throws Exception {
-        return ask(healthPort, "/health");
+        return agent.health();
     }
 
     /** That of the first database; -1 if nothing is prepared there, or the agent does not answer yet. */
