@@ -77,6 +77,7 @@ final class Torture {
         return DatabaseKind.describe(setting.firstDatabase(), setting.secondDatabase())
                 + switch (setup) {
                     case PLAIN, EMBEDDED -> "";
+                    case SWITCHOVER -> ", each with a replica";
                     case THREE_DATABASES -> ", a third one";
                     default ->
                         " (" + setting.subject() + ": " + setup
@@ -173,10 +174,15 @@ final class Torture {
         anomalies.addAll(LockOrder.check(holds, world.locksTaken()));
         Map<String, List<String>> prepared = aftermath.prepared();
         Stories stories = new Stories(history, found, prepared, faults.strikes(), new Logs(folder), faults.beganMs());
+        int seconds = setting.round().seconds();
+        long committed = history.count(ObservedOutcome.COMMITTED);
+        List<String> failures = new ArrayList<>(faults.failures());
+        failures.addAll(world.brokenReplicas());
+        failures.addAll(Coverage.gaps(plan, faults.done().keySet(), seconds, committed));
         return new TortureResult(
                 plan.seed(),
-                (int) setting.length().toSeconds(),
-                history.count(ObservedOutcome.COMMITTED),
+                seconds,
+                committed,
                 history.count(ObservedOutcome.ROLLED_BACK),
                 history.count(ObservedOutcome.UNKNOWN),
                 holds.size(),
@@ -185,7 +191,7 @@ final class Torture {
                 anomalies,
                 stories(anomalies, prepared, stories),
                 aftermath,
-                faults.failures(),
+                failures,
                 failoverMaxMs(history, faults.leaderKills()),
                 faults.resolveMs().stream().mapToLong(ms -> ms).max());
     }

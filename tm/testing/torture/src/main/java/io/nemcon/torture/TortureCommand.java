@@ -10,6 +10,7 @@ import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.torture.beside.Beside;
 import io.nemcon.torture.beside.BesideCell;
 import io.nemcon.torture.matrix.Choice;
+import io.nemcon.torture.plan.FaultPlan;
 import io.nemcon.torture.plan.Round;
 import io.nemcon.torture.plan.Setup;
 import io.nemcon.torture.world.RunSetting;
@@ -48,13 +49,13 @@ import picocli.CommandLine.Spec;
             "",
             "A run consists of rounds of at most two minutes, and ends with the first one that fails. Each has new"
                     + " processes and databases in one set-up, and takes about 30 seconds to start and to check."
-                    + " Eighteen minutes cover all set-ups, and twice as long each with both ways of deciding. With"
+                    + " Twenty minutes cover all set-ups, and twice as long each with both ways of deciding. With"
                     + " --stay or --http-port there is only one round."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every check passed",
-            "1:a check failed, or a process did not start or ended by itself",
+            "1:a check failed, too little was tested, or a process did not start or ended by itself",
             "2:wrong usage"
         },
         footerHeading = "%nExamples:%n",
@@ -67,6 +68,7 @@ import picocli.CommandLine.Spec;
             "  nemcon torture --setup sync-standby",
             "  nemcon torture --setup embedded",
             "  nemcon torture --db mixed",
+            "  nemcon torture --db mysql --setup switchover,async-standby,restore --seconds 360",
             "  nemcon torture --mode undo",
             "  nemcon torture --decided-by auto",
             "  nemcon torture --seconds 20 --json"
@@ -110,10 +112,20 @@ public final class TortureCommand implements Callable<Integer> {
     @Option(
             names = "--setup",
             paramLabel = "NAME",
-            description = "Set-up of all rounds: ${COMPLETION-CANDIDATES} (default: all in turn, in an order that the"
-                    + " seed determines). With embedded, a single application keeps the ledger in a folder and"
+            split = ",",
+            description = "Set-ups that take turns, in an order that the seed determines: ${COMPLETION-CANDIDATES}"
+                    + " (default: all that the databases allow). Switchovers need MySQL or MariaDB; sync-standby and"
+                    + " PgBouncer need PostgreSQL. With embedded, a single application keeps the ledger in a folder and"
                     + " restarts on it; this set-up also works with --matrix.")
-    private @Nullable Setup setup;
+    private List<Setup> chosenSetups = new ArrayList<>();
+
+    @Option(
+            names = "--fault-percent",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "Inject only about N percent of the faults, so that a slow machine has time for commits."
+                    + " Switchovers, failovers and restores are all kept (default ${DEFAULT-VALUE}).")
+    private int faultPercent;
 
     @Mixin
     private ModeFlags modes = new ModeFlags();
@@ -192,7 +204,7 @@ public final class TortureCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         CommandLine command = Objects.requireNonNull(spec).commandLine();
         requireMode(command);
-        if (matrix && setup != null && (setup != Setup.EMBEDDED || beside != null)) {
+        if (matrix && !chosenSetups.isEmpty() && (!isEmbeddedOnly() || beside != null)) {
             throw new ParameterException(command, "--matrix takes no --setup but embedded, and none with --beside");
         }
         if (matrix) {
@@ -205,6 +217,9 @@ public final class TortureCommand implements Callable<Integer> {
             throw new ParameterException(
                     command, "--seconds takes " + SECONDS_MIN + " to " + SECONDS_MAX + ", not " + seconds);
         }
+        if (faultPercent < 0 || faultPercent > FaultPlan.ALL_PERCENT) {
+            throw new ParameterException(command, "--fault-percent takes 0 to 100, not " + faultPercent);
+        }
         if (httpPort < 0 || httpPort > PORT_MAX) {
             throw new ParameterException(command, "--http-port takes 1 to " + PORT_MAX + ", not " + httpPort);
         }
@@ -214,6 +229,12 @@ public final class TortureCommand implements Callable<Integer> {
         List<RunSetting> rounds = Round.draw(drawn, seconds, roundSecondsMax, setups(command, progress)).stream()
                 .map(this::setting)
                 .toList();
+        if (rounds.size() < chosenSetups.size()) {
+            throw new ParameterException(
+                    command,
+                    "--setup names " + chosenSetups.size() + " set-ups, but --seconds " + seconds + " gives only "
+                            + rounds.size() + " of the rounds that they need");
+        }
         if (planOnly) {
             print(command.getOut(), rounds);
             return 0;
@@ -230,6 +251,10 @@ public final class TortureCommand implements Callable<Integer> {
                 .toList();
         report(total, setups, command.getOut());
         return total.ok() ? 0 : FAILED;
+    }
+
+    private boolean isEmbeddedOnly() {
+        return chosenSetups.equals(List.of(Setup.EMBEDDED));
     }
 
     private void requireMode(CommandLine command) {
@@ -255,8 +280,8 @@ public final class TortureCommand implements Callable<Integer> {
         }
         long drawn = seed == null ? ThreadLocalRandom.current().nextInt(SEEDS) : seed;
         Choice choice = new Choice(cells, sample, drawn, Integer.MAX_VALUE);
-        MatrixRun run = new MatrixRun(
-                choice, new Screen(command.getErr()), modes.mode(), deciders, db, setup == Setup.EMBEDDED);
+        MatrixRun run =
+                new MatrixRun(choice, new Screen(command.getErr()), modes.mode(), deciders, db, isEmbeddedOnly());
         if (list) {
             run.list(command.getOut());
             return 0;
@@ -289,11 +314,11 @@ public final class TortureCommand implements Callable<Integer> {
     /** Returns the set-ups that can be run here with these options, and says which are left out. */
     private List<Setup> setups(CommandLine command, Screen progress) {
         List<Setup> possible = new ArrayList<>();
-        for (Setup one : setup == null ? List.of(Setup.values()) : List.of(setup)) {
+        for (Setup one : chosenSetups.isEmpty() ? List.of(Setup.values()) : chosenSetups) {
             String whyNot = whyNot(one);
             if (whyNot.isEmpty()) {
                 possible.add(one);
-            } else if (setup == null) {
+            } else if (chosenSetups.isEmpty()) {
                 progress.say("The set-up " + one + " is left out: " + whyNot + ".");
             } else {
                 throw new ParameterException(command, "--setup " + one + " cannot be run: " + whyNot);
@@ -309,6 +334,9 @@ public final class TortureCommand implements Callable<Integer> {
         if (one.needsPostgres() && db.first() != DatabaseKind.POSTGRESQL) {
             return "it needs PostgreSQL";
         }
+        if (one == Setup.SWITCHOVER && db.first() == DatabaseKind.POSTGRESQL) {
+            return "it needs MySQL or MariaDB for both databases";
+        }
         if (one == Setup.OWN_DATA_SOURCE && modes.mode() == Mode.UNDO) {
             return "an application's own DataSource has no undo mode";
         }
@@ -320,7 +348,8 @@ public final class TortureCommand implements Callable<Integer> {
 
     private RunSetting setting(Round round) {
         DecidedBy decidedBy = modes.decidedBy(round.groupDecides() ? DecidedBy.GROUP : DecidedBy.AUTO);
-        return new RunSetting(round, db.first(), db.second(), modes.mode(), decidedBy, httpPort, jvmOptions);
+        return new RunSetting(
+                round, db.first(), db.second(), modes.mode(), decidedBy, faultPercent, httpPort, jvmOptions);
     }
 
     /** Returns the command that runs this round alone. */
@@ -332,6 +361,7 @@ public final class TortureCommand implements Callable<Integer> {
                 + (setting.mode() == Mode.TWO_PHASE
                         ? ""
                         : " --mode " + setting.mode().name().toLowerCase(Locale.ROOT))
+                + (faultPercent == FaultPlan.ALL_PERCENT ? "" : " --fault-percent " + faultPercent)
                 + (round.seconds() > Round.SECONDS_MAX ? " --stay" : "");
     }
 
@@ -351,7 +381,8 @@ public final class TortureCommand implements Callable<Integer> {
         } else {
             out.printf(
                     Locale.ROOT,
-                    "%s: %,d committed, %,d rolled back, %,d unknown; %d faults%n"
+                    "%s: %,d committed, %,d rolled back, %,d unknown; %d faults, of which %d switchovers,"
+                            + " %d failovers and %d restores%n"
                             + "Money wrong: %d. Told and not so: %d. No order of all transactions: %d. "
                             + "Locks wrong: %d, of %d grants. Left prepared: %d. "
                             + "Left unfinished: %d. Incidents: %d. Idle apps: %d. Locks left: %d. "
@@ -363,6 +394,9 @@ public final class TortureCommand implements Callable<Integer> {
                     result.rolledBack(),
                     result.unknown(),
                     result.faults().values().stream().mapToInt(count -> count).sum(),
+                    result.switchovers(),
+                    result.failovers(),
+                    result.restores(),
                     result.bankSum(),
                     result.toldVersusThere(),
                     result.cycles(),

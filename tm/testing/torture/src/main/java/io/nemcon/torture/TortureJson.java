@@ -27,6 +27,9 @@ final class TortureJson {
                 json.writeNumberField(kind.word(), result.faults().getOrDefault(kind, 0));
             }
             json.writeEndObject();
+            json.writeNumberField("switchovers", result.switchovers());
+            json.writeNumberField("failovers", result.failovers());
+            json.writeNumberField("restores", result.restores());
             json.writeObjectFieldStart("checks");
             json.writeNumberField("bankSum", result.bankSum());
             json.writeNumberField("toldVersusThere", result.toldVersusThere());

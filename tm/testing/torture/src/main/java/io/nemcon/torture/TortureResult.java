@@ -21,7 +21,8 @@ import java.util.stream.LongStream;
  * @param anomalies what the checkers found
  * @param stories accounts, for people, of transactions that something is wrong with
  * @param aftermath what was still unfinished some time after the healing
- * @param failures faults that could not be carried out or undone as planned
+ * @param failures faults that could not be carried out or undone as planned, broken replicas, and gaps in
+ *     the {@link Coverage}
  * @param failoverMaxMs the longest time from a SIGKILL of the leader to the next acknowledged commit that was requested
  *     after it, whatever else was down then
  * @param resolveMaxMs the longest time from an app's SIGKILL until nothing of it was left, whatever else was down then
@@ -80,6 +81,21 @@ record TortureResult(
                         .max(),
                 LongStream.concat(resolveMaxMs.stream(), next.resolveMaxMs.stream())
                         .max());
+    }
+
+    int switchovers() {
+        return faults.getOrDefault(PlannedFaultKind.SWITCHOVER, 0);
+    }
+
+    int failovers() {
+        return faults.entrySet().stream()
+                .filter(one -> one.getKey().isFailover())
+                .mapToInt(Map.Entry::getValue)
+                .sum();
+    }
+
+    int restores() {
+        return faults.getOrDefault(PlannedFaultKind.BACKUP_RESTORED, 0);
     }
 
     long bankSum() {

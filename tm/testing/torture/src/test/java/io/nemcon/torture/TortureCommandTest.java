@@ -15,10 +15,19 @@ class TortureCommandTest {
 
     @Test
     void aSetupThatTheDatabasesCannotHaveIsRefusedOrLeftOut() {
-        assertThat(torture.run("--plan", "--db", "mariadb", "--setup", "restore"))
+        assertThat(torture.run("--plan", "--db", "mariadb", "--setup", "sync-standby"))
                 .isEqualTo(2);
         assertThat(torture.run("--plan", "--db", "mariadb")).isZero();
-        assertThat(torture.err()).contains("The set-up restore is left out: it needs PostgreSQL.");
+        assertThat(torture.err()).contains("The set-up sync-standby is left out: it needs PostgreSQL.");
+    }
+
+    @Test
+    void severalSetupsTakeTurns() {
+        String plan = torture.expect(
+                0, "--plan", "--db", "mysql", "--setup", "switchover,async-standby,restore", "--seconds", "360");
+
+        assertThat(plan).contains("switchover       bank-a", "switchover       bank-b");
+        assertThat(plan).contains("laggingStandbyPromoted", "backupRestored");
     }
 
     @Test
@@ -90,6 +99,9 @@ class TortureCommandTest {
             strings = {
                 "--matrix --list --setup restore",
                 "--matrix --list --setup embedded --beside xa",
+                "--plan --setup switchover",
+                "--plan --fault-percent 101",
+                "--plan --setup plain,restore --seconds 60",
                 "--plan --setup embedded --http-port 7670"
             })
     void aSetupThatDoesNotFitTheOtherOptionsIsAUsageError(String arguments) {

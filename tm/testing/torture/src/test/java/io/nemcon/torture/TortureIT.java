@@ -48,8 +48,21 @@ class TortureIT {
         assertThat(torture.err()).contains(" lost commits as planned");
     }
 
+    @Test
+    @Tag("release")
+    void switchoversOfMySqlLoseNothingAndNeedNoOperator() {
+        int exit = torture.run(
+                "--seconds=20", "--seed=17", "--setup=switchover", "--db=mysql", "--fault-percent=30", "--json");
+
+        assertThat(exit).as("exit code; it said: %s", torture.err()).isZero();
+        assertThat(torture.out()).containsPattern("\"switchovers\":[1-9]");
+    }
+
     @ParameterizedTest
-    @EnumSource(value = Setup.class, mode = EnumSource.Mode.EXCLUDE, names = "EMBEDDED")
+    @EnumSource(
+            value = Setup.class,
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"EMBEDDED", "SWITCHOVER"})
     @Tag("release")
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void allChecksHoldAfterAMinuteWithAFreshSeed(Setup setup) {

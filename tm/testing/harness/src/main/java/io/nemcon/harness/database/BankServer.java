@@ -27,7 +27,16 @@ public interface BankServer extends AutoCloseable {
         throw new UnsupportedOperationException(bank().name() + " is not a PostgreSQL server");
     }
 
-    /** Returns its processes. */
+    /**
+     * Returns its standby. PostgreSQL starts one now. MariaDB and MySQL have an asynchronous one if they come from
+     * {@link DatabaseKind#startForFailovers}.
+     */
+    BankStandby standby(boolean synchronous) throws IOException, SQLException;
+
+    /** Backs it up while it runs. MariaDB and MySQL need their standby for that, whose files are copied. */
+    BankBackup backUp() throws IOException, SQLException;
+
+    /** Returns its processes, which are others after a promotion. */
     RestartableServer lives();
 
     /** Returns its port on the loopback address. */

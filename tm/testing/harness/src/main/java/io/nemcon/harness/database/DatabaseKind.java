@@ -59,4 +59,11 @@ public enum DatabaseKind {
     public BankServer start(String name, Path folder, int clients) throws IOException {
         return start(name, folder, clients, 0);
     }
+
+    /** Starts a server that offers {@link BankServer#standby} and {@link BankServer#backUp}. */
+    public BankServer startForFailovers(String name, Path folder, int clients) throws IOException {
+        return this == POSTGRESQL
+                ? start(name, folder, clients)
+                : InnoDbBankServer.startWithReplica(name, folder, clients, this == MYSQL);
+    }
 }

@@ -1,14 +1,18 @@
 package io.nemcon.harness.database;
 
 import com.zaxxer.hikari.HikariConfig;
+import io.nemcon.fixtures.database.InnoDbPair;
 import io.nemcon.fixtures.database.InnoDbServer;
 import io.nemcon.fixtures.database.PlainSql;
+import io.nemcon.fixtures.database.RestartableServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A MariaDB or MySQL server with a binary log, and with its data in a folder of the demo. Isolation is READ COMMITTED
@@ -19,28 +23,43 @@ final class InnoDbBankServer extends StartedServer {
 
     private static final String DATABASE = "bank";
 
-    private static final String USER = "root";
+    private static final String ADMINISTRATOR = "root";
+
+    /** The user of apps if there is a replica, because {@code read_only} does not apply to an administrator. */
+    private static final String APP_USER = "bank";
 
     private static final int SPARE_CONNECTIONS = 30;
     private static final int LOCK_TIMEOUT_SECONDS = 10;
     private static final int XID_COLUMN = 4;
 
-    private final InnoDbServer server;
+    /** The only server, or the first primary of the pair. */
+    private final InnoDbServer first;
+
+    private final @Nullable InnoDbPair pair;
     private final boolean mySql;
 
-    private InnoDbBankServer(String name, HikariConfig pool, InnoDbServer server, boolean mySql) {
-        super(name, pool, server.process(), UndoTables.BESIDE_OTHERS);
-        this.server = server;
+    private InnoDbBankServer(String name, InnoDbServer first, @Nullable InnoDbPair pair, boolean mySql) {
+        super(name, pool(mySql, pair == null ? first.port() : pair.port()), UndoTables.BESIDE_OTHERS);
+        this.first = first;
+        this.pair = pair;
         this.mySql = mySql;
     }
 
     /** Starts MariaDB, with the format of the binary log that it has by default. */
     static InnoDbBankServer startMariaDb(String name, Path folder, int clients) throws IOException {
-        return createBank(name, InnoDbServer.startMariaDb(folder, name, options(clients, "MIXED")), false);
+        return createBank(name, InnoDbServer.startMariaDb(folder, name, options(clients, "MIXED")), null, false);
     }
 
     static InnoDbBankServer startMySql(String name, Path folder, int clients) throws IOException {
-        return createBank(name, InnoDbServer.startMySql(folder, name, options(clients, "ROW")), true);
+        return createBank(name, InnoDbServer.startMySql(folder, name, options(clients, "ROW")), null, true);
+    }
+
+    /** Starts a primary and its replica. Apps get only the privileges that the manual asks for. */
+    static InnoDbBankServer startWithReplica(String name, Path folder, int clients, boolean mySql) throws IOException {
+        List<String> options = options(clients, "ROW");
+        InnoDbPair pair =
+                mySql ? InnoDbPair.startMySql(folder, name, options) : InnoDbPair.startMariaDb(folder, name, options);
+        return createBank(name, pair.primary(), pair, mySql);
     }
 
     private static List<String> options(int clients, String binaryLogFormat) {
@@ -59,20 +78,83 @@ final class InnoDbBankServer extends StartedServer {
         return mySql ? "jdbc:mysql:" + address + "?useSSL=false" : "jdbc:mariadb:" + address;
     }
 
-    private static InnoDbBankServer createBank(String name, InnoDbServer server, boolean mySql) throws IOException {
+    private static HikariConfig pool(boolean mySql, int port) {
+        HikariConfig pool = new HikariConfig();
+        pool.setJdbcUrl(plainUrl(mySql, port));
+        pool.setUsername(ADMINISTRATOR);
+        pool.setPassword("");
+        pool.setInitializationFailTimeout(-1);
+        return pool;
+    }
+
+    private static InnoDbBankServer createBank(
+            String name, InnoDbServer server, @Nullable InnoDbPair pair, boolean mySql) throws IOException {
+        InnoDbBankServer started = new InnoDbBankServer(name, server, pair, mySql);
         try {
             server.execute("CREATE DATABASE " + DATABASE);
+            if (pair != null) {
+                server.execute("CREATE USER " + APP_USER, "GRANT ALL ON " + DATABASE + ".* TO " + APP_USER);
+                if (mySql) {
+                    server.execute("GRANT XA_RECOVER_ADMIN ON *.* TO " + APP_USER);
+                }
+            }
         } catch (SQLException e) {
-            server.close();
+            started.close();
             throw new IOException("the database of " + name + " could not be created: " + e.getMessage(), e);
         }
-        HikariConfig pool = new HikariConfig();
-        pool.setJdbcUrl(plainUrl(mySql, server.port()));
-        pool.setUsername(USER);
-        pool.setPassword("");
-        InnoDbBankServer started = new InnoDbBankServer(name, pool, server, mySql);
         started.requireDurable();
         return started;
+    }
+
+    /** Returns this bank as one server of its pair has it. Closing the result closes that server. */
+    InnoDbBankServer on(InnoDbServer member) {
+        InnoDbBankServer there = new InnoDbBankServer(bank().name(), member, null, mySql);
+        there.useModeOf(this);
+        return there;
+    }
+
+    /** Returns what {@link #prepared} would return on this server of the pair. */
+    List<String> preparedOn(InnoDbServer member) throws SQLException {
+        InnoDbBankServer there = on(member);
+        try {
+            return there.prepared();
+        } finally {
+            there.closePool();
+        }
+    }
+
+    private InnoDbServer primary() {
+        return pair == null ? first : pair.primary();
+    }
+
+    private InnoDbPair requirePair() {
+        return Objects.requireNonNull(pair, () -> bank().name() + " was started without a replica");
+    }
+
+    @Override
+    public BankStandby standby(boolean synchronous) {
+        if (synchronous) {
+            throw new UnsupportedOperationException("a synchronous standby needs PostgreSQL");
+        }
+        return new InnoDbBankStandby(this, requirePair());
+    }
+
+    @Override
+    public BankBackup backUp() throws IOException, SQLException {
+        return backupOf(requirePair().backUp());
+    }
+
+    private BankBackup backupOf(Path files) {
+        return () -> {
+            Path replaced = requirePair().restore(files);
+            evictConnections();
+            return backupOf(replaced);
+        };
+    }
+
+    @Override
+    public RestartableServer lives() {
+        return primary().process();
     }
 
     @Override
@@ -92,13 +174,13 @@ final class InnoDbBankServer extends StartedServer {
 
     @Override
     public void startAgain() throws IOException {
-        server.startAgain();
+        primary().startAgain();
         evictConnections();
     }
 
     @Override
     public int port() {
-        return server.port();
+        return pair == null ? first.port() : pair.port();
     }
 
     @Override
@@ -109,7 +191,7 @@ final class InnoDbBankServer extends StartedServer {
 
     @Override
     String user() {
-        return USER;
+        return pair == null ? ADMINISTRATOR : APP_USER;
     }
 
     @Override
@@ -140,6 +222,10 @@ final class InnoDbBankServer extends StartedServer {
     @Override
     public void close() {
         super.close();
-        server.close();
+        if (pair == null) {
+            first.close();
+        } else {
+            pair.close();
+        }
     }
 }

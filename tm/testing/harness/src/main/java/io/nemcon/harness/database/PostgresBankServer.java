@@ -1,9 +1,12 @@
 package io.nemcon.harness.database;
 
 import com.zaxxer.hikari.HikariConfig;
+import io.nemcon.fixtures.database.BaseBackup;
 import io.nemcon.fixtures.database.PgBouncer;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.database.PostgresServer;
+import io.nemcon.fixtures.database.RestartableServer;
+import io.nemcon.fixtures.database.Standby;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -28,7 +31,7 @@ public final class PostgresBankServer extends StartedServer {
     private final PostgresServer server;
 
     private PostgresBankServer(String name, PostgresServer server) {
-        super(name, pool(server), server.process(), UndoTables.IN_SCHEMA);
+        super(name, pool(server), UndoTables.IN_SCHEMA);
         this.server = server;
         server.afterRestart(this::evictConnections);
     }
@@ -91,6 +94,25 @@ public final class PostgresBankServer extends StartedServer {
     @Override
     public PostgresServer postgres() {
         return server;
+    }
+
+    @Override
+    public BankStandby standby(boolean synchronous) throws IOException, SQLException {
+        return new PostgresBankStandby(this, synchronous ? Standby.synchronous(server) : Standby.asynchronous(server));
+    }
+
+    @Override
+    public BankBackup backUp() throws IOException, SQLException {
+        return backupOf(BaseBackup.take(server));
+    }
+
+    private static BankBackup backupOf(BaseBackup files) {
+        return () -> backupOf(files.restore());
+    }
+
+    @Override
+    public RestartableServer lives() {
+        return server.process();
     }
 
     @Override

@@ -39,8 +39,23 @@ public final class ServerDatabases implements BankDatabases {
     public static ServerDatabases start(
             Path folder, int clients, int branches, DatabaseKind firstKind, DatabaseKind secondKind)
             throws IOException {
-        CompletableFuture<BankServer> first = startLater("bank-a", folder, clients, branches, firstKind);
-        CompletableFuture<BankServer> second = startLater("bank-b", folder, clients, branches, secondKind);
+        return start(firstKind, secondKind, (kind, name) -> kind.start(name, folder, clients, branches));
+    }
+
+    /** Starts both with {@link DatabaseKind#startForFailovers}. */
+    public static ServerDatabases startForFailovers(
+            Path folder, int clients, DatabaseKind firstKind, DatabaseKind secondKind) throws IOException {
+        return start(firstKind, secondKind, (kind, name) -> kind.startForFailovers(name, folder, clients));
+    }
+
+    private interface Launcher {
+        BankServer start(DatabaseKind kind, String name) throws IOException;
+    }
+
+    private static ServerDatabases start(DatabaseKind firstKind, DatabaseKind secondKind, Launcher launcher)
+            throws IOException {
+        CompletableFuture<BankServer> first = startLater("bank-a", firstKind, launcher);
+        CompletableFuture<BankServer> second = startLater("bank-b", secondKind, launcher);
         try {
             return new ServerDatabases(first.join(), second.join());
         } catch (CompletionException e) {
@@ -51,13 +66,12 @@ public final class ServerDatabases implements BankDatabases {
         }
     }
 
-    private static CompletableFuture<BankServer> startLater(
-            String name, Path folder, int clients, int branches, DatabaseKind kind) {
+    private static CompletableFuture<BankServer> startLater(String name, DatabaseKind kind, Launcher launcher) {
         CompletableFuture<BankServer> started = new CompletableFuture<>();
         Thread starter = new Thread(
                 () -> {
                     try {
-                        started.complete(kind.start(name, folder, clients, branches));
+                        started.complete(launcher.start(kind, name));
                     } catch (IOException | RuntimeException e) {
                         started.completeExceptionally(e);
                     }

@@ -2,7 +2,6 @@ package io.nemcon.harness.database;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import io.nemcon.fixtures.database.RestartableServer;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -15,7 +14,6 @@ abstract class StartedServer implements BankServer {
     private static final int OWN_CONNECTIONS = 3;
 
     private final BankDatabase bank;
-    private final RestartableServer lives;
     private final String undoTable;
     private volatile @Nullable UndoTables undo;
 
@@ -24,12 +22,11 @@ abstract class StartedServer implements BankServer {
      *     costs a process
      * @param undoTable name of the undo log's table of branches
      */
-    StartedServer(String name, HikariConfig pool, RestartableServer lives, String undoTable) {
+    StartedServer(String name, HikariConfig pool, String undoTable) {
         pool.setPoolName("demo-" + name);
         pool.setMinimumIdle(0); // or the pool retries ever more slowly while the server is down
         pool.setMaximumPoolSize(OWN_CONNECTIONS);
         this.bank = new BankDatabase(name, new HikariDataSource(pool));
-        this.lives = lives;
         this.undoTable = undoTable;
     }
 
@@ -56,11 +53,6 @@ abstract class StartedServer implements BankServer {
     @Override
     public final BankDatabase bank() {
         return bank;
-    }
-
-    @Override
-    public final RestartableServer lives() {
-        return lives;
     }
 
     /** Drops the pooled connections, which a restart has broken. */
@@ -96,6 +88,10 @@ abstract class StartedServer implements BankServer {
 
     @Override
     public void close() {
+        closePool();
+    }
+
+    final void closePool() {
         ((HikariDataSource) bank.plain()).close();
     }
 }

@@ -18,6 +18,8 @@ import java.util.function.Supplier;
  */
 public record FaultPlan(long seed, List<PlannedFault> faults) {
 
+    public static final int ALL_PERCENT = 100;
+
     private static final long FIRST_MIN_MS = 500;
     private static final long FIRST_MAX_MS = 2_500;
     /** One fault in this many is a wide one, if the lane has any. */
@@ -31,6 +33,9 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
 
     /** Of the faults of a set-up. Some last longer than an app's session, and than its wait for an answer. */
     private static final Rhythm SETUP = new Rhythm(500, 8_000, 10_000, 20_000);
+
+    /** A switchover lasts for as long as the bank has no writable server. */
+    private static final Rhythm SWITCHOVERS = new Rhythm(300, 2_500, 6_000, 14_000);
 
     private static final Rhythm DATABASES = new Rhythm(300, 2_500, 5_000, 15_000);
     private static final Rhythm CLOCKS = new Rhythm(500, 6_000, 1_000, 8_000);
@@ -53,6 +58,17 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
         drawing.faultsOf(setup, subject);
         drawing.faults.sort(Comparator.comparingLong(PlannedFault::atMs));
         return new FaultPlan(seed, drawing.faults);
+    }
+
+    /** Returns a plan with about this share of the faults. Those that replace a server are all kept. */
+    public FaultPlan reducedTo(int percent) {
+        Random random = new Random(~seed);
+        return new FaultPlan(
+                seed,
+                faults.stream()
+                        .filter(fault -> random.nextInt(ALL_PERCENT) < percent
+                                || fault.kind().deed() == FaultAction.FAIL_OVER)
+                        .toList());
     }
 
     /** Returns the number of faults of each kind. */
@@ -120,6 +136,7 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
                 case RESTORE -> insert(PlannedFaultKind.BACKUP_RESTORED, subject, earlyMs());
                 case PGBOUNCER_SESSION, PGBOUNCER_TRANSACTION ->
                     repeat(() -> PlannedFaultKind.POOLER_KILL, ProcessNames.POOLER);
+                case SWITCHOVER -> switchovers(subject);
                 case EMBEDDED -> insert(PlannedFaultKind.APP_KILL, one(cast.apps()), earlyMs());
                 case PLAIN, THREE_DATABASES, OWN_DATA_SOURCE -> {}
             }
@@ -137,6 +154,18 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
             } while (atMs + SETUP.mostMs() <= lengthMs);
         }
 
+        private void switchovers(String first) {
+            List<String> databases = cast.databases();
+            int turn = databases.indexOf(first);
+            long atMs = Math.min(earlyMs(), SWITCHOVERS.gapLeastMs());
+            do {
+                long lastsMs = between(SWITCHOVERS.leastMs(), SWITCHOVERS.mostMs());
+                String victim = databases.get(turn++ % databases.size());
+                replaceOverlapping(new PlannedFault(atMs, PlannedFaultKind.SWITCHOVER, victim, lastsMs));
+                atMs += lastsMs + between(SWITCHOVERS.gapLeastMs(), SWITCHOVERS.gapMostMs());
+            } while (atMs + SWITCHOVERS.mostMs() <= lengthMs);
+        }
+
         /** Adds a fault in place of those that it would overlap. With half of the replaced servers the apps die too. */
         private void insert(PlannedFaultKind kind, String victim, long atMs) {
             List<String> victims = new ArrayList<>(List.of(victim));
@@ -144,9 +173,13 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
                 victims.addAll(cast.apps());
             }
             long lastsMs = Math.min(between(SETUP.leastMs(), SETUP.mostMs()), lengthMs - atMs);
-            PlannedFault fault = new PlannedFault(atMs, kind, PlannedFault.several(victims), lastsMs);
-            faults.removeIf(other ->
-                    other.kind().lane() == kind.lane() && other.atMs() <= fault.endMs() && other.endMs() >= atMs);
+            replaceOverlapping(new PlannedFault(atMs, kind, PlannedFault.several(victims), lastsMs));
+        }
+
+        private void replaceOverlapping(PlannedFault fault) {
+            faults.removeIf(other -> other.kind().lane() == fault.kind().lane()
+                    && other.atMs() <= fault.endMs()
+                    && other.endMs() >= fault.atMs());
             faults.add(fault);
         }
 
@@ -187,6 +220,7 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
                         STANDBY_AWAY_CRASH_PROMOTED,
                         LAGGING_STANDBY_PROMOTED,
                         BACKUP_RESTORED,
+                        SWITCHOVER,
                         POOLER_KILL ->
                     throw new IllegalArgumentException(kind + " has the subject of a set-up for a victim");
                 case LINK_DROP, LINK_DELAY, LINK_DUPLICATE, LINK_HALF_OPEN, LINK_NO_ANSWER, LINK_CUT ->

@@ -76,6 +76,8 @@ public enum PlannedFaultKind {
     LAGGING_STANDBY_PROMOTED(Lane.DATABASES, FaultAction.FAIL_OVER),
     /** A backup is taken, and restored at the end. An operator brings the newest state back. */
     BACKUP_RESTORED(Lane.DATABASES, FaultAction.FAIL_OVER),
+    /** The primary becomes read-only under open connections, and its replica takes over at the end. */
+    SWITCHOVER(Lane.DATABASES, FaultAction.FAIL_OVER),
     POOLER_KILL(Lane.DATABASES, FaultAction.KILL);
 
     /**
@@ -129,6 +131,11 @@ public enum PlannedFaultKind {
             word.append(words[i].substring(0, 1).toUpperCase(Locale.ROOT)).append(words[i].substring(1));
         }
         return word.toString();
+    }
+
+    /** Whether a standby takes over from a primary that was killed. */
+    public boolean isFailover() {
+        return this == STANDBY_AWAY_PROMOTED || this == STANDBY_AWAY_CRASH_PROMOTED || this == LAGGING_STANDBY_PROMOTED;
     }
 
     /** Whether its victim is a link. */

@@ -18,7 +18,9 @@ public enum Setup {
     PGBOUNCER_SESSION,
     PGBOUNCER_TRANSACTION,
     /** One app with an embedded ledger, and no node or agent. After a kill, the app restarts on its ledger folder. */
-    EMBEDDED;
+    EMBEDDED,
+    /** Both databases have a replica, and take turns in planned switchovers. No commit is lost. */
+    SWITCHOVER;
 
     public boolean hasPooler() {
         return this == PGBOUNCER_SESSION || this == PGBOUNCER_TRANSACTION;
@@ -26,7 +28,12 @@ public enum Setup {
 
     /** Whether the subject has to be a PostgreSQL server. */
     public boolean needsPostgres() {
-        return hasPooler() || this == SYNC_STANDBY || this == ASYNC_STANDBY || this == RESTORE;
+        return hasPooler() || this == SYNC_STANDBY;
+    }
+
+    /** Whether a server is replaced by its standby or by a backup. */
+    public boolean replacesServers() {
+        return this == SYNC_STANDBY || this == ASYNC_STANDBY || this == RESTORE || this == SWITCHOVER;
     }
 
     /** Returns the name as it is typed on the command line, such as {@code sync-standby}. */

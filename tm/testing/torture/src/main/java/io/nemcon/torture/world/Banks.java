@@ -59,9 +59,11 @@ public final class Banks {
     /** Starts the servers, and creates their tables. */
     static Banks start(Teardown teardown, RunSetting setting, Lists lists, Path folder)
             throws IOException, SQLException {
-        List<BankServer> servers = new ArrayList<>(
-                teardown.add(ServerDatabases.start(folder, CLIENTS, setting.firstDatabase(), setting.secondDatabase()))
-                        .servers());
+        Setup setup = setting.round().setup();
+        ServerDatabases two = setup.replacesServers()
+                ? ServerDatabases.startForFailovers(folder, CLIENTS, setting.firstDatabase(), setting.secondDatabase())
+                : ServerDatabases.start(folder, CLIENTS, setting.firstDatabase(), setting.secondDatabase());
+        List<BankServer> servers = new ArrayList<>(teardown.add(two).servers());
         List<String> names = setting.round().cast().databases();
         for (String name : names.subList(servers.size(), names.size())) {
             servers.add(teardown.add(setting.secondDatabase().start(name, folder, CLIENTS)));
@@ -75,16 +77,15 @@ public final class Banks {
             if (setting.mode() == Mode.UNDO) {
                 server.useUndoLog("account", "transfer", "list");
             }
-            banks.seats.put(bank.name(), teardown.add(new ServerSeat(bank.name(), server.lives(), server::startAgain)));
+            banks.seats.put(bank.name(), teardown.add(new ServerSeat(bank.name(), server::lives, server::startAgain)));
         }
-        Setup setup = setting.round().setup();
         if (setup.hasPooler()) {
             PoolMode mode = setup == Setup.PGBOUNCER_SESSION ? PoolMode.SESSION : PoolMode.TRANSACTION;
             PgBouncer pooler =
                     teardown.add(PostgresBankServer.of(banks.subject()).startPooler(mode));
             banks.pooler = pooler;
             banks.seats.put(
-                    ProcessNames.POOLER, new ServerSeat(ProcessNames.POOLER, pooler.process(), pooler::startAgain));
+                    ProcessNames.POOLER, new ServerSeat(ProcessNames.POOLER, pooler::process, pooler::startAgain));
         }
         return banks;
     }

@@ -43,7 +43,7 @@ final class Blows {
     /** Determines the victims of a fault at this moment. */
     Blow of(PlannedFault fault) {
         if (fault.kind().deed() == FaultAction.FAIL_OVER) {
-            return world.failovers()
+            return world.failovers(fault.victims().get(0))
                     .blow(
                             fault,
                             fault.victims().stream().skip(1).map(world::app).toList());

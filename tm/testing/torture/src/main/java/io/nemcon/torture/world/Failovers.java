@@ -1,10 +1,9 @@
 package io.nemcon.torture.world;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.fixtures.database.BaseBackup;
-import io.nemcon.fixtures.database.Standby;
+import io.nemcon.harness.database.BankBackup;
 import io.nemcon.harness.database.BankServer;
-import io.nemcon.harness.database.PostgresBankServer;
+import io.nemcon.harness.database.BankStandby;
 import io.nemcon.torture.check.Contents;
 import io.nemcon.torture.check.Loss;
 import io.nemcon.torture.plan.PlannedFault;
@@ -37,8 +36,8 @@ final class Failovers implements AutoCloseable {
 
     private final BankServer server;
     private final Operator operator;
-    private volatile @Nullable Standby standby;
-    private volatile @Nullable BaseBackup backup;
+    private volatile @Nullable BankStandby standby;
+    private volatile @Nullable BankBackup backup;
     private volatile @Nullable Loss loss;
 
     Failovers(BankServer server, Operator operator) {
@@ -48,14 +47,17 @@ final class Failovers implements AutoCloseable {
 
     /** Starts the standby, if the set-up has one. */
     void prepare(Setup setup) throws IOException, SQLException {
-        if (setup == Setup.SYNC_STANDBY) {
-            standby = Standby.synchronous(server.postgres());
-        } else if (setup == Setup.ASYNC_STANDBY) {
-            standby = Standby.asynchronous(server.postgres());
+        if (setup.replacesServers() && setup != Setup.RESTORE) {
+            standby = server.standby(setup == Setup.SYNC_STANDBY);
         }
     }
 
-    private Standby standby() {
+    /** Fails if the standby does not catch up, as when a branch was finished on a server that was no longer primary. */
+    void requireReplication() throws IOException, SQLException {
+        standby().awaitCaughtUp();
+    }
+
+    private BankStandby standby() {
         return Objects.requireNonNull(standby, "this set-up has no standby");
     }
 
@@ -67,8 +69,8 @@ final class Failovers implements AutoCloseable {
             case STANDBY_AWAY_PROMOTED -> new Blow(victim, this::cutOff, () -> promoteSynchronous(apps));
             case STANDBY_AWAY_CRASH_PROMOTED -> new Blow(victim, this::cutOffAndCrash, () -> promoteSynchronous(apps));
             case LAGGING_STANDBY_PROMOTED -> new Blow(victim, this::cutOff, () -> promoteLagging(apps));
-            case BACKUP_RESTORED ->
-                new Blow(victim, () -> backup = BaseBackup.take(server.postgres()), () -> restore(apps));
+            case BACKUP_RESTORED -> new Blow(victim, () -> backup = server.backUp(), () -> restore(apps));
+            case SWITCHOVER -> new Blow(victim, this::beginSwitchover, standby()::completeSwitchover);
             default -> throw new IllegalArgumentException(fault.kind() + " is no failover");
         };
     }
@@ -87,41 +89,41 @@ final class Failovers implements AutoCloseable {
         server.startAgain();
     }
 
+    private void beginSwitchover() throws IOException, SQLException, InterruptedException {
+        awaitNewTransfer(BUSY_TIMEOUT);
+        standby().beginSwitchover();
+    }
+
     private void promoteSynchronous(List<AppSeat> apps) throws IOException, SQLException {
         kill(apps);
         standby().failOver();
         startAgain(apps);
-        standby = Standby.synchronous(server.postgres());
+        standby = server.standby(true);
     }
 
     private void promoteLagging(List<AppSeat> apps) throws IOException, SQLException, InterruptedException {
-        if (!awaitNewTransfer(TIMEOUT)) {
-            standby().reconnect();
-            return;
-        }
+        requireNewTransfer();
         long atMs = kill(apps);
-        standby().promote();
-        Set<Gtrid> preparedOnNew;
-        BaseBackup oldFiles;
-        try (BankServer promoted = PostgresBankServer.of(server).on(standby().server())) {
-            preparedOnNew = prepared(promoted);
-            oldFiles = standby().failOver();
-        }
+        BankStandby.Promotion promotion = standby().failOver();
         startAgain(apps);
         boolean reported = awaitReport();
         Contents suspended = Banks.contents(server);
-        try (BankServer old = PostgresBankServer.of(server).on(oldFiles.open())) {
-            loss = new Loss(atMs, reported, suspended, Banks.contents(old), prepared(old), preparedOnNew);
+        try (BankServer old = promotion.formerPrimary().open()) {
+            loss = new Loss(
+                    atMs,
+                    reported,
+                    suspended,
+                    Banks.contents(old),
+                    gtrids(old.prepared()),
+                    gtrids(promotion.prepared()));
         }
         await(TIMEOUT, this::closeIncidents);
     }
 
     private void restore(List<AppSeat> apps) throws IOException, SQLException, InterruptedException {
-        if (!awaitNewTransfer(TIMEOUT)) {
-            return;
-        }
+        requireNewTransfer();
         long atMs = kill(apps);
-        BaseBackup newest = Objects.requireNonNull(backup).restore();
+        BankBackup newest = Objects.requireNonNull(backup).restore();
         startAgain(apps);
         boolean reported = awaitReport();
         loss = Loss.repaired(atMs, reported, Banks.contents(server));
@@ -139,10 +141,14 @@ final class Failovers implements AutoCloseable {
         return await(timeout, () -> Banks.transfers(server) - server.prepared().size() > before);
     }
 
-    private static Set<Gtrid> prepared(BankServer on) throws SQLException {
-        return on.prepared().stream()
-                .flatMap(name -> Banks.gtridIn(name).stream())
-                .collect(Collectors.toSet());
+    private void requireNewTransfer() throws IOException, SQLException, InterruptedException {
+        if (!awaitNewTransfer(TIMEOUT)) {
+            throw new IOException("no transfer was committed in " + TIMEOUT.toSeconds() + " s, so none could be lost");
+        }
+    }
+
+    private static Set<Gtrid> gtrids(List<String> prepared) {
+        return prepared.stream().flatMap(name -> Banks.gtridIn(name).stream()).collect(Collectors.toSet());
     }
 
     /** Kills the server and these apps. Returns a time at which the server was dead. */
@@ -207,7 +213,7 @@ final class Failovers implements AutoCloseable {
 
     @Override
     public void close() {
-        Standby last = standby;
+        BankStandby last = standby;
         if (last != null) {
             last.close();
         }

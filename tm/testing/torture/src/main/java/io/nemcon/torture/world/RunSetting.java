@@ -14,6 +14,7 @@ import java.util.List;
  *
  * @param mode how the databases take part
  * @param decidedBy who decides transactions
+ * @param faultPercent share of the planned faults that are injected
  * @param httpPort of the first node; the others have the next ones. 0 for none
  * @param jvmOptions of all nodes and apps, in addition to the usual ones
  */
@@ -23,6 +24,7 @@ public record RunSetting(
         DatabaseKind secondDatabase,
         Mode mode,
         DecidedBy decidedBy,
+        int faultPercent,
         int httpPort,
         List<String> jvmOptions) {
 
@@ -45,7 +47,7 @@ public record RunSetting(
     }
 
     public FaultPlan plan() {
-        return round.plan(subject());
+        return round.plan(subject()).reducedTo(faultPercent);
     }
 
     /**

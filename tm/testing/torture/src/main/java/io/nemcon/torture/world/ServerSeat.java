@@ -5,6 +5,7 @@ import io.nemcon.fixtures.process.Leash;
 import io.nemcon.fixtures.process.Signals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A database server or a pooler. Used by one thread at a time. */
@@ -16,11 +17,12 @@ final class ServerSeat implements Seat {
     }
 
     private final String name;
-    private final RestartableServer lives;
+    private final Supplier<RestartableServer> lives;
     private final Start start;
     private @Nullable Leash whilePaused;
 
-    ServerSeat(String name, RestartableServer lives, Start start) {
+    /** @param lives returns the processes, which are others after a promotion */
+    ServerSeat(String name, Supplier<RestartableServer> lives, Start start) {
         this.name = name;
         this.lives = lives;
         this.start = start;
@@ -33,26 +35,26 @@ final class ServerSeat implements Seat {
 
     @Override
     public void kill() {
-        lives.crash();
+        lives.get().crash();
     }
 
     @Override
     public void stop() throws IOException {
-        lives.stop();
+        lives.get().stop();
     }
 
     /** Stops the process that creates the others first, and then all that exist. */
     @Override
     public void pause() throws IOException {
-        whilePaused = Leash.resume(lives.pids());
-        Signals.STOP.send(lives.pids().subList(0, 1));
-        Signals.STOP.send(lives.pids());
+        whilePaused = Leash.resume(lives.get().pids());
+        Signals.STOP.send(lives.get().pids().subList(0, 1));
+        Signals.STOP.send(lives.get().pids());
     }
 
     @Override
     public void resume() throws IOException {
         if (whilePaused != null) {
-            Signals.CONT.send(lives.pids());
+            Signals.CONT.send(lives.get().pids());
             whilePaused.close();
             whilePaused = null;
         }

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +59,8 @@ public final class TortureWorld {
     private final Map<String, NodeSeat> nodes = new LinkedHashMap<>();
     private final Map<String, AppSeat> apps = new LinkedHashMap<>();
     private @Nullable Operator operator;
-    private @Nullable Failovers failovers;
+    /** By the name of the database. */
+    private final Map<String, Failovers> failovers = new HashMap<>();
     /** Proxies of nodes by the node's name, of databases by {@code caller>database}. */
     private final Map<String, FaultProxy> proxies = new HashMap<>();
 
@@ -78,11 +80,19 @@ public final class TortureWorld {
         TortureWorld world = new TortureWorld(teardown, setting, folder);
         if (!setting.hasEmbeddedLedger()) {
             world.startNodes();
-            world.failovers = teardown.add(new Failovers(world.banks.subject(), world.operator()));
-            world.failovers().prepare(setting.round().setup());
+            world.prepareFailovers();
         }
         world.startApps();
         return world;
+    }
+
+    private void prepareFailovers() throws IOException, SQLException {
+        Setup setup = setting.round().setup();
+        for (BankServer server : setup == Setup.SWITCHOVER ? banks.servers() : List.of(banks.subject())) {
+            Failovers ofServer = teardown.add(new Failovers(server, operator()));
+            ofServer.prepare(setup);
+            failovers.put(server.bank().name(), ofServer);
+        }
     }
 
     private void startNodes() throws IOException, InterruptedException {
@@ -320,13 +330,28 @@ public final class TortureWorld {
         return banks;
     }
 
-    Failovers failovers() {
-        return Objects.requireNonNull(failovers);
+    Failovers failovers(String database) {
+        return Objects.requireNonNull(failovers.get(database), database);
+    }
+
+    /** Describes the replicas that no longer follow their primary after switchovers. */
+    public List<String> brokenReplicas() {
+        List<String> broken = new ArrayList<>();
+        if (setting.round().setup() == Setup.SWITCHOVER) {
+            failovers.forEach((database, ofServer) -> {
+                try {
+                    ofServer.requireReplication();
+                } catch (IOException | SQLException e) {
+                    broken.add("the replica of " + database + " does not catch up: " + e.getMessage());
+                }
+            });
+        }
+        return broken;
     }
 
     /** Returns the loss of commits that a database has suffered, if any. */
     public Optional<Loss> loss() {
-        return failovers == null ? Optional.empty() : failovers.loss();
+        return failovers.values().stream().flatMap(one -> one.loss().stream()).findFirst();
     }
 
     /**
@@ -335,8 +360,8 @@ public final class TortureWorld {
      * @throws IOException if no leader answers
      */
     public void closeIncidentsOfLoss() throws IOException, InterruptedException {
-        if (failovers != null) {
-            failovers.closeIncidents();
+        for (Failovers ofServer : failovers.values()) {
+            ofServer.closeIncidents();
         }
     }
 }

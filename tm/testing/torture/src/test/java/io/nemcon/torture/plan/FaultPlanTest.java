@@ -24,6 +24,17 @@ class FaultPlanTest {
     }
 
     @Test
+    void aReducedPlanKeepsTheFaultsThatReplaceAServer() {
+        FaultPlan plan = FaultPlan.draw(1, MINUTES_MS, ProcessNames.usual(), Setup.RESTORE, "bank-a");
+
+        assertThat(plan.reducedTo(100)).isEqualTo(plan);
+        assertThat(plan.reducedTo(30).faults())
+                .isSubsetOf(plan.faults())
+                .hasSizeBetween(plan.faults().size() / 5, plan.faults().size() * 2 / 5);
+        assertThat(plan.reducedTo(0).counts()).containsOnlyKeys(PlannedFaultKind.BACKUP_RESTORED);
+    }
+
+    @Test
     void allKindsComeInTurnAndEndInTime() {
         FaultPlan plan = plan(3);
 
