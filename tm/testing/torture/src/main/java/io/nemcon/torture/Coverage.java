@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Decides whether a round did enough for its checks to mean something. */
+/** Decides whether a round with switchovers, failovers or restores did enough for its checks to mean something. */
 final class Coverage {
 
     /** Lowest average number of commits for each second of faults. */
@@ -22,16 +22,19 @@ final class Coverage {
      * @param begun the kinds of the faults that were carried out. Late faults are left out at the end of a round
      */
     static List<String> gaps(FaultPlan plan, Set<PlannedFaultKind> begun, int seconds, long committed) {
+        List<PlannedFaultKind> ofSetup = plan.faults().stream()
+                .map(PlannedFault::kind)
+                .filter(kind -> kind.deed() == FaultAction.FAIL_OVER)
+                .toList();
+        if (ofSetup.isEmpty()) {
+            return List.of();
+        }
         List<String> gaps = new ArrayList<>();
         long needed = (long) seconds * COMMITS_PER_SECOND_MIN;
         if (committed < needed) {
             gaps.add("only " + committed + " transactions committed, and a round of " + seconds + " s needs " + needed);
         }
-        List<PlannedFaultKind> ofSetup = plan.faults().stream()
-                .map(PlannedFault::kind)
-                .filter(kind -> kind.deed() == FaultAction.FAIL_OVER)
-                .toList();
-        if (!ofSetup.isEmpty() && ofSetup.stream().noneMatch(begun::contains)) {
+        if (ofSetup.stream().noneMatch(begun::contains)) {
             gaps.add("the fault " + ofSetup.get(0).word() + " never happened, because earlier faults took too long");
         }
         return gaps;

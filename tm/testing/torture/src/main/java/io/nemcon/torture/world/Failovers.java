@@ -1,9 +1,11 @@
 package io.nemcon.torture.world;
 
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.protocol.Answer;
 import io.nemcon.harness.database.BankBackup;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.BankStandby;
+import io.nemcon.harness.database.PostgresBankServer;
 import io.nemcon.torture.check.Contents;
 import io.nemcon.torture.check.Loss;
 import io.nemcon.torture.plan.PlannedFault;
@@ -12,6 +14,7 @@ import io.nemcon.torture.plan.Setup;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -89,8 +92,9 @@ final class Failovers implements AutoCloseable {
         server.startAgain();
     }
 
+    /** Begins only while apps are working, which also shows that they have recovered from the previous switchover. */
     private void beginSwitchover() throws IOException, SQLException, InterruptedException {
-        awaitNewTransfer(BUSY_TIMEOUT);
+        requireNewTransfer();
         standby().beginSwitchover();
     }
 
@@ -102,7 +106,7 @@ final class Failovers implements AutoCloseable {
     }
 
     private void promoteLagging(List<AppSeat> apps) throws IOException, SQLException, InterruptedException {
-        requireNewTransfer();
+        requireNoticeableLoss();
         long atMs = kill(apps);
         BankStandby.Promotion promotion = standby().failOver();
         startAgain(apps);
@@ -121,7 +125,7 @@ final class Failovers implements AutoCloseable {
     }
 
     private void restore(List<AppSeat> apps) throws IOException, SQLException, InterruptedException {
-        requireNewTransfer();
+        requireNoticeableLoss();
         long atMs = kill(apps);
         BankBackup newest = Objects.requireNonNull(backup).restore();
         startAgain(apps);
@@ -143,7 +147,31 @@ final class Failovers implements AutoCloseable {
 
     private void requireNewTransfer() throws IOException, SQLException, InterruptedException {
         if (!awaitNewTransfer(TIMEOUT)) {
-            throw new IOException("no transfer was committed in " + TIMEOUT.toSeconds() + " s, so none could be lost");
+            throw new IOException("no transfer was committed in " + TIMEOUT.toSeconds() + " s");
+        }
+    }
+
+    private void requireNoticeableLoss() throws IOException, SQLException, InterruptedException {
+        requireNewTransfer();
+        if (!(server instanceof PostgresBankServer)) {
+            requireNewReports();
+        }
+    }
+
+    /**
+     * MariaDB and MySQL may lose the last second of work of killed apps unnoticed (docs/incidents.md). So this waits
+     * for two more reports of commits, of which the first may be an old one. MariaDB in undo mode makes no reports.
+     */
+    private void requireNewReports() throws IOException, InterruptedException {
+        Set<Answer.LogPosition> seen = new HashSet<>();
+        boolean reported = await(TIMEOUT, () -> {
+            Answer.LogPosition newest = operator.newestCommit(server.bank().name());
+            seen.add(newest);
+            return seen.size() > 2
+                    || (newest.timeline() == 0 && server.login("").isInUndoMode());
+        });
+        if (!reported) {
+            throw new IOException("the apps reported no commits to the group in " + TIMEOUT.toSeconds() + " s");
         }
     }
 

@@ -3,8 +3,10 @@ package io.nemcon.torture.world;
 import io.nemcon.client.HostedClient;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.group.WireLines;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.LockAnswer;
 import io.nemcon.core.protocol.LockAnswer.ClaimState;
@@ -103,6 +105,11 @@ final class Operator implements AutoCloseable {
                         .filter(one -> one.resource().value().equals(database) && OF_LOSS.contains(one.kind()))
                         .map(Answer.IncidentInfo::incident)
                         .toList();
+    }
+
+    /** Returns the newest commit in this database that apps have reported; its timeline is 0 if there is none. */
+    Answer.LogPosition newestCommit(String database) throws IOException, InterruptedException {
+        return (Answer.LogPosition) answer(group.query(new DeciderQuery.LogPosition(new ResourceName(database))));
     }
 
     void closeIncident(long incident) throws IOException, InterruptedException {
