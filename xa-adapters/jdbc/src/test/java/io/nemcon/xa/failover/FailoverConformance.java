@@ -28,6 +28,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
@@ -50,6 +51,7 @@ abstract class FailoverConformance {
     private static final Set<Mode> MODES = EnumSet.allOf(Mode.class);
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String SUSPENDED = "is suspended by incident";
+    private static final int READ_ONLY = 1290;
 
     InnoDbServer primary;
     InnoDbServer replica;
@@ -223,6 +225,34 @@ abstract class FailoverConformance {
             branch.release();
             assertThat(transfers(Mode.TWO_PHASE)).isNull();
         }
+    }
+
+    /** The administrator has installed the undo log, so the server would let its procedures write. */
+    @Test
+    void theUndoLogOfAFormerPrimaryCannotBeChanged() throws Exception {
+        createDatabases(Set.of(Mode.UNDO));
+        String database = databaseOf(prefix, Mode.UNDO);
+        try (Connection former = DriverManager.getConnection(url(movingAddress(), database), USER, PASSWORD);
+                Statement statement = former.createStatement()) {
+            statement.execute("call nemcon_join()");
+            statement.execute("insert into transfer values (1)");
+
+            switchOver();
+
+            for (String call : List.of(
+                    "nemcon_vote('g', 'b', 0)",
+                    "nemcon_record_intent('g', 'b')",
+                    "nemcon_undo('g', 'b', false)",
+                    "nemcon_commit('')",
+                    "nemcon_forget('')",
+                    "nemcon_clean(1)",
+                    "nemcon_join()")) {
+                assertThatThrownBy(() -> statement.execute("call " + call), call)
+                        .isInstanceOfSatisfying(SQLException.class, refusal -> assertThat(refusal.getErrorCode())
+                                .isEqualTo(READ_ONLY));
+            }
+        }
+        assertThat(ask(replica, "select id from " + database + ".transfer")).isNull();
     }
 
     @Test

@@ -27,6 +27,14 @@ final class BranchProcedures {
     /** The statement by which a trigger refuses the write of a branch whose intent record is gone or undone. */
     static final String CHECK_INTENT = "IF @nemcon_intent IS NOT NULL THEN CALL nemcon_require_open(); END IF;\n";
 
+    /**
+     * The statement by which a procedure refuses to write on a replica or a former primary, with the server's own error
+     * code. The server does not refuse that if whoever installed the procedure is exempt from {@code read_only}.
+     */
+    static final String REQUIRE_WRITABLE = "IF CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF') THEN"
+            + " SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290,"
+            + " MESSAGE_TEXT = 'the server is read-only (read_only is ON), so the undo log cannot be changed'; END IF;";
+
     private BranchProcedures() {}
 
     /** Has to exist before the triggers that call it. */
@@ -61,11 +69,12 @@ final class BranchProcedures {
                         """
                         CREATE OR REPLACE PROCEDURE nemcon_join () MODIFIES SQL DATA SQL SECURITY DEFINER
                         BEGIN
+                          %s
                           %sSET @nemcon_capture = IF(%s > 0, 1, NULL), @nemcon_silent = NULL, @nemcon_images = 0, @nemcon_intent = NULL;
                           COMMIT;
                           SET autocommit = 0;
                           SAVEPOINT nemcon;
-                        END""".formatted(dialect.draw(), dialect.next())),
+                        END""".formatted(REQUIRE_WRITABLE, dialect.draw(), dialect.next())),
                 new Step(
                         "returns a connection to ordinary use: stops capturing its changes, and turns auto-commit on",
                         """
@@ -79,6 +88,7 @@ final class BranchProcedures {
                                 + " undecided branch, 1 for a one-phase commit, and 2 for an undecided branch none of"
                                 + " whose statements can have been rolled back",
                         SqlTemplate.of("branches.sql", "vote")
+                                .with("requireWritable", REQUIRE_WRITABLE)
                                 .with("undoneBefore", UNDONE_BEFORE)
                                 .with("notCaptured", NOT_CAPTURED)
                                 .with("endedBefore", ENDED_BEFORE)
@@ -102,6 +112,7 @@ final class BranchProcedures {
                 new Step(
                         "records a branch before a statement that could commit, so that such a commit can be undone",
                         SqlTemplate.of("branches.sql", "recordIntent")
+                                .with("requireWritable", REQUIRE_WRITABLE)
                                 .with("ownNumber", dialect.mine())
                                 .with("undoneBefore", UNDONE_BEFORE)
                                 .with("announceVote", EndNotifications.voted(dialect, "me"))
@@ -110,6 +121,7 @@ final class BranchProcedures {
                         "phase two: marks branches as committed; the argument is the gtrid and bqual of each,"
                                 + " concatenated",
                         SqlTemplate.of("branches.sql", "commit")
+                                .with("requireWritable", REQUIRE_WRITABLE)
                                 .with("commitVoted", dialect.commitVoted(EndNotifications.entry("tx", "C")))
                                 .with(
                                         "commitAndNotify",
@@ -117,6 +129,8 @@ final class BranchProcedures {
                                 .text()),
                 new Step(
                         "deletes the rows of branches once their transactions have finished in every database",
-                        SqlTemplate.of("branches.sql", "forget").text()));
+                        SqlTemplate.of("branches.sql", "forget")
+                                .with("requireWritable", REQUIRE_WRITABLE)
+                                .text()));
     }
 }

@@ -48,6 +48,7 @@ final class Cleaning {
         return new Step(
                 "deletes the log entries of finished branches, in batches",
                 SqlTemplate.of("cleaning.sql", "clean")
+                        .with("requireWritable", BranchProcedures.REQUIRE_WRITABLE)
                         .with(
                                 "cleanKeys",
                                 guards

@@ -32,6 +32,7 @@ final class Undoing {
         return new Step(
                 "undoes a branch, or prevents it from committing if it has not reached phase one yet",
                 SqlTemplate.of("undo.sql", "undo")
+                        .with("requireWritable", BranchProcedures.REQUIRE_WRITABLE)
                         .with("lockWaitSeconds", LOCK_WAIT_S)
                         .with("errorCode", Restoring.ERROR)
                         .with("forgetKeys", SqlPieces.join(tables, "\n", table -> SqlPieces.indented(4, forget(table))))

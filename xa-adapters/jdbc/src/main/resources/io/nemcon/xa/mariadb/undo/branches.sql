@@ -18,6 +18,7 @@ BEGIN
     SIGNAL SQLSTATE '25000' SET MYSQL_ERRNO = ${notCaptured},
       MESSAGE_TEXT = 'the session has lost its variables, so its work was not captured; let nothing reset it between the pool and the server';
   END IF;
+  ${requireWritable}
   RELEASE SAVEPOINT nemcon;${rehearsal}
   IF how = 2 AND @nemcon_images IS NOT NULL THEN
     SET images_now = @nemcon_images;
@@ -82,6 +83,7 @@ BEGIN
   DECLARE me BIGINT DEFAULT ${ownNumber};
   DECLARE EXIT HANDLER FOR 1062 SIGNAL SQLSTATE '40000'
     SET MYSQL_ERRNO = ${undoneBefore}, MESSAGE_TEXT = 'the branch was undone before it voted';
+  ${requireWritable}
   IF @nemcon_capture = 1 AND NOT (@nemcon_intent <=> me) THEN
     INSERT INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since)
       VALUES (me, the_gtrid, the_bqual, 'V', me, SUBSTRING_INDEX(USER(), '@', 1), UNIX_TIMESTAMP(SYSDATE(3)) * 1000);
@@ -107,6 +109,7 @@ BEGIN
   DECLARE of_gtrid VARBINARY(28);
   DECLARE of_bqual VARBINARY(12);
   DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ROLLBACK; RESIGNAL; END;
+  ${requireWritable}
   IF @nemcon_commits IS NULL THEN -- a connection that does nothing else
     SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED;
     SET SESSION innodb_lock_wait_timeout = 1, @nemcon_commits = 1;
@@ -131,6 +134,7 @@ BEGIN
   DECLARE at INT DEFAULT 0;
   DECLARE of_tx BIGINT;
   DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ROLLBACK; RESIGNAL; END;
+  ${requireWritable}
   SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
   START TRANSACTION;
   WHILE at < LENGTH(branches) DO

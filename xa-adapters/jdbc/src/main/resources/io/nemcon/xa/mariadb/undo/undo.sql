@@ -144,6 +144,7 @@ BEGIN
     END IF;
     RESIGNAL;
   END;
+  ${requireWritable}
   SET @nemcon_problem = NULL, SESSION innodb_lock_wait_timeout = ${lockWaitSeconds};
   ROLLBACK;
   SET TRANSACTION ISOLATION LEVEL READ COMMITTED;

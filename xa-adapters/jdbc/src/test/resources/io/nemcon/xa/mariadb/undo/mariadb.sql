@@ -693,6 +693,7 @@ BEGIN
     END IF;
     RESIGNAL;
   END;
+  IF CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF') THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290, MESSAGE_TEXT = 'the server is read-only (read_only is ON), so the undo log cannot be changed'; END IF;
   SET @nemcon_problem = NULL, SESSION innodb_lock_wait_timeout = 2;
   ROLLBACK;
   SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
@@ -750,6 +751,7 @@ END
 ;;
 CREATE OR REPLACE PROCEDURE nemcon_join () MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
+  IF CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF') THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290, MESSAGE_TEXT = 'the server is read-only (read_only is ON), so the undo log cannot be changed'; END IF;
   SET @nemcon_capture = IF(NEXTVAL(nemcon_number) > 0, 1, NULL), @nemcon_silent = NULL, @nemcon_images = 0, @nemcon_intent = NULL;
   COMMIT;
   SET autocommit = 0;
@@ -779,6 +781,7 @@ BEGIN
     SIGNAL SQLSTATE '25000' SET MYSQL_ERRNO = 30303,
       MESSAGE_TEXT = 'the session has lost its variables, so its work was not captured; let nothing reset it between the pool and the server';
   END IF;
+  IF CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF') THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290, MESSAGE_TEXT = 'the server is read-only (read_only is ON), so the undo log cannot be changed'; END IF;
   RELEASE SAVEPOINT nemcon;
   IF @nemcon_rehearse IS NOT NULL THEN
     SET @nemcon_rehearse = NULL;
@@ -860,6 +863,7 @@ BEGIN
   DECLARE me BIGINT DEFAULT LASTVAL(nemcon_number);
   DECLARE EXIT HANDLER FOR 1062 SIGNAL SQLSTATE '40000'
     SET MYSQL_ERRNO = 30302, MESSAGE_TEXT = 'the branch was undone before it voted';
+  IF CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF') THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290, MESSAGE_TEXT = 'the server is read-only (read_only is ON), so the undo log cannot be changed'; END IF;
   IF @nemcon_capture = 1 AND NOT (@nemcon_intent <=> me) THEN
     INSERT INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since)
       VALUES (me, the_gtrid, the_bqual, 'V', me, SUBSTRING_INDEX(USER(), '@', 1), UNIX_TIMESTAMP(SYSDATE(3)) * 1000);
@@ -874,6 +878,7 @@ BEGIN
   DECLARE of_gtrid VARBINARY(28);
   DECLARE of_bqual VARBINARY(12);
   DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ROLLBACK; RESIGNAL; END;
+  IF CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF') THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290, MESSAGE_TEXT = 'the server is read-only (read_only is ON), so the undo log cannot be changed'; END IF;
   IF @nemcon_commits IS NULL THEN -- a connection that does nothing else
     SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED;
     SET SESSION innodb_lock_wait_timeout = 1, @nemcon_commits = 1;
@@ -907,6 +912,7 @@ BEGIN
   DECLARE at INT DEFAULT 0;
   DECLARE of_tx BIGINT;
   DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ROLLBACK; RESIGNAL; END;
+  IF CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF') THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290, MESSAGE_TEXT = 'the server is read-only (read_only is ON), so the undo log cannot be changed'; END IF;
   SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
   START TRANSACTION;
   WHILE at < LENGTH(branches) DO
@@ -923,6 +929,7 @@ CREATE OR REPLACE PROCEDURE nemcon_clean (IN branches_max INT) MODIFIES SQL DATA
 BEGIN
   DECLARE done, now_ms, newest, highest, settled, settled_behind BIGINT DEFAULT 0;
   DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ROLLBACK; RESIGNAL; END;
+  IF CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF') THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290, MESSAGE_TEXT = 'the server is read-only (read_only is ON), so the undo log cannot be changed'; END IF;
   SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
   START TRANSACTION;
   SET now_ms = UNIX_TIMESTAMP(SYSDATE(3)) * 1000;
@@ -1053,7 +1060,7 @@ BEGIN
   RETURN MD5(CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now));
 END
 ;;
-CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT 'b9a3a867' MODIFIES SQL DATA SQL SECURITY DEFINER
+CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '038b083c' MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
   DECLARE new_tables, written, called MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
   SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR ', ') INTO new_tables FROM (SELECT t.TABLE_NAME FROM information_schema.TABLES t WHERE t.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')
