@@ -170,6 +170,14 @@ public interface RecoverableResource extends AutoCloseable {
         return true;
     }
 
+    /**
+     * Returns what the group's knowledge is compared with, for one check, if the resource has other evidence of lost
+     * commits than {@link #position}. Otherwise null.
+     */
+    default @Nullable Position<ResourceUnreachableException> evidenceOfCommits() throws ResourceUnreachableException {
+        return null;
+    }
+
     /** Identifies a database without transaction numbers; null if it has nothing to be identified by. */
     default @Nullable NumberedPlace place() throws ResourceUnreachableException {
         return null;

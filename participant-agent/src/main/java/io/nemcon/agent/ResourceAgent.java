@@ -40,6 +40,9 @@ final class ResourceAgent implements AutoCloseable {
     /** Interval while some branches can't be finished yet. */
     private static final long BUSY_INTERVAL_MS = 200;
 
+    /** The same in the second after an application's connection has closed, when its rows are probably locked. */
+    private static final long URGENT_INTERVAL_MS = 50;
+
     /** Interval at which an agent that has left its resource to others checks whether the reason still holds. */
     private static final long ASIDE_INTERVAL_MS = 10_000;
 
@@ -98,6 +101,9 @@ final class ResourceAgent implements AutoCloseable {
 
     /** Whether this agent has to register before it does anything else. Agent thread only. */
     private boolean mustRegister = true;
+
+    /** Whether the last round was run in place of a disconnected active agent. Agent thread only. */
+    private boolean substituting;
 
     private volatile boolean closed;
     private volatile boolean active;
@@ -268,19 +274,19 @@ final class ResourceAgent implements AutoCloseable {
                 vitals.registered(active);
             }
             int left = active && !restsOn() ? round(incident != 0) : 0;
-            if (!active) {
+            if (!active && !substitute(incident != 0)) {
                 finishNeglected(incident != 0);
             }
             failure.over();
             if (!active) {
-                return standbyWaitMs();
+                return substituting ? URGENT_INTERVAL_MS : standbyWaitMs();
             }
             vitals.roundEnded();
             if (left == 0) {
                 return pace.nextWaitMs();
             }
             pace.noteActivity();
-            return BUSY_INTERVAL_MS;
+            return disconnected.current().isEmpty() ? BUSY_INTERVAL_MS : URGENT_INTERVAL_MS;
         } catch (ResourceUnreachableException unreachable) {
             vitals.resourceSilent(String.valueOf(unreachable.getMessage()));
             failure.happened(unreachable);
@@ -380,8 +386,28 @@ final class ResourceAgent implements AutoCloseable {
                 return 0;
             }
         }
+        if (substituting && !active) {
+            return left;
+        }
         countPreparedNowAndThen(round);
         return left == 0 && sweepNowAndThen(round) ? 1 : left; // more to sweep: the next round comes soon
+    }
+
+    /**
+     * Runs a round if this standby agent was woken because the active agent's connection has closed. It becomes the
+     * active one only when that session ends. Returns whether it has run one.
+     */
+    private boolean substitute(boolean suspended)
+            throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+        boolean was = substituting;
+        substituting = aside.isEmpty() && !disconnected.current().isEmpty();
+        if (substituting) {
+            round(suspended);
+        } else if (was) {
+            resource.close();
+            vitals.registered(false);
+        }
+        return substituting;
     }
 
     /**
@@ -426,8 +452,10 @@ final class ResourceAgent implements AutoCloseable {
         if (!unchecked) {
             return SetBack.Finding.WELL;
         }
-        Position<ResourceUnreachableException> position =
-                resource.isNumbered() ? new ResourcePosition(resource) : new PlacePosition<>(resource::place);
+        Position<ResourceUnreachableException> position = resource.evidenceOfCommits();
+        if (position == null) {
+            position = resource.isNumbered() ? new ResourcePosition(resource) : new PlacePosition<>(resource::place);
+        }
         SetBack.Finding found = new SetBack(group, port).look(resource.name(), position);
         otherDatabase = found.otherDatabase();
         unchecked = !otherDatabase.isEmpty();

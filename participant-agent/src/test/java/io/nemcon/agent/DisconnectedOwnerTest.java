@@ -8,6 +8,7 @@ import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Outcome;
+import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.LedgerNode;
 import io.nemcon.node.LedgerNodeConfig;
@@ -19,6 +20,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.core.ConditionFactory;
@@ -121,6 +123,28 @@ class DisconnectedOwnerTest {
         assertThat(outcome(3)).isEqualTo(Outcome.PENDING);
         assertThat(Process.get(node.channel("owner again").heartbeat(owner.session)))
                 .isTrue();
+    }
+
+    @Test
+    void aStandbyAgentFinishesThemIfTheOwnerWasTheActiveAgent() throws Exception {
+        for (SimulatedDatabase database : List.of(orders, stock)) {
+            Process.get(owner.request(
+                    new SessionCommand.RegisterAgent(database.name(), SessionCommand.RegisterAgent.KNOWS_DECIDERS)));
+            agent.register(database);
+        }
+        eventually().until(() -> Process.get(node.look(ledger -> ledger.substituteAgents(owner.session::equals)))
+                .equals(Map.of(other.session, List.of(orders.name(), stock.name()))));
+        BranchId committed = prepare(1, DeciderTag.of(stock.name()));
+        BranchId undecided = prepare(2, DeciderTag.of(stock.name()));
+        stock.decisions.put(owner.gtrid(1), true);
+
+        disconnectOwnerFor(150);
+        eventually().until(() -> orders.listings.get() > 1);
+        nowNanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(150)); // The branches' age counts from their first listing.
+
+        eventually().until(() -> orders.commands.size() == 2);
+        assertThat(orders.commands).containsExactlyInAnyOrder("commit " + committed, "rollback " + undecided);
+        assertThat(agent.vitals()).noneMatch(VitalSigns::active);
     }
 
     @Test

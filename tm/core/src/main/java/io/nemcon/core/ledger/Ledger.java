@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,6 +151,21 @@ public final class Ledger {
     /** Returns the sessions that are alive. A new leader grants leases to them. */
     public List<Answer.SessionInfo> aliveSessions() {
         return sessions.alive().stream().map(QueryRunner::info).toList();
+    }
+
+    /** Returns the resources whose active agent is away, by the next of their agents that is not. */
+    public Map<SessionId, List<ResourceName>> substituteAgents(Predicate<SessionId> isAway) {
+        Map<SessionId, List<ResourceName>> substitutes = new LinkedHashMap<>();
+        for (Resources.Resource resource : resources.all()) {
+            resource.agents.stream()
+                    .filter(isAway.negate())
+                    .findFirst()
+                    .filter(agent -> !agent.equals(resource.active()))
+                    .ifPresent(agent -> substitutes
+                            .computeIfAbsent(agent, first -> new ArrayList<>())
+                            .add(resource.name));
+        }
+        return substitutes;
     }
 
     /** Returns the sessions that are the active agent of at least one resource. */

@@ -39,7 +39,7 @@ public final class IncidentRules {
             case FORGOTTEN_BRANCH -> "A prepared branch whose outcome is unknown";
             case LOST_BRANCH -> "A commit that cannot be proved";
             case HEURISTIC_COMMIT -> "Committed by hand, against the decision";
-            case HEURISTIC_ROLLBACK -> "Rolled back by hand, against the decision";
+            case HEURISTIC_ROLLBACK -> "Rolled back by hand or lost, against the decision";
             case HEURISTIC_MIXED -> "Mixed or unknown heuristic outcome";
             case FOREIGN_BRANCH -> "Prepared by another transaction manager";
             case RESOURCE_NOT_SCANNED -> "No agent has scanned the database";
