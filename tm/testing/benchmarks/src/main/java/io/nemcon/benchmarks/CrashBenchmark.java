@@ -7,6 +7,7 @@ import io.nemcon.benchmarks.result.CrashRow;
 import io.nemcon.benchmarks.system.SystemName;
 import io.nemcon.fixtures.process.RunFolder;
 import io.nemcon.harness.Teardown;
+import io.nemcon.harness.database.DatabaseKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,11 +24,11 @@ import picocli.CommandLine.Option;
         description = {
             "Measures how long rows stay locked after an application is killed with SIGKILL.",
             "",
-            "The application moves money between two PostgreSQL servers. With Nemcon it stays dead, and the agent of"
+            "The application moves money between two database servers. With Nemcon it stays dead, and the agent of"
                     + " another one cleans up. With the other products it is restarted at once with recovery on, once"
                     + " with its log and once without.",
             "",
-            "Takes up to 26 minutes with the defaults."
+            "Takes up to 28 minutes with the defaults."
         })
 final class CrashBenchmark extends Benchmark {
 
@@ -59,13 +60,37 @@ final class CrashBenchmark extends Benchmark {
             names = "--systems",
             split = ",",
             paramLabel = "NAME",
-            description = "Systems to measure, comma-separated: nemcon-3nodes, narayana, atomikos (default: all).")
+            description = "Systems to measure, comma-separated: nemcon-3nodes, nemcon-3nodes-group (the group decides),"
+                    + " nemcon-3nodes-undo, narayana, atomikos (default: all).")
     private @Nullable List<SystemName> systems;
+
+    @Option(
+            names = "--db",
+            defaultValue = "postgresql",
+            description = "Databases: postgresql or mysql, and for Nemcon alone mariadb (default ${DEFAULT-VALUE}).")
+    private DatabaseKind db = DatabaseKind.POSTGRESQL;
+
+    @Option(
+            names = "--kills",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "How many applications of Nemcon are killed, one after the other (default ${DEFAULT-VALUE}).")
+    private int kills;
+
+    @Option(
+            names = "--kill-agent",
+            description = "The first application of Nemcon that is killed is also the active agent of its databases.")
+    private boolean killAgent;
 
     @Override
     void check() {
         requireThreads(List.of(threads));
         require(seconds >= 1 && maxWait >= 0, "--seconds is at least 1, --max-wait not negative");
+        require(kills >= 1, "--kills is at least 1");
+        require(
+                db != DatabaseKind.MARIADB
+                        || cases().stream().allMatch(crash -> crash.system().needsGroup()),
+                "only Nemcon is measured on MariaDB: choose its systems with --systems");
         require(!cases().isEmpty(), "none of these systems is among those that are killed: " + systems);
     }
 
@@ -82,8 +107,11 @@ final class CrashBenchmark extends Benchmark {
             Path own = Files.createDirectory(scratch.resolve("case"));
             try (Teardown teardown = new Teardown()) {
                 teardown.addEnding(() -> RunFolder.delete(own));
-                CrashRow row = new CrashRun(
+                List<CrashRow> measured = new CrashRun(
                                 crash,
+                                db,
+                                kills,
+                                killAgent,
                                 isShort() ? SHORT_THREADS : threads,
                                 isShort() ? 1 : seconds,
                                 Duration.ofSeconds(isShort() ? SHORT_WAIT : maxWait),
@@ -91,8 +119,8 @@ final class CrashBenchmark extends Benchmark {
                                 teardown,
                                 this::say)
                         .run();
-                rows.add(row);
-                say(row.toString());
+                rows.addAll(measured);
+                measured.forEach(row -> say(row.toString()));
             }
         }
         return BenchResult.ofCrashes(rows, MachineFacts.of(scratch, MachineFacts.TRANSACTIONS));

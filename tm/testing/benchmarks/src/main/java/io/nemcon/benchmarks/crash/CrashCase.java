@@ -28,10 +28,12 @@ public record CrashCase(SystemName system, Disk disk) {
         }
     }
 
-    /** An app of a group has no log, so there is but one case. */
+    /** An application that uses a group has no log, so it has no disk to lose. */
     public static List<CrashCase> all() {
         return List.of(
                 new CrashCase(SystemName.NEMCON_3NODES, Disk.NONE),
+                new CrashCase(SystemName.NEMCON_3NODES_GROUP, Disk.NONE),
+                new CrashCase(SystemName.NEMCON_3NODES_UNDO, Disk.NONE),
                 new CrashCase(SystemName.NARAYANA, Disk.KEPT),
                 new CrashCase(SystemName.NARAYANA, Disk.LOST),
                 new CrashCase(SystemName.ATOMIKOS, Disk.KEPT),

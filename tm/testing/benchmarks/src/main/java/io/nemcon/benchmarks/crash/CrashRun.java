@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One case, with databases and coordinator nodes of its own. Used by one thread.
  *
+ * @param kills how often an application is started and killed, if it stays dead
+ * @param agentDies whether the first of them is the active agent of its databases
  * @param threads of the application that is killed
  * @param seconds that it works before
  * @param maxWait how long somebody may take to clean up
@@ -28,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record CrashRun(
         CrashCase crash,
+        DatabaseKind database,
+        int kills,
+        boolean agentDies,
         int threads,
         int seconds,
         Duration maxWait,
@@ -39,31 +46,47 @@ public record CrashRun(
     private static final int SPARE_CONNECTIONS = 20;
     private static final String VICTIM = "victim";
     private static final String RECOVERING = "recovering";
+    private static final String LOG = "log";
     private static final long POLL_MS = 10;
     private static final Duration GONE_TIMEOUT = Duration.ofSeconds(30);
 
-    public CrashRow run() throws IOException, SQLException, InterruptedException {
-        BankServers servers = BankServers.start(
-                DatabaseKind.POSTGRESQL, folder, threads + SPARE_CONNECTIONS, Duration.ZERO, false, teardown);
-        TmGroup group = null;
-        long term = 0;
-        String endpoints = null;
-        if (crash.system().needsGroup()) {
-            group = teardown.add(TmGroup.start(folder, GroupLaunch.of(NODES).with(JvmLaunch.NODE)));
-            term = group.term();
-            endpoints = group.endpoints();
-            // Before the kill: somebody else is there already.
-            start(RECOVERING, 0, servers, endpoints, folder.resolve("other"));
+    /** Returns a row for each kill. */
+    public List<CrashRow> run() throws IOException, SQLException, InterruptedException {
+        BankServers servers =
+                BankServers.start(database, folder, threads + SPARE_CONNECTIONS, Duration.ZERO, false, teardown);
+        if (crash.system().needsUndoLogs()) {
+            servers.databases().useUndoLog("account");
         }
-        Path log = folder.resolve("log");
-        ChildProcess victim = start(VICTIM, threads, servers, endpoints, log);
+        if (!crash.system().needsGroup()) {
+            return List.of(kill(start(VICTIM, threads, servers, null, folder.resolve(LOG)), servers, null));
+        }
+        TmGroup group = teardown.add(TmGroup.start(folder, GroupLaunch.of(NODES).with(JvmLaunch.NODE)));
+        List<CrashRow> rows = new ArrayList<>();
+        for (int i = 0; i < kills; i++) {
+            // The application that registers first is the active agent.
+            if (i == 0 && !agentDies) {
+                start(RECOVERING, 0, servers, group.endpoints(), folder.resolve("other"));
+            }
+            ChildProcess victim = start(VICTIM, threads, servers, group.endpoints(), folder.resolve(LOG));
+            if (i == 0 && agentDies) {
+                start(RECOVERING, 0, servers, group.endpoints(), folder.resolve("other"));
+            }
+            rows.add(kill(victim, servers, group));
+        }
+        return rows;
+    }
+
+    private CrashRow kill(ChildProcess victim, BankServers servers, @Nullable TmGroup group)
+            throws IOException, SQLException, InterruptedException {
+        long term = group == null ? 0 : group.term();
         Thread.sleep(Duration.ofSeconds(seconds).toMillis());
+
         long killedNs = System.nanoTime();
         victim.kill();
         int inDoubt = inDoubtOnceGone(servers);
         talk.accept(crash + ": killed, " + inDoubt + " branches in doubt; to recover: " + crash.whoRecovers());
         if (crash.disk() != CrashCase.Disk.NONE) {
-            Path disk = crash.disk() == CrashCase.Disk.KEPT ? log : folder.resolve("new-disk");
+            Path disk = folder.resolve(crash.disk() == CrashCase.Disk.KEPT ? LOG : "new-disk");
             start(RECOVERING, 0, servers, null, disk);
         }
         Long emptyMs = LeftBranches.awaitNone(servers.databases(), killedNs, maxWait, talk);

@@ -53,6 +53,10 @@ final class NemconSystem implements SystemUnderTest {
         return new NemconSystem(NemconConfig.group(endpoints), threads, Mode.TWO_PHASE, decidedBy);
     }
 
+    static NemconSystem groupInUndoMode(String endpoints, int threads) {
+        return new NemconSystem(NemconConfig.group(endpoints), threads, Mode.UNDO, DecidedBy.AUTO);
+    }
+
     /** Each transfer takes a lock of its account, without which it can't commit. */
     static NemconSystem underLocks(String endpoints, int threads) {
         return new NemconSystem(NemconConfig.group(endpoints), threads, Mode.TWO_PHASE, DecidedBy.AUTO, true);

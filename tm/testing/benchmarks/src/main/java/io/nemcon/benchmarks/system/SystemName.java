@@ -27,7 +27,8 @@ public enum SystemName {
     LOCAL_COMMITS("local-commits"),
     NEMCON_EMBEDDED_GROUP("nemcon-embedded-group"),
     NEMCON_3NODES_GROUP("nemcon-3nodes-group"),
-    NEMCON_UNDO_GROUP("nemcon-undo-group");
+    NEMCON_UNDO_GROUP("nemcon-undo-group"),
+    NEMCON_3NODES_UNDO("nemcon-3nodes-undo");
 
     private final String text;
 
@@ -62,12 +63,15 @@ public enum SystemName {
 
     /** Whether its databases have undo logs. */
     public boolean needsUndoLogs() {
-        return this == NEMCON_UNDO || this == NEMCON_UNDO_GROUP;
+        return this == NEMCON_UNDO || this == NEMCON_UNDO_GROUP || this == NEMCON_3NODES_UNDO;
     }
 
     /** Whether coordinator nodes must run in processes of their own. */
     public boolean needsGroup() {
-        return this == NEMCON_3NODES || this == NEMCON_3NODES_LOCKED || this == NEMCON_3NODES_GROUP;
+        return this == NEMCON_3NODES
+                || this == NEMCON_3NODES_LOCKED
+                || this == NEMCON_3NODES_GROUP
+                || this == NEMCON_3NODES_UNDO;
     }
 
     /** Whether ZooKeeper servers must run in processes of their own. */
@@ -109,6 +113,7 @@ public enum SystemName {
             case BY_HAND_POOLED -> new PooledByHandSystem(threads);
             case NEMCON_UNDO -> NemconSystem.inUndoMode(folder, threads, DecidedBy.AUTO);
             case NEMCON_UNDO_GROUP -> NemconSystem.inUndoMode(folder, threads, DecidedBy.GROUP);
+            case NEMCON_3NODES_UNDO -> NemconSystem.groupInUndoMode(String.valueOf(endpoints), threads);
             case LOCAL_COMMITS -> new LocalSystem(threads);
         };
     }
