@@ -106,7 +106,8 @@ final class ClientAgentPort implements AgentPort {
 
     @Override
     public CompletableFuture<Void> reportCommits() {
-        return sessions.deciders().drain();
+        return CompletableFuture.allOf(
+                sessions.deciders().drain(), sessions.positions().send());
     }
 
     @Override

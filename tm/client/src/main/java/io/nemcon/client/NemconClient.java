@@ -244,7 +244,7 @@ final class NemconClient implements Nemcon {
             closeAgent();
             services.close();
             locks.close();
-            sessions.close(config.closeTimeout());
+            sessions.close(config.closeTimeout(), manager::rollBackOpenOnes);
             manager.close();
             channel.close();
             RecordMethodCaches.displace();

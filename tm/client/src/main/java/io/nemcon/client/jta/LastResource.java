@@ -74,14 +74,28 @@ final class LastResource {
             return choice(branches, null, false, Optional.empty());
         }
         excludeUnrelatedDeciders(branches, underLocks && mayLocksWait(branches));
-        if (propagated || underLocks && !areLocksKept(branches)) {
+        if (propagated || underLocks && !mayLocksBeKept(branches)) {
             return choice(branches, null, false, Optional.empty());
         }
-        Enlistment best = best(branches, underLocks ? 1 : 2);
-        Optional<String> obstacle = best == null ? Optional.empty() : makeReady(best);
-        Enlistment last = obstacle.isEmpty() ? best : null;
+        boolean keptTooLate = underLocks && !slot.keepsLocks(resourcesOf(branches));
+        Enlistment best = keptTooLate && allPrepare(branches) ? null : best(branches, underLocks ? 1 : 2);
         boolean hasToDecide = best != null && !best.branch().twoPhase();
-        return choice(branches, last, underLocks, refusal(branches, last, hasToDecide ? obstacle : Optional.empty()));
+        if (keptTooLate && !hasToDecide) {
+            return choice(branches, null, false, Optional.empty());
+        }
+        Optional<String> obstacle = best == null ? Optional.empty() : makeReady(best);
+        if (keptTooLate && obstacle.isEmpty()) {
+            obstacle = slot.keepLocksNow(resourcesOf(branches), locks.relied(), until(Long.MAX_VALUE));
+        }
+        Enlistment last = obstacle.isEmpty() ? best : null;
+        boolean locksAreKept = underLocks && (!keptTooLate || obstacle.isEmpty());
+        return choice(branches, last, locksAreKept, refusal(branches, last, hasToDecide ? obstacle : Optional.empty()));
+    }
+
+    private static List<ResourceName> resourcesOf(List<Enlistment> branches) {
+        List<ResourceName> resources = new ArrayList<>(branches.size());
+        branches.forEach(branch -> resources.add(branch.resource()));
+        return resources;
     }
 
     private static Choice choice(
@@ -104,17 +118,15 @@ final class LastResource {
      * Whether a database may decide the transaction under its locks. Not where others see work before the decision: the
      * group has to know of that work.
      */
-    private boolean areLocksKept(List<Enlistment> branches) {
-        List<ResourceName> resources = new ArrayList<>();
+    private boolean mayLocksBeKept(List<Enlistment> branches) {
         boolean anyDecides = false;
         for (Enlistment branch : branches) {
             if (branch.branch().visibleOncePrepared()) {
                 return false;
             }
             anyDecides |= mayDecide(branch);
-            resources.add(branch.resource());
         }
-        return anyDecides && locks.areItsOwn() && slot.keepsLocks(resources);
+        return anyDecides && locks.areItsOwn();
     }
 
     /**
@@ -125,7 +137,7 @@ final class LastResource {
      */
     private void excludeUnrelatedDeciders(List<Enlistment> branches, boolean locksMayWait) {
         if (locksMayWait || anyWaitsForAll(branches)) {
-            slot.allowOnlyDeciders(branches.stream().map(Enlistment::resource).toList(), until(TIMEOUT_NANOS));
+            slot.allowOnlyDeciders(resourcesOf(branches), until(TIMEOUT_NANOS));
         }
     }
 
@@ -219,7 +231,9 @@ final class LastResource {
     private static Optional<String> refusal(
             List<Enlistment> branches, @Nullable Enlistment last, Optional<String> obstacle) {
         for (Enlistment branch : branches) {
-            if (branches.size() > 1 && !branch.branch().twoPhase() && branch != last) {
+            if ((branches.size() > 1 || obstacle.isPresent())
+                    && !branch.branch().twoPhase()
+                    && branch != last) {
                 return Optional.of("branch of " + branch.resource()
                         + " can't be prepared, so it would have to commit as the last resource, which is not possible: "
                         + obstacle.orElse("its database can't be used as the last resource at the moment"));

@@ -7,6 +7,7 @@ import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.client.session.SessionException;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.client.session.TransactionSlot;
+import io.nemcon.core.protocol.Reason;
 import io.nemcon.node.host.Host;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.HeuristicRollbackException;
@@ -17,6 +18,8 @@ import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +74,21 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
     private void forEachOpen(Consumer<TransactionWaits> visitor) {
         sessions.forEachAttached(TransactionWaits.class, visitor);
         joined.forEach(transaction -> visitor.accept(transaction.waits()));
+    }
+
+    /**
+     * Starts the rollback of every transaction whose commit has not reached the databases. Closing a pool does not end
+     * them in every database, because some drivers ignore {@code Connection.abort}. Returns whether there was any.
+     */
+    public boolean rollBackOpenOnes() {
+        RollbackCause cause = new RollbackCause(Reason.SESSION_ENDED, "its client was closed");
+        List<TransactionWaits> open = new ArrayList<>();
+        sessions.forEachAttached(TransactionWaits.class, open::add);
+        boolean any = false;
+        for (TransactionWaits transaction : open) {
+            any |= transaction.rollBackSoon(cause);
+        }
+        return any;
     }
 
     private void tick() {

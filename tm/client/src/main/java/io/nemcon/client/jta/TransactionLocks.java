@@ -152,6 +152,10 @@ final class TransactionLocks {
         return !relied.isEmpty();
     }
 
+    List<LockClaim> relied() {
+        return relied;
+    }
+
     /** Whether they all are held, and are the transaction's own. */
     boolean areItsOwn() {
         long sequence = slot.gtrid().sequence();

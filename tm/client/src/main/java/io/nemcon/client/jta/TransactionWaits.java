@@ -128,11 +128,16 @@ final class TransactionWaits {
         return Math.max(0, TimeUnit.NANOSECONDS.toMillis(nanos));
     }
 
+    /** Starts its rollback, unless its commit has reached the databases. Returns whether it has. Never blocks. */
+    boolean rollBackSoon(RollbackCause why) {
+        return parts.transaction().rollBackSoon(why);
+    }
+
     /** Ends its waits and rolls it back, unless its commit has reached the databases. Never blocks. */
     void rollBackAsVictim(String why) {
         String message = "tx " + gtrid() + " is rolled back: " + why;
         SQLException error = new SQLTransactionRollbackException(message, RollbackCause.DEADLOCK_STATE);
-        if (victim || !parts.transaction().rollBackSoon(new RollbackCause(Reason.DEADLOCK, why, error))) {
+        if (victim || !rollBackSoon(new RollbackCause(Reason.DEADLOCK, why, error))) {
             return;
         }
         victim = true;

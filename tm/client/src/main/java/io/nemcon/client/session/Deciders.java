@@ -370,21 +370,23 @@ public final class Deciders {
             told &= before != null;
         }
         if (!told && sessions.host().nanoTime() - keepAgainNanos >= 0 && keeping.compareAndSet(false, true)) {
-            haveLocksKept(session, List.copyOf(resources));
+            var unused = haveLocksKept(session, List.copyOf(resources))
+                    .whenComplete((result, failure) -> keeping.set(false));
         }
         return kept;
     }
 
-    private void haveLocksKept(ClientSession session, List<ResourceName> resources) {
-        propose(session.header(), new DeciderCommand.KeepsLocks(resources)).whenComplete((result, failure) -> {
-            if (result instanceof Result.Done) {
-                long newest = session.sequences().newest();
-                resources.forEach(resource -> session.locksKept().putIfAbsent(resource, newest));
-            } else {
-                keepAgainNanos = sessions.host().nanoTime() + KEEP_AGAIN_NANOS;
-            }
-            keeping.set(false);
-        });
+    /** Completes with the group's answer, after that has been recorded. */
+    CompletableFuture<Result> haveLocksKept(ClientSession session, List<ResourceName> resources) {
+        return propose(session.header(), new DeciderCommand.KeepsLocks(resources))
+                .whenComplete((result, failure) -> {
+                    if (result instanceof Result.Done) {
+                        long newest = session.sequences().newest();
+                        resources.forEach(resource -> session.locksKept().putIfAbsent(resource, newest));
+                    } else {
+                        keepAgainNanos = sessions.host().nanoTime() + KEEP_AGAIN_NANOS;
+                    }
+                });
     }
 
     private static DeciderCommand inWords(List<Reported> batch) {

@@ -42,7 +42,7 @@ public final class LogPositions {
     }
 
     /** Sends all that is not acknowledged. Completes when that is answered, or has failed. */
-    CompletableFuture<Void> send() {
+    public CompletableFuture<Void> send() {
         return CompletableFuture.allOf(unreported.values().stream()
                 .map(position -> sessions.request(position)
                         .handle((result, failure) ->

@@ -303,11 +303,24 @@ public final class Sessions implements AutoCloseable {
      * stays open, for its owner to close. Idempotent.
      */
     public void close(Duration timeout) {
+        close(timeout, () -> false);
+    }
+
+    /** @param rollBackOpenOnes called if transactions are still open after the timeout; returns whether it found any */
+    public void close(Duration timeout, BooleanSupplier rollBackOpenOnes) {
         if (closing) {
             return;
         }
         closing = true;
-        awaitOpenOnes(timeout);
+        if (!awaitOpenOnes(timeout)) {
+            LOG.warn(
+                    "client {} is closing with {} open transactions; those that are undecided are rolled back",
+                    config.name(),
+                    open());
+            if (rollBackOpenOnes.getAsBoolean()) {
+                awaitOpenOnes(CLOSE_STEP);
+            }
+        }
         await(CompletableFuture.allOf(reports.drain(), deciders.drain(), positions.send()));
         await(incidents.drain());
         ClientSession last = succession.current();
@@ -326,24 +339,19 @@ public final class Sessions implements AutoCloseable {
         close(CLOSE_STEP);
     }
 
-    private void awaitOpenOnes(Duration timeout) {
+    /** Returns whether no transaction is open any more. */
+    private boolean awaitOpenOnes(Duration timeout) {
         try {
             if (open() > 0) {
                 host.await(noneOpen, timeout.toNanos());
             }
+            return true;
         } catch (TimeoutException | ExecutionException hasTimedOut) {
-            warnOfOpenOnes();
+            return false;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            warnOfOpenOnes();
+            return false;
         }
-    }
-
-    private void warnOfOpenOnes() {
-        LOG.warn(
-                "client {} is closing with {} open transactions; the group aborts those that are undecided",
-                config.name(),
-                open());
     }
 
     private void await(CompletableFuture<?> last) {

@@ -9,6 +9,7 @@ import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -120,6 +121,15 @@ public final class TransactionSlot extends NumberWindow.Slot {
      */
     public boolean keepsLocks(List<ResourceName> resources) {
         return !session.ended() && sessions.deciders().keepsLocks(session, number(), resources);
+    }
+
+    /**
+     * Has the group keep the locks of a transaction that began too early for {@link #keepsLocks}, and waits for that.
+     *
+     * @return why they are not kept, if they are not
+     */
+    public Optional<String> keepLocksNow(List<ResourceName> resources, List<LockClaim> claims, long untilNanos) {
+        return new LateLockKeeping(sessions, session, untilNanos).keep(resources, claims);
     }
 
     /** Whether the group may keep locks of the session's transactions until the deciding databases have answered. */

@@ -179,7 +179,9 @@ public final class CommitProtocol implements Step.Answers {
                                 + " commit is required because "
                                 + (propagated
                                         ? "other processes may have joined the transaction"
-                                        : "the transaction relies on a lock"));
+                                        : "the transaction relies on a lock; a database in local mode can commit only"
+                                                + " under locks that were taken with tx.lock, and not beside one in"
+                                                + " undo mode"));
             }
         }
         return branches.size() == 0 ? decide(Decision.COMMIT) : checkAndPrepare();
