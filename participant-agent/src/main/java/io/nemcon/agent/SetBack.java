@@ -125,6 +125,7 @@ final class SetBack {
     /** Checks a database that has no transaction numbers, but shows whether it has a certain commit. */
     private <X extends Exception> Finding lookForLostCommits(ResourceName resource, Position<X> position)
             throws X, GroupUnreachableException, InterruptedException {
+        group.reportCommits(); // with their positions, which an agent knows only from the group
         long incident = openIncident(resource);
         if (incident == 0) {
             String evidence = lostCommits(resource, position);

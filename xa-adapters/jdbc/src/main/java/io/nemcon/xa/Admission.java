@@ -3,6 +3,7 @@ package io.nemcon.xa;
 import io.nemcon.agent.Position;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.xa.decision.ServerState;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.failover.FailoverMonitor;
 import io.nemcon.xa.handle.ConnectionMap;
@@ -40,7 +41,7 @@ final class Admission {
     private final @Nullable FailoverMonitor monitor;
 
     /** Why lost commits would not be noticed on the server that was admitted last; empty if nothing is known. */
-    private volatile String limits = "";
+    private volatile String lostCommits = "";
 
     /** What was admitted since the last suspension. The next one replaces it, and so has everything checked again. */
     private static final class Admitted {
@@ -86,7 +87,7 @@ final class Admission {
 
     /** Returns why lost commits would not be noticed, as a sentence with the remedy; empty if nothing is known. */
     String limits() {
-        return limits;
+        return lostCommits;
     }
 
     /** Has the commit of this branch remembered, so that a server which lacks it is not admitted. */
@@ -135,6 +136,10 @@ final class Admission {
             known.connections.remove(physical);
         }
         String own = database.lifeOf(pooled);
+        if (monitor == null) {
+            boolean noticed = own != null && database.whereaboutsOf(pooled).showsLostCommits();
+            lostCommits = noticed ? "" : ServerState.RESTORE_UNNOTICED;
+        }
         String incarnation = monitor == null ? own : own + "/" + monitor.incarnation(pooled);
         if (incarnation != null && !incarnation.equals(known.incarnation)) {
             admit(incarnation, own == null ? null : database.whereaboutsOf(pooled), pooled);
@@ -152,7 +157,7 @@ final class Admission {
             throw refusal(before.why());
         }
         if (monitor != null) {
-            limits = monitor.limitation(pooled).orElse("");
+            lostCommits = monitor.limitation(pooled).orElse("");
         }
         String why =
                 registrar.refusal(name, monitor == null ? Objects.requireNonNull(own) : monitor.position(own, pooled));

@@ -5,18 +5,32 @@ import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.SQLException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** Opens a database with its adapter, or with plain JDBC if the adapter adds nothing to that. */
 final class Databases {
 
+    private static final String NO_LOCK_WAITS =
+            "A deadlock that spans this and another database ends only by a timeout.";
+
     private Databases() {}
 
     /** Whether the adapter is used: in local mode only if it has more to offer than plain JDBC. */
     static boolean isAdapted(@Nullable DatabaseAdapter adapter, AdapterSettings settings) {
         return adapter != null && (settings.mode() != Mode.LOCAL || adapter.knowsLocalMode());
+    }
+
+    /** Returns what this database cannot do in transactions, as sentences; empty if nothing is missing. */
+    static String limits(AdaptedDatabase database, Admission admission) {
+        boolean showsLockWaits = database instanceof DatabaseLockWaits.Owner owner && owner.lockWaits() != null;
+        return Stream.of(database.limits(), showsLockWaits ? "" : NO_LOCK_WAITS, admission.limits())
+                .filter(sentences -> !sentences.isEmpty())
+                .collect(Collectors.joining(" "));
     }
 
     /** @param source null to connect as the settings say */

@@ -96,7 +96,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
 
     /** What this database cannot do in transactions, as text for an operator; empty if nothing is missing. */
     public String limits() {
-        return (database.limits() + " " + admission.limits()).strip();
+        return Databases.limits(database, admission);
     }
 
     /**
@@ -185,6 +185,10 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
                     return connection;
                 }
                 pool.evictConnection(connection);
+                HikariPoolMXBean others = pool.getHikariPoolMXBean();
+                if (others != null) {
+                    others.softEvictConnections(); // Otherwise each of them would fail transactions in its turn.
+                }
             } catch (SQLException e) {
                 pool.evictConnection(connection);
                 if (left <= 0 || !String.valueOf(e.getSQLState()).startsWith(CONNECTION_LOST)) {

@@ -7,6 +7,7 @@ import io.nemcon.agent.ResourceAddress;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.decision.DecisionCheck;
+import io.nemcon.xa.decision.ServerState;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.doctor.Doctor;
 import io.nemcon.xa.redo.RedoShipping;
@@ -303,8 +304,11 @@ public final class NemconDataSourceBuilder {
         Finding decidedBy = enlister.databasesDecide()
                 ? Objects.requireNonNullElse(database.whoDecides(), DecisionCheck.NEVER)
                 : Finding.ok(DecisionCheck.DECIDED_BY, "the group, because DecidedBy.GROUP is set");
-        String limits = (database.limits() + " " + admission.limits()).strip();
+        String limits = Databases.limits(database, admission);
         String line = "resource " + name + ": transactions are decided by " + decidedBy.words();
+        if (line.contains(ServerState.RESTORE_UNNOTICED)) {
+            limits = limits.replace(ServerState.RESTORE_UNNOTICED, "").strip();
+        }
         if (!limits.isEmpty()) {
             LOG.warn("{}{} {}", line, line.endsWith(".") ? "" : ".", limits);
         } else if (decidedBy.verdict() == Finding.Verdict.OK) {

@@ -27,7 +27,9 @@ public final class Advice {
                 "decided COMMIT, but the branch is no longer prepared in its resource, and nothing there proves that"
                         + " it committed";
             case HEURISTIC_COMMIT -> "decided ABORT, but somebody committed the branch by hand in its database";
-            case HEURISTIC_ROLLBACK -> "decided COMMIT, but somebody rolled the branch back by hand in its database";
+            case HEURISTIC_ROLLBACK ->
+                "decided COMMIT, but somebody rolled the branch back by hand in its database, or a failover or restore"
+                        + " lost it";
             case HEURISTIC_MIXED ->
                 "the resource completed the branch heuristically: it is partly committed and partly rolled back, or"
                         + " its outcome is unknown";
@@ -79,7 +81,7 @@ public final class Advice {
                 steps.add(close);
             }
             case HEURISTIC_COMMIT -> {
-                steps.add("The other branches are rolled back: find out who did it, and undo this one's changes by"
+                steps.add("The other branches are rolled back: find out what happened, and undo this one's changes by"
                         + " hand. Then:");
                 steps.add(close);
             }

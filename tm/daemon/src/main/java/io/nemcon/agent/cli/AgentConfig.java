@@ -79,7 +79,7 @@ public record AgentConfig(
         /** Prefix of properties that are for the adapter, and not for its driver. */
         private static final String OURS = "nemcon.";
 
-        private static final List<String> MODES = List.of("two-phase", "undo");
+        private static final List<String> MODES = List.of("two-phase", "local", "undo");
 
         private final ConfigValues values;
         private final ConfigReader read;
@@ -245,8 +245,7 @@ public record AgentConfig(
                 }
             }
             if (!MODES.contains(properties.getOrDefault(OURS + ResourceKey.MODE, MODES.get(0)))) {
-                values.fault(
-                        new ResourceKey(name, ResourceKey.MODE), "the value must be " + String.join(" or ", MODES));
+                values.fault(new ResourceKey(name, ResourceKey.MODE), "the value must be two-phase, local or undo");
             }
             return properties;
         }

@@ -73,7 +73,7 @@ record ResourceKey(String resource, String field) implements Setting {
             case PASSWORD -> "password of that user";
             case PASSWORD_FILE -> "file with the password on its first line";
             case WITNESS_SCHEMA -> "schema of MariaDB's table nemcon_witness (default: that of the URL)";
-            case MODE -> "two-phase, or undo for a database in undo mode (default: two-phase)";
+            case MODE -> "two-phase, local or undo, as in the applications (default: two-phase)";
             case "redo.folder" -> "folder for a redo log, not on the database's disks (default: no redo log)";
             case "redo.keep" -> "how long a redo file is kept after its last write (default: 7d)";
             case "redo.keepInDatabase" -> "how long the changes also stay in the database (default: 24h)";

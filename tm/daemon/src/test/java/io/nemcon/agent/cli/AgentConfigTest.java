@@ -74,7 +74,7 @@ class AgentConfigTest {
                 .isEqualTo(Map.of("nemcon.mode", "undo", "nemcon.redo.keep", "7d"));
         assertThatThrownBy(() -> AgentConfig.read(
                         null, Map.of(), List.of("resource.orders.url=jdbc:h2:mem:orders", "resource.orders.mode=undu")))
-                .hasMessageContaining("resource.orders.mode=undu: the value must be two-phase or undo");
+                .hasMessageContaining("resource.orders.mode=undu: the value must be two-phase, local or undo");
     }
 
     @Test

@@ -121,6 +121,11 @@ public class DecisionTable {
                 + " The same holds after a crash if the database does not force each commit to disk.");
     }
 
+    /** See {@link ServerState#run}. */
+    public final String run(Connection connection) throws SQLException {
+        return state(connection).run();
+    }
+
     /** Keeps the connection from reading uncommitted rows, which an application's own pool may be set up for. */
     protected void readCommittedOnly(Connection connection) throws SQLException {
         if (connection.getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED) {

@@ -77,7 +77,7 @@ final class JdbcDecisionStore implements DecisionStore {
 
     @Override
     public String run() throws SQLException {
-        return table.state(connection).run();
+        return table.run(connection);
     }
 
     @Override

@@ -31,6 +31,11 @@ public record ServerState(
 
     /** Returns the state of a database about which nothing is known. */
     public static ServerState unknown(String weakness) {
-        return new ServerState("", "", false, "", NOT_POSTGRESQL, weakness);
+        return ofRun("", weakness);
+    }
+
+    /** Returns the state of a database of which only the run of its server is known. */
+    public static ServerState ofRun(String run, String weakness) {
+        return new ServerState(run, "", false, "", NOT_POSTGRESQL, weakness);
     }
 }

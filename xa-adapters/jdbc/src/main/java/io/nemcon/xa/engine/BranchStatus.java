@@ -77,7 +77,9 @@ public record BranchStatus(Kind kind, String detail) {
                 commits
                         ? new BranchEnd(
                                 Ended.ROLLED_BACK,
-                                branch + " should have been committed, but another session rolled it back" + because())
+                                branch
+                                        + " should have been committed, but a failover or restore lost it, or another session rolled it back"
+                                        + because())
                         : BranchEnd.ROLLED_BACK;
             case LEFT_TO_AGENT, PENDING, UNKNOWN -> BranchEnd.unsettled(detail);
         };

@@ -1,7 +1,7 @@
 /**
  * Notices failovers, switchovers and restores of servers that have no transaction numbers, in every mode.
  *
- * <p>May import: {@code spi}, {@code handle}, {@code agent}, {@code core}. Start reading at
+ * <p>May import: {@code spi}, {@code handle}, {@code socket}, {@code agent}, {@code core}. Start reading at
  * {@link io.nemcon.xa.failover.FailoverMonitor}.
  */
 @NullMarked

@@ -71,9 +71,10 @@ public final class H2Adapter implements DatabaseAdapter, RedoDialect.Provider, L
         boolean writesLate = accepts(url)
                 && !url.startsWith("jdbc:h2:mem:")
                 && !url.toUpperCase(Locale.ROOT).contains(";WRITE_DELAY=0");
-        return writesLate
+        String lateWrites = writesLate
                 ? "H2 writes a commit to its file half a second later: append ;WRITE_DELAY=0 to the URL, or killing"
                         + " its process may lose a commit decision that the other databases have already applied."
                 : "";
+        return (lateWrites + " " + H2Database.networkLimits(url)).strip();
     }
 }

@@ -89,16 +89,24 @@ final class H2Database implements AdaptedDatabase {
         return limits(settings.url());
     }
 
+    /** Returns what holds for an H2 server in every mode; empty for an embedded database. */
+    static String networkLimits(String url) {
+        return url.startsWith("jdbc:h2:tcp:") || url.startsWith("jdbc:h2:ssl:")
+                ? "Its driver waits forever for a reply unless the property NETWORK_TIMEOUT is set (in ms; it also"
+                        + " limits statements)."
+                : "";
+    }
+
     static String limits(String url) {
         if (url.startsWith("jdbc:h2:mem:")) {
             return FOR_ALL + "An H2 database in memory dies with its process, and its prepared branches with it.";
         }
-        if (url.startsWith("jdbc:h2:tcp:") || url.startsWith("jdbc:h2:ssl:")) {
-            return FOR_ALL
-                    + "Its driver waits forever for a reply unless the property NETWORK_TIMEOUT is set (in ms;"
-                    + " it also limits statements), and only an administrator can see that the session of a"
-                    + " lost connection has ended. The server does not force prepared branches to disk, so a"
-                    + " power failure may lose them.";
+        if (!networkLimits(url).isEmpty()) {
+            return FOR_ALL + networkLimits(url)
+                    + " If an application is killed while the database stays open, H2 fails to roll back its prepared"
+                    + " branches completely, and later transactions may fail until the server is restarted; use undo mode."
+                    + " Only an administrator can see that the session of a lost connection has ended. The server"
+                    + " does not force prepared branches to disk, so a power failure may lose them.";
         }
         return FOR_ALL
                 + "An H2 file keeps prepared branches when its process is killed, and they are finished when it is"

@@ -25,7 +25,8 @@ public final class MySqlStatements {
     private static final Pattern ANALYZE_TABLE = caseless("analyze\\s+(?:(?:local|no_write_to_binlog)\\s+)?tables?\\b");
 
     private static final Pattern AUTOCOMMIT_ON = caseless(
-            "set\\s+(?:(?:session|local)\\s+|@@(?:(?:session|local)\\.)?)?autocommit\\s*:?=\\s*(?:1|on|true)\\b");
+            "set\\s+(?:[^'\";]*,\\s*)?(?:(?:session|local)\\s+|@@(?:(?:session|local)\\.)?)?`?autocommit`?\\s*:?=\\s*"
+                    + "(?:1|on|true)\\b");
 
     private static final Pattern AUTOCOMMIT_OFF = caseless("set\\s+autocommit\\s*=\\s*(?:0|off|false)\\s*");
 
@@ -47,6 +48,12 @@ public final class MySqlStatements {
                 String end = SqlText.endOfTransaction(content, 0);
                 return end != null ? end : committingCommand(SqlText.firstWord(content, 0), content);
             }
+        }
+        if (sql.lastIndexOf('#', start)
+                >= 0) { // Only this server has such comments, so the caller has not skipped them.
+            String content = sql.substring(start);
+            String end = SqlText.endOfTransaction(content, 0);
+            return end != null ? end : committingCommand(SqlText.firstWord(content, 0), content);
         }
         return committingCommand(firstWord, sql);
     }

@@ -12,6 +12,7 @@ import io.nemcon.xa.engine.Inspector;
 import io.nemcon.xa.engine.LastResourcePort;
 import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.WorkGate;
+import io.nemcon.xa.local.ServerSessions.Session;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.DriverCalls;
@@ -26,6 +27,8 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A branch that is a local transaction and no more. If the commit that decides the transaction is not answered, the
@@ -33,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalCommands implements BranchCommands, LastResourcePort {
 
+    private static final Logger LOG = LoggerFactory.getLogger(LocalCommands.class);
     private static final Executor HERE = Runnable::run;
 
     /**
@@ -49,6 +53,10 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     private final SharedConnection other;
     private final Decision decision;
     private final @Nullable TransactionNumbers numbers;
+
+    /** Null if the server's side of the connection is not known. */
+    private final @Nullable Session session;
+
     private Witness decidedBy = Witness.NONE;
     /** Whether the deciding COMMIT was sent, and answered by an error. */
     private boolean decisionFailed;
@@ -70,7 +78,9 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
             WatchedLocalWork work,
             SharedConnection other,
             Decision decision,
-            @Nullable TransactionNumbers numbers) {
+            @Nullable TransactionNumbers numbers,
+            @Nullable Session session) {
+        this.session = session;
         this.numbers = numbers;
         this.id = id;
         this.settings = settings;
@@ -230,17 +240,37 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     }
 
     /**
-     * Without a commit, the database rolls back when it finds the connection broken. A commit that decides is looked up
-     * over another connection, and ruled out from then on if it is not there.
+     * Without a commit, the database rolls back when it finds the connection broken. That can take hours if the network
+     * has gone silent, so the session is ended where that is possible. A commit that decides is looked up over another
+     * connection, and ruled out from then on if it is not there.
      */
     @Override
     public Inspector inspector() {
         return (doubt, witness, timeoutMs) -> () -> switch (doubt) {
-            case DECISION -> other.run(open -> decision.lookUp(open, settings.verifyTimeout()));
-            case VOTE, ROLLBACK_PREPARED -> BranchStatus.ROLLED_BACK;
+            case DECISION ->
+                other.run(open ->
+                        endSession(open) ? decision.lookUp(open, settings.verifyTimeout()) : BranchStatus.PENDING);
+            case VOTE, ROLLBACK_PREPARED -> afterEndingSession(BranchStatus.ROLLED_BACK);
             case ONE_PHASE_COMMIT, COMMIT_PREPARED ->
-                BranchStatus.unknown(describe() + ": its commit was not answered, and its outcome can't be determined");
+                afterEndingSession(BranchStatus.unknown(
+                        describe() + ": its commit was not answered, and its outcome can't be determined"));
         };
+    }
+
+    private boolean endSession(Connection open) throws SQLException {
+        return session == null || session.end(open);
+    }
+
+    /** Returns an outcome that holds whether or not the session can be ended. */
+    private BranchStatus afterEndingSession(BranchStatus outcome) {
+        try {
+            if (session != null) {
+                other.run(this::endSession);
+            }
+        } catch (SQLException unreachable) {
+            LOG.info("{}: its lost session could not be ended ({})", describe(), message(unreachable));
+        }
+        return outcome;
     }
 
     // ---- the connection

@@ -12,13 +12,17 @@ import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.decision.Door;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.failover.FailoverDialect;
+import io.nemcon.xa.failover.PrimaryDataSource;
 import io.nemcon.xa.handle.WorkGate;
+import io.nemcon.xa.local.ServerSessions.Session;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
+import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
@@ -30,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Any JDBC database in local mode, reached by its URL or through a data source of the application. Thread-safe. */
-public final class LocalDatabase implements AdaptedDatabase {
+public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalDatabase.class);
 
@@ -42,7 +46,7 @@ public final class LocalDatabase implements AdaptedDatabase {
 
     private static final String LIMITS =
             "A transaction can use only one database that can't prepare; all its other databases must support"
-                    + " two-phase commit. A commit inside a stored procedure is reported, but cannot be prevented.";
+                    + " two-phase commit. A commit inside a stored procedure cannot be prevented, and is reported if the transaction rolls back.";
 
     private final AdapterSettings settings;
     private final @Nullable ReservingDataSource source;
@@ -54,6 +58,15 @@ public final class LocalDatabase implements AdaptedDatabase {
 
     /** Null if the database has no transaction numbers that show a restore. */
     private final @Nullable TransactionNumbers numbers;
+
+    /** Null if the lock waits can't be read. A deadlock may hold all connections of the application's own pool. */
+    private final @Nullable DatabaseLockWaits lockWaits;
+
+    /** Null if the server's sessions can't be identified. */
+    private final @Nullable ServerSessions sessions;
+
+    /** Null if the database has no other evidence of lost commits than its transaction numbers. */
+    private final @Nullable FailoverDialect failover;
 
     private final String limits;
     private final Decisions decisions;
@@ -67,7 +80,14 @@ public final class LocalDatabase implements AdaptedDatabase {
             CommitRules rules,
             Finding decidedBy,
             @Nullable TransactionNumbers numbers,
+            @Nullable ServerSessions sessions,
+            @Nullable FailoverDialect failover,
             String ownLimits) {
+        this.sessions = sessions;
+        this.lockWaits = sessions == null || source != null
+                ? null
+                : new DatabaseLockWaits(settings, connectingBy(settings), sessions.lockWaits());
+        this.failover = failover;
         this.limits = (LIMITS + " " + ownLimits).strip();
         this.numbers = numbers;
         this.decidedBy = decidedBy;
@@ -88,9 +108,7 @@ public final class LocalDatabase implements AdaptedDatabase {
      */
     public static LocalDatabase open(AdapterSettings settings, @Nullable DataSource source) throws SQLException {
         ReservingDataSource reserving = source == null ? null : new ReservingDataSource(source);
-        Door connectionFactory = reserving == null
-                ? withinMs -> Connecting.connect(settings.url(), settings.driverProperties(), withinMs)
-                : reserving;
+        Door connectionFactory = reserving == null ? connectingBy(settings) : reserving;
         SharedConnection shared = new SharedConnection(connectionFactory, settings.verifyTimeout(), reserving != null);
         try {
             LocalDatabase database = shared.run(connection -> {
@@ -109,6 +127,10 @@ public final class LocalDatabase implements AdaptedDatabase {
                         CommitRules.of(connection),
                         DecisionCheck.decidedBy(table, connection, true),
                         dialect.transactionNumbers(settings.name(), connection),
+                        dialect.sessions(connection),
+                        dialect instanceof FailoverDialect.Provider provider
+                                ? provider.failoverDialect(settings, connection)
+                                : null,
                         dialect.localLimits(settings.url()));
             });
             if (reserving != null
@@ -133,6 +155,10 @@ public final class LocalDatabase implements AdaptedDatabase {
         }
     }
 
+    private static Door connectingBy(AdapterSettings settings) {
+        return withinMs -> Connecting.connect(settings.url(), settings.driverProperties(), withinMs);
+    }
+
     /** Findings for the doctor. */
     public static List<Finding> findings(Connection connection, AdapterSettings settings) throws SQLException {
         if (!connection.getMetaData().supportsTransactions()) {
@@ -152,10 +178,7 @@ public final class LocalDatabase implements AdaptedDatabase {
     public void configure(HikariConfig pool) {
         pool.setAutoCommit(false);
         if (source == null) {
-            pool.setJdbcUrl(settings.url());
-            pool.setUsername(settings.user());
-            pool.setPassword(settings.password());
-            settings.optionsOfDriver().forEach(pool::addDataSourceProperty);
+            PrimaryDataSource.configure(pool, settings);
             return;
         }
         pool.setDataSource(source);
@@ -166,14 +189,39 @@ public final class LocalDatabase implements AdaptedDatabase {
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         Connection own = borrowed.connection();
+        Session session = identify(borrowed);
         WatchedLocalWork work = new WatchedLocalWork(own, rules, dialect.workListener(own));
         WorkGate gate = new WorkGate(id, own, context, work);
         return new TwoPhaseBranch(
-                id,
-                settings,
-                borrowed,
-                gate,
-                new LocalCommands(id, settings, own, gate, work, this.connection, decisions.of(id.gtrid()), numbers));
+                        id,
+                        settings,
+                        borrowed,
+                        gate,
+                        new LocalCommands(
+                                id,
+                                settings,
+                                own,
+                                gate,
+                                work,
+                                this.connection,
+                                decisions.of(id.gtrid()),
+                                numbers,
+                                session))
+                .on(session == null || lockWaits == null ? null : session.seenBy(lockWaits), false);
+    }
+
+    private @Nullable Session identify(BorrowedConnection borrowed) throws SQLException {
+        try {
+            return sessions == null ? null : sessions.of(borrowed.connection());
+        } catch (SQLException e) {
+            borrowed.discard();
+            throw e;
+        }
+    }
+
+    @Override
+    public @Nullable DatabaseLockWaits lockWaits() {
+        return lockWaits;
     }
 
     @Override
@@ -201,7 +249,7 @@ public final class LocalDatabase implements AdaptedDatabase {
 
     @Override
     public RecoverableResource recoverable() {
-        return new LocalRecovery(settings, connection, table, numbers);
+        return new LocalRecovery(settings, connection, table, numbers, failover);
     }
 
     @Override
@@ -217,6 +265,9 @@ public final class LocalDatabase implements AdaptedDatabase {
             } catch (SQLException e) {
                 LOG.debug("resource {}: could not close its reserved connection", settings.name(), e);
             }
+        }
+        if (lockWaits != null) {
+            lockWaits.close();
         }
         decisions.close();
     }

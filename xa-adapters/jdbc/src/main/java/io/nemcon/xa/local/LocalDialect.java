@@ -32,6 +32,11 @@ public interface LocalDialect {
         return null;
     }
 
+    /** Returns null if the server's sessions can't be identified. */
+    default @Nullable ServerSessions sessions(Connection connection) throws SQLException {
+        return null;
+    }
+
     /** Returns sentences about what the database with this URL can't guarantee in local mode; may be empty. */
     default String localLimits(String url) {
         return "";

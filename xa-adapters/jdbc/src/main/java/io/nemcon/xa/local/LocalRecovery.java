@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.core.id.BranchId;
@@ -14,6 +15,8 @@ import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.SharedConnection;
+import io.nemcon.xa.failover.CommitEvidence;
+import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.SQLException;
 import java.util.List;
@@ -33,17 +36,24 @@ final class LocalRecovery implements RecoverableResource {
     /** Null if the database has no transaction numbers that show a restore. */
     private final @Nullable TransactionNumbers numbers;
 
+    /** Null if the database has no other evidence of lost commits. */
+    private final @Nullable CheckedServer checked;
+
     private volatile boolean positionTold;
 
     LocalRecovery(
             AdapterSettings settings,
             SharedConnection connection,
             DecisionTable table,
-            @Nullable TransactionNumbers numbers) {
+            @Nullable TransactionNumbers numbers,
+            @Nullable FailoverDialect failover) {
         this.numbers = numbers;
         this.settings = settings;
         this.connection = connection;
-        this.decisions = new AgentsDecisions(table, this::ask, settings.verifyTimeout());
+        CommitEvidence evidence = failover == null ? null : failover.evidence();
+        this.checked =
+                failover == null || evidence == null ? null : new CheckedServer(this::ask, table, failover, evidence);
+        this.decisions = new AgentsDecisions(table, checked == null ? this::ask : checked, settings.verifyTimeout());
     }
 
     private <T> T ask(AgentsDecisions.Task<T> question) throws ResourceUnreachableException {
@@ -92,10 +102,15 @@ final class LocalRecovery implements RecoverableResource {
         return decisions;
     }
 
-    /** True for the first round only: the agent checks again before it answers questions about decisions. */
+    /** The agent also checks before it answers questions about decisions, once this has been true. */
     @Override
     public boolean mayBeSetBack() {
-        return numbers != null && !positionTold;
+        return checked == null ? numbers != null && !positionTold : checked.isCheckDue();
+    }
+
+    @Override
+    public @Nullable Position<ResourceUnreachableException> evidenceOfCommits() throws ResourceUnreachableException {
+        return checked == null ? null : checked.beginCheck();
     }
 
     @Override

@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** A table of decisions that is named with its schema, because an application may change that of its session. */
-public final class QualifiedTable extends DecisionTable {
+public class QualifiedTable extends DecisionTable {
     public QualifiedTable(Connection connection, @Nullable String schema) throws SQLException {
         super(
                 schema == null

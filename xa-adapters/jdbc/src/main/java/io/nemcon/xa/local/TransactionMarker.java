@@ -5,6 +5,7 @@ import io.nemcon.xa.local.CommitRules.Family;
 import io.nemcon.xa.local.CommitRules.Savepoints;
 import io.nemcon.xa.spi.DriverCalls;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
@@ -26,6 +27,7 @@ final class TransactionMarker {
 
     private static final String NAME = "nemcon_local";
     private static final int MYSQL_NO_SUCH_SAVEPOINT = 1305;
+    private static final long NOT_COUNTED = -1;
     private static final int VALIDATION_SECONDS = 5;
 
     private final Connection connection;
@@ -49,6 +51,12 @@ final class TransactionMarker {
 
     /** Whether the database may have rolled back because of an error, which also removes the savepoint. */
     private volatile boolean mayBeRolledBack;
+
+    /** See {@link #countRollbacks}: the count before the first suspect statement since the savepoint was set. */
+    private volatile long rollbacksBefore = NOT_COUNTED;
+
+    /** The latest statement that is known to have committed the work before it. */
+    private volatile @Nullable String committedBy;
 
     private volatile @Nullable String failedCheck;
     private volatile boolean missing;
@@ -111,6 +119,9 @@ final class TransactionMarker {
             set();
         }
         if (next != null) {
+            if (suspect == null) {
+                rollbacksBefore = countRollbacks();
+            }
             suspect = next;
         }
     }
@@ -147,9 +158,43 @@ final class TransactionMarker {
             }
             isSet = false;
         } catch (SQLException e) {
+            if (wasCommitted(e)) {
+                committedBy = describeSuspect();
+                isSet = false;
+                return;
+            }
             failedCheck = "the database's transaction has ended or failed during or after " + describeSuspect() + " ("
                     + e.getMessage() + ")";
         }
+    }
+
+    /**
+     * Whether the savepoint is gone because of a commit, and no work can have been rolled back. The transaction then
+     * goes on, because committing the rest is the only way to make it whole.
+     */
+    private boolean wasCommitted(SQLException ofRelease) {
+        if (ofRelease.getErrorCode() != MYSQL_NO_SUCH_SAVEPOINT || suspect == null || rollbacksBefore == NOT_COUNTED) {
+            return false;
+        }
+        try {
+            return !mayBeRolledBack && countRollbacks() == rollbacksBefore;
+        } catch (SQLException unknown) {
+            ofRelease.addSuppressed(unknown);
+            return false;
+        }
+    }
+
+    /** Returns how often the session's storage engines have rolled back a statement or a transaction. */
+    private long countRollbacks() throws SQLException {
+        if (rules.family() != Family.MYSQL) {
+            return NOT_COUNTED;
+        }
+        return DriverCalls.answer(() -> {
+            try (Statement statement = connection.createStatement();
+                    ResultSet row = statement.executeQuery("SHOW SESSION STATUS LIKE 'Handler_rollback'")) {
+                return row.next() ? row.getLong(2) : NOT_COUNTED;
+            }
+        });
     }
 
     /** Finds out whether the transaction has ended before. Called directly before its rollback. */
@@ -193,6 +238,9 @@ final class TransactionMarker {
 
     /** See {@link io.nemcon.client.branch.Branch#partCommitted}. */
     String partCommitted() {
+        if (committedBy != null) {
+            return committedBy + " committed what was done before it";
+        }
         return missing && !mayBeRolledBack
                 ? describeSuspect()
                         + " ended the transaction in the database, and what was done before may be committed"

@@ -58,7 +58,7 @@ final class ConnectionOwners {
 
     /** Returns false if the driver was given another id than the server has, as it is behind a proxy. */
     static boolean isDirect(Connection connection, Owner owner) {
-        return !hasReconnected(connection, owner);
+        return Drivers.connectionIdTold(connection).orElse(owner.connectionId()) == owner.connectionId();
     }
 
     /** Connector/J is never allowed to reconnect. */

@@ -2,6 +2,7 @@ package io.nemcon.xa.mariadb;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,19 @@ final class Drivers {
         }
         String catalog = own.getCatalog();
         return catalog == null ? own.getSchema() : catalog; // by its option databaseTerm
+    }
+
+    /** Returns the id that the server, or a proxy in front of it, has told the driver; empty for an unknown driver. */
+    static OptionalLong connectionIdTold(Connection own) {
+        if (isMariaDb(own)) {
+            return OptionalLong.of(((org.mariadb.jdbc.Connection) own).getThreadId());
+        }
+        try {
+            // Connector/J is not compiled against. This is a method of its interface JdbcConnection.
+            return OptionalLong.of((Long) own.getClass().getMethod("getId").invoke(own));
+        } catch (ReflectiveOperationException | ClassCastException otherDriver) {
+            return OptionalLong.empty();
+        }
     }
 
     /** Returns the driver's own connection beneath that of a pool. */

@@ -1,7 +1,5 @@
 package io.nemcon.xa.mariadb;
 
-import io.nemcon.client.internal.LockWaitSource;
-import io.nemcon.client.internal.WaitingBranch;
 import io.nemcon.core.deadlock.LockHolder;
 import io.nemcon.core.deadlock.ServerWaits;
 import io.nemcon.xa.mariadb.undo.GuardWaits;
@@ -53,12 +51,6 @@ public final class InnoDbLockWaits implements LockWaitDialect {
 
     public InnoDbLockWaits(boolean mySql) {
         this.mySql = mySql;
-    }
-
-    /** Asks the server how it identifies this connection. */
-    public static WaitingBranch.ServerConnection identify(Connection connection, LockWaitSource source)
-            throws SQLException {
-        return new ConnectionOwners().of(connection).seenBy(source);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.nemcon.xa.mariadb;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.local.LocalDialect;
+import io.nemcon.xa.local.ServerSessions;
 import io.nemcon.xa.mariadb.undo.BranchNumbers;
 import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
 import io.nemcon.xa.redo.RedoDialect;
@@ -61,6 +62,11 @@ public final class MariaDbAdapter
     @Override
     public @Nullable FailoverDialect failoverDialect(AdapterSettings settings, Connection pooled) throws SQLException {
         return InnoDbFailover.of(settings, pooled);
+    }
+
+    @Override
+    public @Nullable ServerSessions sessions(Connection connection) throws SQLException {
+        return InnoDbSessions.open(connection);
     }
 
     @Override

@@ -7,9 +7,9 @@ import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.failover.PrimaryDataSource;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.socket.OverlappingSockets;
-import io.nemcon.xa.socket.ServerList;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
@@ -73,15 +73,8 @@ final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner 
     }
 
     static void configure(HikariConfig pool, AdapterSettings settings) {
-        if (ServerList.split(settings.url()).size() > 1) {
-            pool.setDataSource(new PrimaryDataSource(settings));
-        } else {
-            pool.setJdbcUrl(settings.url());
-        }
-        pool.setUsername(settings.user());
-        pool.setPassword(settings.password());
+        PrimaryDataSource.configure(pool, settings);
         pool.setAutoCommit(true);
-        settings.optionsOfDriver().forEach(pool::addDataSourceProperty);
         if (Drivers.isMariaDb(settings.url())) {
             OverlappingSockets.useIn(pool, org.mariadb.jdbc.Driver.class);
         }

@@ -31,16 +31,23 @@ public class MariaDbDecisionTable extends DecisionTable {
 
     @Override
     protected ServerState state(Connection connection) throws SQLException {
-        boolean forced = "1"
-                .equals(text(
-                        connection,
-                        "SELECT @@innodb_flush_log_at_trx_commit IN (1, 3) AND (NOT @@log_bin OR @@sync_binlog = 1)"));
-        return ServerState.unknown(ServerState.RESTORE_UNNOTICED
-                + (forced
-                        ? ""
-                        : " A crash can have the same effect, because commits are not forced to disk: set"
-                                + " innodb_flush_log_at_trx_commit"
-                                + " and sync_binlog to 1."));
+        return stateOfInnoDb(connection, "@@log_bin");
+    }
+
+    /** @param assignsGtids a condition in SQL */
+    static ServerState stateOfInnoDb(Connection connection, String assignsGtids) throws SQLException {
+        String forced = "@@innodb_flush_log_at_trx_commit IN (1, 3) AND (NOT @@log_bin OR @@sync_binlog = 1)";
+        String restore = "1".equals(text(connection, "SELECT " + assignsGtids)) ? "" : ServerState.RESTORE_UNNOTICED;
+        String crash = "1".equals(text(connection, "SELECT " + forced))
+                ? ""
+                : " A crash can lose the last decisions, because commits are not forced to disk: set"
+                        + " innodb_flush_log_at_trx_commit and sync_binlog to 1.";
+        // A promotion counts as a new run, because a replica is not compared with earlier commits.
+        String run = text(
+                connection,
+                "SELECT CONCAT_WS('/', @@hostname, @@port, @@server_id, CAST(@@read_only AS CHAR), "
+                        + ConnectionOwners.serverStarted(connection) + ")");
+        return ServerState.ofRun(String.valueOf(run), (restore + crash).strip());
     }
 
     /**

@@ -50,6 +50,11 @@ final class MariaDbMarkerEvidence extends MarkerEvidence {
     }
 
     @Override
+    TimeUnit timeUnit() {
+        return TimeUnit.MICROSECONDS;
+    }
+
+    @Override
     String tableName() {
         return table.name();
     }

@@ -4,7 +4,9 @@ import io.nemcon.xa.failover.CommitEvidence;
 import io.nemcon.xa.failover.CommitEvidence.Commit;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,9 @@ abstract class MarkerEvidence implements CommitEvidence {
 
     abstract String tableName();
 
+    /** Returns the unit of the markers' times, which count from 1970. */
+    abstract TimeUnit timeUnit();
+
     @Override
     public final Optional<String> limitation(Connection connection) {
         return Optional.empty();
@@ -43,11 +48,24 @@ abstract class MarkerEvidence implements CommitEvidence {
                 && !Queries.findsUncommitted(connection, marker)
                 && !Queries.findsUncommitted(connection, findPurge(commit))
                 && !Queries.findsUncommitted(connection, marker);
-        return lost
-                ? Optional.of("the commit marker of "
-                        + (commit.branch() == null ? "the newest committed branch" : "branch " + commit.branch())
-                        + " is missing in " + tableName() + ", although it was not purged: the server has lost that"
-                        + " branch, and possibly earlier ones")
-                : Optional.empty();
+        return lost ? Optional.of(describeLoss(connection, commit)) : Optional.empty();
+    }
+
+    /** Says which period an operator has to look at. */
+    private String describeLoss(Connection connection, Commit commit) throws SQLException {
+        long dayBefore = commit.position() - timeUnit().convert(1, TimeUnit.DAYS);
+        String newest = Queries.text(
+                connection,
+                "SELECT MAX(prepared_at) FROM " + tableName() + " WHERE prepared_at BETWEEN " + dayBefore + " AND "
+                        + commit.position());
+        return "the commit marker of "
+                + (commit.branch() == null ? "the newest committed branch" : "branch " + commit.branch())
+                + " is missing in " + tableName() + ", although it was not purged: the server has lost that branch of "
+                + timeOf(commit.position()) + ", and possibly "
+                + (newest == null ? "earlier ones" : "all since " + timeOf(Long.parseLong(newest)));
+    }
+
+    private Instant timeOf(long position) {
+        return Instant.ofEpochMilli(timeUnit().toMillis(position));
     }
 }

@@ -6,6 +6,7 @@ import io.nemcon.xa.vendor.WitnessRows;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Checks whether a MySQL server is safe for two-phase commit. Changes nothing there. */
@@ -58,6 +59,13 @@ final class MySqlChecks {
                                     + " or prepared",
                             "SET PERSIST sync_binlog = 1")));
 
+    private static final Finding BEHIND_A_PROXY = Finding.note(
+            "direct connection",
+            "a proxy sits between this process and the server, so deadlocks that span this database end only by a"
+                    + " timeout, and after a lost answer Nemcon may terminate a server connection that the proxy has"
+                    + " given to another client of the same user",
+            "point the URL directly at the server, or at a proxy that only forwards TCP connections");
+
     private MySqlChecks() {}
 
     static List<Finding> run(MariaDbInspection server, AdapterSettings settings) throws SQLException {
@@ -67,6 +75,11 @@ final class MySqlChecks {
             if (!"1".equals(server.text("SELECT " + check.condition()))) {
                 findings.add(check.otherwise());
             }
+        }
+        OptionalLong told = Drivers.connectionIdTold(server.connection());
+        // ProxySQL answers the query by itself if it has no sum.
+        if (told.isPresent() && !Long.toString(told.getAsLong()).equals(server.text("SELECT CONNECTION_ID() + 0"))) {
+            findings.add(BEHIND_A_PROXY);
         }
         findings.add(preparedBranches(server, settings));
         return findings;
@@ -102,6 +115,9 @@ final class MySqlChecks {
         if (rows.number(server.connection()) != null) {
             return Finding.ok(MARKER_TABLE, rows.name() + " exists");
         }
+        if (isEmptyTable(server, rows)) {
+            return Finding.ok(MARKER_TABLE, rows.name() + " exists");
+        }
         SQLException refusal = refusalToCreate(server, rows);
         return refusal == null
                 ? Finding.ok(MARKER_TABLE, rows.name() + " will be created by the first transaction")
@@ -116,9 +132,6 @@ final class MySqlChecks {
     /** The server checks the privilege first, and then finds two columns of one name. */
     private static @Nullable SQLException refusalToCreate(MariaDbInspection server, WitnessRows rows)
             throws SQLException {
-        if (isEmptyTable(server, rows)) {
-            return null;
-        }
         try {
             server.execute("CREATE TABLE " + rows.name() + " (branch INT, branch INT)");
             return null;

@@ -76,7 +76,8 @@ final class MySqlDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
                     id, settings, connection, owner, work, markers, departures, captured ? keeping : null);
             commands.start();
             WorkGate gate = new WorkGate(id, borrowed.connection(), context, work);
-            return new TwoPhaseBranch(id, settings, borrowed, gate, commands).on(owner.seenBy(lockWaits), false);
+            return new TwoPhaseBranch(id, settings, borrowed, gate, commands)
+                    .on(ConnectionOwners.isDirect(connection, owner) ? owner.seenBy(lockWaits) : null, false);
         } catch (SQLException e) {
             borrowed.discard();
             throw e;

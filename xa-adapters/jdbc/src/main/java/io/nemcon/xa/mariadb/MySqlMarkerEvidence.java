@@ -6,6 +6,7 @@ import io.nemcon.xa.failover.CommitEvidence.Commit;
 import io.nemcon.xa.vendor.WitnessRows;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The commit markers of MySQL as evidence. A branch's witness has the table's number and the marker's time. */
@@ -37,6 +38,11 @@ final class MySqlMarkerEvidence extends MarkerEvidence {
     @Override
     String findPurge(Commit commit) {
         return rows.findPurge(commit.position());
+    }
+
+    @Override
+    TimeUnit timeUnit() {
+        return TimeUnit.MILLISECONDS;
     }
 
     @Override

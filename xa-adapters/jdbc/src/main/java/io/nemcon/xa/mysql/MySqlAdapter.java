@@ -5,8 +5,9 @@ import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.local.LocalDialect;
-import io.nemcon.xa.local.QualifiedTable;
+import io.nemcon.xa.local.ServerSessions;
 import io.nemcon.xa.mariadb.MariaDbAdapter;
+import io.nemcon.xa.mariadb.MySqlDecisionTable;
 import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
 import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -132,12 +133,17 @@ public final class MySqlAdapter
     }
 
     @Override
+    public @Nullable ServerSessions sessions(Connection connection) throws SQLException {
+        return shared.sessions(connection);
+    }
+
+    @Override
     public String productName() {
         return "MySQL";
     }
 
     @Override
     public DecisionTable decisionTable(Connection connection) throws SQLException {
-        return new QualifiedTable(connection, connection.getCatalog());
+        return new MySqlDecisionTable(connection);
     }
 }

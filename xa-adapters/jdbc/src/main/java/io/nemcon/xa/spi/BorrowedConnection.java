@@ -66,6 +66,30 @@ public final class BorrowedConnection {
         }
     }
 
+    /**
+     * Closes the physical connection under a call that does not return, for example because its answer was lost. An
+     * ordinary close would wait for that call. To be followed by {@link #discard}.
+     */
+    public void abort() {
+        if (settled) {
+            return;
+        }
+        try {
+            Connection physical = connection.unwrap(Connection.class);
+            Connecting.inBackground(() -> abort(physical)); // Some drivers wait for the call even then.
+        } catch (SQLException closed) {
+            LOG.debug("{}: a connection was closed before it could be aborted", pool.getPoolName(), closed);
+        }
+    }
+
+    private void abort(Connection physical) {
+        try {
+            physical.abort(Runnable::run);
+        } catch (SQLException | RuntimeException | AbstractMethodError unsupported) {
+            LOG.debug("{}: a connection could not be aborted", pool.getPoolName(), unsupported);
+        }
+    }
+
     /** Removes the connection from the pool. The physical connection is closed in the background. */
     public void discard() {
         if (settled) {

@@ -42,6 +42,9 @@ final class BranchConnection implements ConnectionLease {
     @Override
     public void lose() {
         usable = false;
+        if (gate.isBusy()) {
+            borrowed.abort();
+        }
         borrowed.discard();
     }
 

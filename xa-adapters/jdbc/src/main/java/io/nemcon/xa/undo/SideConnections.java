@@ -32,7 +32,15 @@ final class SideConnections implements AutoCloseable {
     }
 
     <T> T ask(SideConnection.Question<T> question) throws SQLException {
-        SideConnection one = take();
+        return askOver(take(), question);
+    }
+
+    /** Asks over a new connection, because whatever has broken another one may have silenced the idle ones too. */
+    <T> T askAfterLoss(SideConnection.Question<T> question) throws SQLException {
+        return askOver(new SideConnection(settings, log), question);
+    }
+
+    private <T> T askOver(SideConnection one, SideConnection.Question<T> question) throws SQLException {
         try {
             return one.ask(question);
         } finally {

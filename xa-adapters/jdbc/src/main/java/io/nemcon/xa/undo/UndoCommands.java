@@ -189,14 +189,15 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
     @Override
     public UndoState undo(boolean endSession) throws SQLException {
         CheckedUndo undo = new CheckedUndo(log);
-        Connection own = endSession || ownTried ? null : session.idle();
-        if (own == null) {
-            return stateOf(settler.undos().ask(other -> {
-                if (endSession) {
-                    session.end(other);
-                }
+        if (endSession) {
+            return stateOf(settler.undos().askAfterLoss(other -> {
+                session.end(other);
                 return undo.undo(other, id);
             }));
+        }
+        Connection own = ownTried ? null : session.idle();
+        if (own == null) {
+            return stateOf(settler.undos().ask(other -> undo.undo(other, id)));
         }
         ownTried = true;
         try {
@@ -214,7 +215,7 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
 
     @Override
     public BranchStatus lookUpDecision() throws SQLException {
-        return settler.undos().ask(other -> {
+        return settler.undos().askAfterLoss(other -> {
             session.end(other);
             return decision().lookUp(other, settings.verifyTimeout());
         });

@@ -1,36 +1,38 @@
 package io.nemcon.xa.conformance;
 
 import io.nemcon.xa.spi.Mode;
-import java.util.function.Supplier;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Objects;
 
 /** A kind of database in one mode. Every {@link Promise} is tested for each of them. */
 enum Combination {
-    POSTGRES_TWO_PHASE("PostgreSQL", Mode.TWO_PHASE, PostgresConformance::new),
-    POSTGRES_LOCAL("PostgreSQL", Mode.LOCAL, PostgresConformance::new),
-    POSTGRES_UNDO("PostgreSQL", Mode.UNDO, PostgresUndoConformance::new),
-    MYSQL_TWO_PHASE("MySQL", Mode.TWO_PHASE, MySqlConformance::new),
-    MYSQL_LOCAL("MySQL", Mode.LOCAL, MySqlConformance::new),
-    MYSQL_UNDO("MySQL", Mode.UNDO, () -> new InUndoMode(new MySqlConformance())),
-    MARIADB_TWO_PHASE("MariaDB", Mode.TWO_PHASE, MariaDbConformance::new),
-    MARIADB_LOCAL("MariaDB", Mode.LOCAL, MariaDbConformance::new),
-    MARIADB_UNDO("MariaDB", Mode.UNDO, () -> new InUndoMode(new MariaDbConformance())),
-    H2_TWO_PHASE("H2", Mode.TWO_PHASE, H2Conformance::new),
-    H2_LOCAL("H2", Mode.LOCAL, H2Conformance::new),
-    H2_UNDO("H2", Mode.UNDO, H2InUndoMode::new),
-    DERBY_TWO_PHASE("Derby", Mode.TWO_PHASE, () -> new DerbyConformance("memory:contract")),
-    DERBY_LOCAL("Derby", Mode.LOCAL, () -> new DerbyConformance("memory:contract"));
+    POSTGRES_TWO_PHASE(Product.POSTGRES, Mode.TWO_PHASE),
+    POSTGRES_LOCAL(Product.POSTGRES, Mode.LOCAL),
+    POSTGRES_UNDO(Product.POSTGRES, Mode.UNDO),
+    MYSQL_TWO_PHASE(Product.MYSQL, Mode.TWO_PHASE),
+    MYSQL_LOCAL(Product.MYSQL, Mode.LOCAL),
+    MYSQL_UNDO(Product.MYSQL, Mode.UNDO),
+    MARIADB_TWO_PHASE(Product.MARIADB, Mode.TWO_PHASE),
+    MARIADB_LOCAL(Product.MARIADB, Mode.LOCAL),
+    MARIADB_UNDO(Product.MARIADB, Mode.UNDO),
+    H2_TWO_PHASE(Product.H2, Mode.TWO_PHASE),
+    H2_LOCAL(Product.H2, Mode.LOCAL),
+    H2_UNDO(Product.H2, Mode.UNDO),
+    DERBY_TWO_PHASE(Product.DERBY, Mode.TWO_PHASE),
+    DERBY_LOCAL(Product.DERBY, Mode.LOCAL),
+    FIREBIRD_TWO_PHASE(Product.FIREBIRD, Mode.TWO_PHASE);
 
-    private final String product;
+    private final Product product;
     private final Mode mode;
-    private final Supplier<ConformanceDatabase> database;
 
-    Combination(String product, Mode mode, Supplier<ConformanceDatabase> database) {
+    Combination(Product product, Mode mode) {
         this.product = product;
         this.mode = mode;
-        this.database = database;
     }
 
-    String product() {
+    Product product() {
         return product;
     }
 
@@ -38,7 +40,29 @@ enum Combination {
         return mode;
     }
 
-    ConformanceDatabase newDatabase() {
-        return database.get();
+    String label() {
+        return product.label();
+    }
+
+    /** @param folder for the files of an embedded database */
+    ConformanceDatabase newDatabase(Path folder) {
+        boolean undo = mode == Mode.UNDO;
+        return switch (product) {
+            case POSTGRES -> undo ? new PostgresUndoConformance() : new PostgresConformance();
+            case MYSQL -> undo ? new InUndoMode(new MySqlConformance()) : new MySqlConformance();
+            case MARIADB -> undo ? new InUndoMode(new MariaDbConformance()) : new MariaDbConformance();
+            case H2 -> undo ? new H2InUndoMode() : new H2Conformance();
+            case FIREBIRD -> new FirebirdConformance();
+            case DERBY -> new DerbyConformance(folder.resolve("derby").toString());
+        };
+    }
+
+    ContractLogin createLogin(ConformanceDatabase database) throws SQLException {
+        return product.createLogin(new ContractLogin(
+                database.url(),
+                Objects.requireNonNullElse(database.user(), ""),
+                Objects.requireNonNullElse(database.password(), ""),
+                mode,
+                mode == Mode.LOCAL ? Map.of() : database.properties()));
     }
 }

@@ -36,6 +36,9 @@ public interface ConformanceDatabase {
      */
     void empty() throws SQLException;
 
+    /** Closes an embedded database, so that another process can open it. */
+    default void shutDown() {}
+
     // ---- ways in
 
     /** The JDBC URL of the test's database. */
@@ -145,6 +148,11 @@ public interface ConformanceDatabase {
     /** Whether it can tell, and end, a session that holds the row of a transaction. */
     default boolean endsHolders() {
         return true;
+    }
+
+    /** Whether a branch that has lost its connection can end that session. */
+    default boolean endsOwnLostSessions() {
+        return endsHolders();
     }
 
     /** Writes the row of a transaction as the branch does that decides it. */

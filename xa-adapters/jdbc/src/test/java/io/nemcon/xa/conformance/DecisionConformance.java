@@ -199,7 +199,7 @@ public abstract class DecisionConformance extends Conformance {
         Branch branch = ready(orders);
         strike(proxy, Fault.HOLD);
 
-        if (!database.endsHolders()) {
+        if (!database.endsOwnLostSessions()) {
             assertThat(branch.decide().ended()).isEqualTo(Ended.UNSETTLED);
             proxy.deliverHeld();
             await().until(branch::decide, OnePhaseEnd.COMMITTED::equals);

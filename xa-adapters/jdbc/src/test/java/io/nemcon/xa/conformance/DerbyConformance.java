@@ -60,8 +60,8 @@ final class DerbyConformance extends VendorConformance {
         return Map.of(ResourceAddress.DRIVER_CLASS, EmbeddedXADataSource.class.getName(), "databaseName", name);
     }
 
-    /** Closes the database, so that another process can open it. */
-    void shutDown() {
+    @Override
+    public void shutDown() {
         try {
             DriverManager.getConnection(TestDerby.url(name) + ";shutdown=true");
         } catch (SQLException itIsClosed) {

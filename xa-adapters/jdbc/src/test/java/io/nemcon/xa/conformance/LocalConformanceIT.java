@@ -80,6 +80,11 @@ class LocalConformanceIT {
                 }
 
                 @Override
+                public boolean endsOwnLostSessions() {
+                    return true;
+                }
+
+                @Override
                 public boolean endsHolders() {
                     return false;
                 }

@@ -1,19 +1,89 @@
 package io.nemcon.xa.conformance;
 
-/** What Nemcon promises in every {@link Combination}. {@link ContractIT} has one test for each promise. */
+/** What Nemcon promises in every {@link Combination}, each with its one test. */
 enum Promise {
-    ATOMICITY("commit and rollback", "The work commits with the other resources, and is gone if one of them votes no"),
-    SAVEPOINTS("savepoints", "A rollback to a savepoint keeps the earlier work, as with the plain driver"),
-    TEMPORARY_TABLES("temporary tables", "A transaction on this database alone can use a temporary table"),
-    NO_IMPLICIT_COMMIT("no implicit commit", "A statement that would commit is refused, and a rollback leaves nothing"),
-    LOST_CONNECTION("lost connection", "A transaction whose connection is lost before the commit rolls back");
+    ATOMICITY(
+            "commit and rollback",
+            "The work commits with the other resources, and is gone if one of them votes no",
+            JdbcPromises::commitsOrRollsBackWithTheOthers),
+    SAVEPOINTS(
+            "savepoints",
+            "A rollback to a savepoint keeps the earlier work, as with the plain driver",
+            JdbcPromises::rollsBackToASavepoint),
+    TEMPORARY_TABLES(
+            "temporary tables",
+            "A transaction on this database alone can use a temporary table",
+            JdbcPromises::usesATemporaryTable),
+    NO_IMPLICIT_COMMIT(
+            "no implicit commit",
+            "A statement that would commit is refused, and a rollback leaves nothing",
+            JdbcPromises::refusesStatementsThatCommit),
+    CLOSING(
+            "closing",
+            "Closing the data source and the client rolls back an open transaction, and leaves the database usable",
+            JdbcPromises::rollsBackWhenItIsClosed),
+    TRANSACTION_LOCKS(
+            "`tx.lock`",
+            "A transaction that took a lock with `tx.lock` or `tx.lockShared` commits only if it still has the lock",
+            LockPromises::dependsOnItsOwnLocks),
+    OTHER_LOCKS(
+            "other locks",
+            "The same holds for the locks of a thread, read and write locks, timed locks, semaphores and elections",
+            LockPromises::dependsOnTheLocksOfItsProcess),
+    DEADLOCK(
+            "deadlock",
+            "If two transactions wait for each other in two databases, one of them fails with SQLSTATE 40001, and the"
+                    + " other one commits",
+            LockPromises::breaksADeadlock),
+    KILLED(
+            "kill -9",
+            "If the application is killed at any step of a commit, recovery commits the transaction in all databases or"
+                    + " in none, and releases its rows",
+            RecoveryPromises::recoversFromAKillAtEachStep),
+    CLEAN_UP(
+            "clean-up",
+            "Recovery does not wait until old commit markers, decisions and undo records have been deleted",
+            RecoveryPromises::recoversWhileCleanUpIsDue),
+    FOREIGN_BRANCH(
+            "foreign branch",
+            "Recovery never finishes a branch of another transaction manager or group. In two-phase and undo mode it"
+                    + " reports the branch as an incident",
+            RecoveryPromises::leavesAForeignBranchAlone),
+    LOST_CONNECTION(
+            "lost connection",
+            "A transaction whose connection is lost before the commit rolls back",
+            ServerPromises::rollsBackAfterALostConnection),
+    SILENT_CONNECTION(
+            "silent connection",
+            "If the open connections stop answering, a commit still returns, a statement fails soon after the transaction's"
+                    + " timeout, and the transaction ends in the same way in"
+                    + " all databases",
+            ServerPromises::getsOverSilentConnections),
+    READ_ONLY_SERVER(
+            "read-only server",
+            "If the server turns read-only under open connections, no transaction is left half done, and work resumes"
+                    + " when the server is writable again",
+            ServerPromises::getsOverAReadOnlyServer),
+    LOST_COMMITS(
+            "lost commits",
+            "A database that comes back from a restore or failover without committed transactions takes no new work, and"
+                    + " an incident reports the loss",
+            ServerPromises::noticesLostCommits);
+
+    interface Check {
+        void verify(ContractCase test) throws Exception;
+    }
 
     private final String title;
     private final String description;
 
-    Promise(String title, String description) {
+    @SuppressWarnings("ImmutableEnumChecker") // These are references to static methods.
+    private final Check check;
+
+    Promise(String title, String description, Check check) {
         this.title = title;
         this.description = description;
+        this.check = check;
     }
 
     String title() {
@@ -22,5 +92,9 @@ enum Promise {
 
     String description() {
         return description;
+    }
+
+    void verify(ContractCase test) throws Exception {
+        check.verify(test);
     }
 }

@@ -5,11 +5,14 @@ import static io.nemcon.xa.failover.ReplicatedShop.USER;
 import static io.nemcon.xa.failover.ReplicatedShop.databaseOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
+import io.nemcon.client.jta.OutcomeUnknownException;
+import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.fixtures.database.InnoDbServer;
@@ -19,6 +22,7 @@ import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.undo.Undo;
+import jakarta.transaction.RollbackException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -30,6 +34,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -180,9 +185,6 @@ abstract class FailoverConformance {
             switchOver();
 
             for (Mode mode : MODES) {
-                if (urlListsBothServers && mode == Mode.LOCAL) {
-                    continue; // Local mode leaves such a URL to the driver.
-                }
                 await().atMost(TIMEOUT).untilAsserted(() -> assertThat(portOf(shop.source(mode)))
                         .isEqualTo(primary.port()));
                 shop.transfer(mode, 2);
@@ -348,6 +350,64 @@ abstract class FailoverConformance {
         } finally {
             shop.close();
             forgetLostCommits();
+        }
+    }
+
+    /**
+     * Starts a transfer in local mode, and returns when this fault has struck its deciding commit. The message after the
+     * one that inserts the decision is the commit.
+     */
+    private FutureTask<Throwable> transferUntilItsDecision(ReplicatedShop shop, int id, FaultProxy.Fault fault)
+            throws InterruptedException {
+        address.strike("decided_at, details) VALUES", 1, fault);
+        FutureTask<Throwable> told = new FutureTask<>(() -> catchThrowable(() -> shop.transfer(Mode.LOCAL, id)));
+        new Thread(told).start();
+        address.awaitStruck();
+        return told;
+    }
+
+    /** The operator may still find the former primary, which has committed the transaction. */
+    @Test
+    void aDecisionThatIsMissingOnALaggingReplicaRollsNothingBack() throws Exception {
+        Set<Mode> modes = Set.of(Mode.LOCAL);
+        createDatabases(modes);
+        try (ReplicatedShop shop = shop(modes, movingAddress())) {
+            shop.transfer(Mode.LOCAL, 1);
+            catchUp(primary, replica);
+            replica.execute("stop replica");
+            primary.execute("stop replica");
+            shop.transfer(Mode.LOCAL, 2);
+            FutureTask<Throwable> told = transferUntilItsDecision(shop, 3, FaultProxy.Fault.SWALLOW_ANSWER);
+            await().atMost(TIMEOUT).until(() -> "1,2,3".equals(transfers(Mode.LOCAL)));
+
+            primary.execute("set global read_only = on");
+            promoteReplica();
+            address.cutAll();
+
+            assertThat(told.get()).isInstanceOf(OutcomeUnknownException.class);
+            await().atMost(TIMEOUT).until(() -> shop.hasIncident(IncidentKind.RESOURCE_SET_BACK));
+            await().during(Duration.ofSeconds(2)).until(() -> shop.preparedInPartner() == 1);
+        } finally {
+            forgetLostCommits();
+        }
+    }
+
+    @Test
+    void aDecisionThatNeverArrivedBeforeASwitchoverIsRolledBackWithoutAnOperator() throws Exception {
+        Set<Mode> modes = Set.of(Mode.LOCAL);
+        createDatabases(modes);
+        try (ReplicatedShop shop = shop(modes, movingAddress())) {
+            shop.transfer(Mode.LOCAL, 1);
+            FutureTask<Throwable> told = transferUntilItsDecision(shop, 2, FaultProxy.Fault.HOLD);
+
+            switchOver();
+            address.cutAll();
+
+            assertThat(told.get()).isInstanceOfAny(OutcomeUnknownException.class, RollbackException.class);
+            await().atMost(TIMEOUT).until(() -> shop.preparedInPartner() == 0);
+            assertThat(shop.transfersInPartner()).isEqualTo(1);
+            assertThat(transfers(Mode.LOCAL)).isEqualTo("1");
+            assertThat(shop.hasIncident(IncidentKind.RESOURCE_SET_BACK)).isFalse();
         }
     }
 

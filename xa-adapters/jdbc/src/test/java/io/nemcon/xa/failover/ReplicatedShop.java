@@ -3,6 +3,10 @@ package io.nemcon.xa.failover;
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.IncidentKind;
+import io.nemcon.core.protocol.Query;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
 import java.nio.file.Path;
@@ -66,6 +70,21 @@ final class ReplicatedShop implements AutoCloseable {
             throw e;
         }
         nemcon.userTransaction().commit();
+    }
+
+    /** Returns the number of the partner's branches that are prepared. */
+    int preparedInPartner() throws SQLException {
+        return PlainSql.number(partner, "select count(*) from information_schema.in_doubt");
+    }
+
+    int transfersInPartner() throws SQLException {
+        return PlainSql.number(partner, "select count(*) from transfer");
+    }
+
+    boolean hasIncident(IncidentKind kind) throws Exception {
+        return ((Answer.Incidents)
+                        nemcon.agentPort().query(Query.Incidents.open()).get())
+                .incidents().stream().anyMatch(incident -> incident.kind() == kind);
     }
 
     private static void execute(DataSource source, String sql) throws SQLException {

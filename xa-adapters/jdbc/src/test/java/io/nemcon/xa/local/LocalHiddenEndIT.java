@@ -195,10 +195,15 @@ public class LocalHiddenEndIT {
     /** Databases in which the release of a savepoint proves that it exists. */
     abstract static class ReleasingContract extends Contract {
 
+        /** Returns a statement that ends the transaction in a way that may have rolled it back. */
+        String ofUnknownEffect() {
+            return hidden().get(0);
+        }
+
         @Test
         void aTransactionThatAStatementHasEndedDoesNotCommit() throws SQLException {
             Transaction transaction = withdrawTen(orders);
-            execute(orders, hidden().get(0));
+            execute(orders, ofUnknownEffect());
 
             assertThat(transactions.commitOnePhase().ended()).isEqualTo(Ended.ROLLED_BACK);
             assertThat(transaction.branch("orders").partCommitted()).contains("may be committed");
@@ -207,7 +212,7 @@ public class LocalHiddenEndIT {
         @Test
         void theNextWriteAfterAHiddenCommitIsRefused() throws SQLException {
             Transaction transaction = withdrawTen(orders);
-            execute(orders, hidden().get(0));
+            execute(orders, ofUnknownEffect());
 
             assertThatThrownBy(() -> execute(orders, WITHDRAW_TEN)).hasMessageContaining("has ended");
 
@@ -224,7 +229,49 @@ public class LocalHiddenEndIT {
                     "create procedure commits() begin commit; end",
                     "create procedure starts() begin start transaction; end",
                     "create procedure stops() begin set autocommit = 1; end",
-                    "create procedure counts() begin select count(*) from account; end");
+                    "create procedure counts() begin select count(*) from account; end",
+                    "create procedure reports() begin create temporary table report (n int); insert into report select"
+                            + " id from account; drop table report; end",
+                    "create procedure undoes() begin commit; update account set balance = 0; rollback; end",
+                    "create procedure rolls_back() begin rollback; end");
+        }
+
+        @Override
+        String ofUnknownEffect() {
+            return "call undoes()";
+        }
+
+        @Test
+        void aTransactionCommitsWholeAfterAProcedureHasCommittedItsBeginning() throws SQLException {
+            for (String call : List.of("call commits()", "call reports()", "call stops()")) {
+                directly("update account set balance = 100");
+                withdrawTen(orders);
+                execute(orders, call);
+                execute(orders, WITHDRAW_TEN);
+                execute(orders, call);
+
+                assertThat(transactions.commitOnePhase().ended()).as(call).isEqualTo(Ended.COMMITTED);
+                assertThat(balance()).as(call).isEqualTo(80);
+            }
+        }
+
+        @Test
+        void aRollbackAfterFurtherWorkStillReportsWhatAProcedureHasCommitted() throws SQLException {
+            Transaction transaction = withdrawTen(orders);
+            execute(orders, "call commits()");
+            execute(orders, WITHDRAW_TEN);
+
+            assertThat(rollBack(transaction)).contains("call commits", "committed");
+            assertThat(balance()).isEqualTo(90);
+        }
+
+        @Test
+        void aTransactionThatAProcedureHasRolledBackDoesNotCommit() throws SQLException {
+            withdrawTen(orders);
+            execute(orders, "call rolls_back()");
+
+            assertThat(transactions.commitOnePhase().ended()).isEqualTo(Ended.ROLLED_BACK);
+            assertThat(balance()).isEqualTo(100);
         }
 
         @Override
@@ -242,6 +289,10 @@ public class LocalHiddenEndIT {
                     "/*!50000 commit */",
                     "/*!40000 alter table account comment 'x' */",
                     "select 1; begin",
+                    "set @one = 1, autocommit = 1",
+                    "SET @@session.`autocommit`:=ON",
+                    "# a comment\nbegin",
+                    "# a comment\nCOMMIT",
                     "create table other (id int)");
         }
 
@@ -252,8 +303,7 @@ public class LocalHiddenEndIT {
                     "call starts()",
                     "call stops()",
                     "prepare s from 'commit'; execute s",
-                    "set @one = 1, autocommit = 1",
-                    "# a comment\nbegin",
+                    "set @one = 'one', autocommit = 1",
                     "/* /* */ commit",
                     "select '\\\\'; commit",
                     "select 1 --1; commit");

@@ -8,12 +8,17 @@ import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.fixtures.proxy.FaultProxy;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.decision.ServerState;
+import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.local.LocalDatabase;
+import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
@@ -21,11 +26,13 @@ import io.nemcon.xa.testkit.MySqlXaDataSource;
 import io.nemcon.xa.testkit.TestMySql;
 import io.nemcon.xa.twophase.BranchXid;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -244,8 +251,66 @@ class MySqlAdapterIT {
 
         @Test
         void saysAtStartUpThatLocalModeNeedsGtidsToNoticeLostCommits() throws SQLException {
+            TestMySql.execute("set global gtid_mode = ON_PERMISSIVE", "set global gtid_mode = OFF_PERMISSIVE");
             try (NemconDataSource orders = builder(url).mode(Mode.LOCAL).build()) {
                 assertThat(orders.limits()).contains("gtid_mode");
+            } finally {
+                TestMySql.execute("set global gtid_mode = ON_PERMISSIVE", "set global gtid_mode = ON");
+            }
+        }
+
+        private AdapterSettings settings(String at, String user) {
+            return new AdapterSettings(
+                    new ResourceName("orders"),
+                    at,
+                    user,
+                    TestMySql.PASSWORD,
+                    Map.of(),
+                    AdapterSettings.VERIFY_TIMEOUT,
+                    AdapterSettings.ANSWER_TIMEOUT,
+                    false);
+        }
+
+        private List<Finding> findingsInLocalMode(String user) throws SQLException {
+            try (Connection connection = DriverManager.getConnection(url, user, TestMySql.PASSWORD)) {
+                return LocalDatabase.findings(connection, settings(url, user));
+            }
+        }
+
+        @Test
+        void theDoctorKnowsInLocalModeThatGtidsShowARestore() throws SQLException {
+            assertThat(findingsInLocalMode(TestMySql.USER))
+                    .extracting(Finding::words)
+                    .noneMatch(words -> words.contains(ServerState.RESTORE_UNNOTICED));
+        }
+
+        @Test
+        void theDoctorGivesAUserWhoCannotCreateTheDecisionTableTheStatementsForIt() throws SQLException {
+            TestMySql.execute(
+                    "drop user if exists reader",
+                    "create user reader identified by '" + TestMySql.PASSWORD + "'",
+                    "grant select on checks.* to reader");
+            Finding missing = findingsInLocalMode("reader").get(1);
+            assertThat(missing.verdict()).isEqualTo(Finding.Verdict.NOTE);
+
+            TestMySql.execute(missing.mend().split("; "));
+
+            assertThat(findingsInLocalMode("reader").get(1).verdict()).isEqualTo(Finding.Verdict.OK);
+        }
+
+        /** A proxy that speaks MySQL's protocol greets with its own connection id, which follows the server's version. */
+        @Test
+        void theDoctorWarnsOfAProxyThatHasConnectionIdsOfItsOwn() throws Exception {
+            int beforeConnectionId = 5 + TestMySql.ask("select version()").length() + 1;
+            try (FaultProxy proxy = FaultProxy.start(TestMySql.port())) {
+                AdapterSettings settings = settings(TestMySql.url("checks", proxy.port()), TestMySql.USER);
+                assertThat(new MySqlAdapter().examinee(settings).facts().findings())
+                        .noneMatch(finding -> finding.check().equals("direct connection"));
+
+                proxy.toClient().flipAfter(beforeConnectionId + 1);
+
+                assertThat(new MySqlAdapter().examinee(settings).facts().findings())
+                        .anyMatch(finding -> finding.check().equals("direct connection"));
             }
         }
 

@@ -1,6 +1,9 @@
 package io.nemcon.xa.testkit;
 
+import io.nemcon.fixtures.database.ColdBackup;
 import io.nemcon.fixtures.database.InnoDbServer;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -127,6 +130,10 @@ public final class TestMariaDb {
     /** What the server has written into its log up to now. */
     public static String log() {
         return SERVER.process().log();
+    }
+
+    public static ColdBackup backUp() throws IOException, SQLException {
+        return ColdBackup.take(SERVER.process(), Path.of(ask(url("", port()), "select @@datadir")), SERVER::startAgain);
     }
 
     /** Crashes the server, which then recovers from its log. */

@@ -2,7 +2,10 @@ package io.nemcon.xa.testkit;
 
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.fixtures.database.ColdBackup;
 import io.nemcon.fixtures.database.InnoDbServer;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -10,7 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 
-/** One MySQL server for the tests of a JVM, with its binary log on. It is started when it is first needed. */
+/** One MySQL server for the tests of a JVM, with its binary log and GTIDs on. It is started when it is first needed. */
 public final class TestMySql {
 
     public static final String USER = "app";
@@ -23,7 +26,8 @@ public final class TestMySql {
     private static synchronized InnoDbServer server() {
         if (server == null) {
             // Tests kill the server and not the machine, so their many DDL statements need not wait for the disk.
-            server = InnoDbServer.startMySql("--innodb-flush-method=nosync");
+            server = InnoDbServer.startMySql(
+                    "--innodb-flush-method=nosync", "--gtid-mode=ON", "--enforce-gtid-consistency=ON");
         }
         return server;
     }
@@ -68,6 +72,10 @@ public final class TestMySql {
             }
         }
         await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5)).until(() -> ask(there) == null);
+    }
+
+    public static ColdBackup backUp() throws IOException, SQLException {
+        return ColdBackup.take(server().process(), Path.of(ask("select @@datadir")), server()::startAgain);
     }
 
     /** Kills the server with SIGKILL, and starts it again. */

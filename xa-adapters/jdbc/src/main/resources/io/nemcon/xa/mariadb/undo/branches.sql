@@ -8,7 +8,7 @@ BEGIN
   DECLARE images_now INT DEFAULT 0;
   DECLARE EXIT HANDLER FOR 1062 SIGNAL SQLSTATE '40000'
     SET MYSQL_ERRNO = ${undoneBefore}, MESSAGE_TEXT = 'the branch was undone before it voted';
-  DECLARE EXIT HANDLER FOR 1305 SIGNAL SQLSTATE '40000'
+  DECLARE EXIT HANDLER FOR 1305 SIGNAL SQLSTATE '2D000'
     SET MYSQL_ERRNO = ${endedBefore}, MESSAGE_TEXT = 'a statement has committed or rolled back the work before its end; look for COMMIT and DDL in routines';
   IF @nemcon_silent = 1 AND how <> 1 THEN
     SIGNAL SQLSTATE '25000' SET MYSQL_ERRNO = ${notCaptured},

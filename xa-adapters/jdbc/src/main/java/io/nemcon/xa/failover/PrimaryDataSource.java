@@ -1,5 +1,7 @@
-package io.nemcon.xa.mariadb;
+package io.nemcon.xa.failover;
 
+import com.zaxxer.hikari.HikariConfig;
+import io.nemcon.xa.socket.ServerList;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Connecting;
 import java.io.PrintWriter;
@@ -12,13 +14,25 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a pool connections to the primary among the servers of a URL. Each stays with its server. Thread-safe. */
-final class PrimaryDataSource implements DataSource {
+public final class PrimaryDataSource implements DataSource {
 
     private final AdapterSettings settings;
     private volatile int loginTimeoutSeconds;
 
-    PrimaryDataSource(AdapterSettings settings) {
+    private PrimaryDataSource(AdapterSettings settings) {
         this.settings = settings;
+    }
+
+    /** Tells a pool how to connect: by its URL, or through this class if the URL lists several servers. */
+    public static void configure(HikariConfig pool, AdapterSettings settings) {
+        if (ServerList.split(settings.url()).size() > 1) {
+            pool.setDataSource(new PrimaryDataSource(settings));
+        } else {
+            pool.setJdbcUrl(settings.url());
+        }
+        pool.setUsername(settings.user());
+        pool.setPassword(settings.password());
+        settings.optionsOfDriver().forEach(pool::addDataSourceProperty);
     }
 
     @Override

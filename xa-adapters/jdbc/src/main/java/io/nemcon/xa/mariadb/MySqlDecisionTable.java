@@ -1,0 +1,62 @@
+package io.nemcon.xa.mariadb;
+
+import io.nemcon.xa.decision.ServerState;
+import io.nemcon.xa.local.QualifiedTable;
+import io.nemcon.xa.mariadb.undo.ServerKind;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Set;
+
+/** The table of decisions in MySQL. Other servers that speak its protocol get here too, and may lack its variables. */
+public final class MySqlDecisionTable extends QualifiedTable {
+
+    /** The error codes for a missing privilege on a database, a table and a column. */
+    private static final Set<Integer> ACCESS_DENIED = Set.of(1044, 1142, 1143);
+
+    public MySqlDecisionTable(Connection connection) throws SQLException {
+        super(connection, connection.getCatalog());
+    }
+
+    @Override
+    protected ServerState state(Connection connection) throws SQLException {
+        try {
+            return MariaDbDecisionTable.stateOfInnoDb(
+                    connection, ServerKind.isMySql(connection) ? "@@gtid_mode = 'ON'" : "@@log_bin");
+        } catch (SQLException unknownVariable) {
+            if (connection.isClosed()) {
+                throw unknownVariable;
+            }
+            return super.state(connection);
+        }
+    }
+
+    @Override
+    protected boolean mayWrite(Connection connection) throws SQLException {
+        return isAllowed(
+                        connection,
+                        "INSERT INTO " + name()
+                                + " (gtrid, outcome, decided_at) SELECT '', '', 0 FROM DUAL WHERE FALSE")
+                && isAllowed(connection, "DELETE FROM " + name() + " WHERE FALSE");
+    }
+
+    /** The server checks the privilege first, and then finds two columns of one name. */
+    @Override
+    protected String hindranceToMake(Connection connection) throws SQLException {
+        return isAllowed(connection, "CREATE TABLE " + name() + " (gtrid INT, gtrid INT)")
+                ? ""
+                : "this user lacks the privilege to create the decision table";
+    }
+
+    private static boolean isAllowed(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+            return true;
+        } catch (SQLException e) {
+            if (connection.isClosed()) {
+                throw e;
+            }
+            return !ACCESS_DENIED.contains(e.getErrorCode());
+        }
+    }
+}
