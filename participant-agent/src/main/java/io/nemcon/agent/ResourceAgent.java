@@ -10,6 +10,7 @@ import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.recovery.RecoveryProtocol;
 import io.nemcon.core.recovery.RecoverySettings;
+import io.nemcon.core.text.Durations;
 import io.nemcon.node.host.Host;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -63,6 +64,9 @@ final class ResourceAgent implements AutoCloseable {
     /** Interval at which a standby agent looks for branches that the active one does not finish. */
     private static final long LOOK_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** Duration of a round after which another agent takes over, because not every driver has a network timeout. */
+    private static final long ROUND_MAX_NANOS = TimeUnit.MINUTES.toNanos(2);
+
     private static final long CLOSE_WAIT_MS = 5_000;
 
     private static final long SIGN_OFF_WAIT_MS = 2_000;
@@ -104,6 +108,9 @@ final class ResourceAgent implements AutoCloseable {
 
     /** Whether the last round was run in place of a disconnected active agent. Agent thread only. */
     private boolean substituting;
+
+    /** When the running round began; null between rounds. */
+    private volatile @Nullable Long roundBeganNanos;
 
     private volatile boolean closed;
     private volatile boolean active;
@@ -215,6 +222,10 @@ final class ResourceAgent implements AutoCloseable {
 
     /** Takes the group's answer to a poll, and starts a round if it has news. Never blocks. */
     void polled(Answer.AgentState state, boolean mayRest) {
+        if (state.active() && isRoundOverdue()) {
+            leaveToOthersUntilTheRoundEnds();
+            return;
+        }
         boolean restIsOver = pace.notePoll(state, mayRest);
         long incident = state.standing().incident();
         if (aside.isEmpty() && (!state.registered() || state.active() != active)) {
@@ -222,6 +233,22 @@ final class ResourceAgent implements AutoCloseable {
         } else if (restIsOver || (incident != 0 && incident != suspension)) {
             job.wake();
         }
+    }
+
+    private boolean isRoundOverdue() {
+        Long beganNanos = roundBeganNanos;
+        return beganNanos != null && host.nanoTime() - beganNanos >= ROUND_MAX_NANOS;
+    }
+
+    /** The round goes on, because its thread may be inside a driver. If the request is lost, the next poll repeats it. */
+    private void leaveToOthersUntilTheRoundEnds() {
+        LOG.warn(
+                "resource {} is left to the agents of other processes, because this agent's recovery scan has not ended"
+                        + " within {}",
+                resource.name(),
+                Durations.exact(TimeUnit.NANOSECONDS.toMillis(ROUND_MAX_NANOS)));
+        var unused = port.request(new SessionCommand.UnregisterAgent(resource.name(), numbers.getAsLong()));
+        registerAgain();
     }
 
     /** Takes the failure of a poll, which a standby agent shows in its health. Never blocks. */
@@ -244,7 +271,9 @@ final class ResourceAgent implements AutoCloseable {
         if (closed) {
             return AgentThreads.UNTIL_WOKEN;
         }
+        roundBeganNanos = host.nanoTime();
         long waitMs = roundOrRest();
+        roundBeganNanos = null;
         if (abandoned) {
             resource.close();
         }

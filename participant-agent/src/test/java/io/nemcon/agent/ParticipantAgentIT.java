@@ -28,11 +28,14 @@ import io.nemcon.node.LedgerNodeConfig;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.local.LocalLog;
 import io.nemcon.node.log.local.LocalLogConfig;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -439,6 +442,40 @@ class ParticipantAgentIT {
         first.kill();
         firstAgent.close();
         eventually().until(() -> !seenByOther.isPrepared(branch.toString()));
+    }
+
+    /** A broker's driver, for example, may wait for an answer without a limit. */
+    @Test
+    void theNextAgentTakesOverFromOneThatHangsInItsDriver() throws Exception {
+        AtomicLong skippedNanos = new AtomicLong();
+        Process first = new Process(node, "first", 3);
+        first.host = (Host) Proxy.newProxyInstance(
+                Host.class.getClassLoader(), new Class<?>[] {Host.class}, (proxy, method, arguments) -> {
+                    try {
+                        return method.getName().equals("nanoTime")
+                                ? (Object) (System.nanoTime() + skippedNanos.get())
+                                : method.invoke(Host.real(), arguments);
+                    } catch (InvocationTargetException thrown) {
+                        throw thrown.getCause();
+                    }
+                });
+        SimulatedDatabase seenByFirst = new SimulatedDatabase("stock");
+        SimulatedDatabase seenByOther = new SimulatedDatabase("stock");
+        try (ParticipantAgent firstAgent = ParticipantAgent.of(first)) {
+            firstAgent.register(seenByFirst);
+            eventually().until(() -> seenByFirst.listings.get() > 0);
+            agent.register(seenByOther);
+            BranchId branch = BranchId.of(owner.gtrid(1), seenByOther.name(), 0);
+            seenByOther.prepare(branch, 0);
+
+            synchronized (seenByFirst) { // Its next listing waits for this monitor.
+                owner.kill();
+                eventually().until(() -> {
+                    skippedNanos.addAndGet(TimeUnit.SECONDS.toNanos(10));
+                    return !seenByOther.isPrepared(branch.toString());
+                });
+            }
+        }
     }
 
     /**

@@ -78,8 +78,8 @@ public interface Nemcon extends AutoCloseable {
     String describe();
 
     /**
-     * Waits for open transactions up to the close timeout, rolls back those that remain, then ends the session and releases all threads. The group
-     * aborts what is still undecided, and frees the locks. Idempotent.
+     * Waits for open transactions up to the close timeout, rolls back those that remain, then ends the session and
+     * releases all threads. The group aborts what is still undecided, and frees the locks. Idempotent.
      */
     @Override
     void close();

@@ -317,7 +317,10 @@ public record NemconConfig(
         return with(draft -> draft.sessionTtl = value);
     }
 
-    /** Sets how long {@link Nemcon#close} waits for open transactions before it rolls them back; zero for not at all. Default: 10 s. */
+    /**
+     * Sets how long {@link Nemcon#close} waits for open transactions before it rolls them back; zero for not at all.
+     * Default: 10 s.
+     */
     public NemconConfig closeTimeout(Duration value) {
         return with(draft -> draft.closeTimeout = value);
     }

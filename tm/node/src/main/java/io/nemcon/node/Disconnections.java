@@ -24,10 +24,11 @@ import java.util.function.Supplier;
 /**
  * Starts recovery when an application's connection to the leader closes, before its session ends. Apply thread only.
  *
- * <p>The active agents are notified, and the next agent of a resource whose active one is disconnected itself. They finish the session's decided branches, and inquire about prepared branches that
- * a last resource may have decided. The leader aborts those transactions in place of their owner. As after the end of a
- * session, such an abort is not final before the last resource has been asked by a write, so it is safe if the owner is
- * alive (decider.pml and guarded.pml with CUT). The session, its other transactions and its other locks are not affected.
+ * <p>The active agents are notified, and the next agent of a resource whose active one is disconnected itself. They
+ * finish the session's decided branches, and inquire about prepared branches that a last resource may have decided. The
+ * leader aborts those transactions in place of their owner. As after the end of a session, such an abort is not final
+ * before the last resource has been asked by a write, so it is safe if the owner is alive (decider.pml and guarded.pml
+ * with CUT). The session, its other transactions and its other locks are not affected.
  */
 final class Disconnections {
 

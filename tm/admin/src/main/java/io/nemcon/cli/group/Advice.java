@@ -81,12 +81,12 @@ public final class Advice {
                 steps.add(close);
             }
             case HEURISTIC_COMMIT -> {
-                steps.add("The other branches are rolled back: find out what happened, and undo this one's changes by"
+                steps.add("The other branches are rolled back: find out who did it, and undo this one's changes by"
                         + " hand. Then:");
                 steps.add(close);
             }
             case HEURISTIC_ROLLBACK -> {
-                steps.add("The other branches are committed: find out who did it, and repeat this one's changes by"
+                steps.add("The other branches are committed: find out what happened, and repeat this one's changes by"
                         + " hand. Then:");
                 steps.add(close);
             }

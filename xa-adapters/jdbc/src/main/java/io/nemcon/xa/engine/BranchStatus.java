@@ -78,7 +78,8 @@ public record BranchStatus(Kind kind, String detail) {
                         ? new BranchEnd(
                                 Ended.ROLLED_BACK,
                                 branch
-                                        + " should have been committed, but a failover or restore lost it, or another session rolled it back"
+                                        + " should have been committed, but a failover or restore lost it, or"
+                                        + " another session rolled it back"
                                         + because())
                         : BranchEnd.ROLLED_BACK;
             case LEFT_TO_AGENT, PENDING, UNKNOWN -> BranchEnd.unsettled(detail);

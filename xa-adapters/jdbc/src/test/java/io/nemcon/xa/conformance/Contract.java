@@ -45,17 +45,20 @@ final class Contract {
     private static final Entry PROCEDURES_MAY_COMMIT = new Entry(
             Status.HOLDS,
             "A commit inside a stored procedure",
-            "A stored procedure can still commit. If the transaction then rolls back, [an incident reports that](databases.md#local-mode).");
+            "A stored procedure can still commit. If the transaction then rolls back,"
+                    + " [an incident reports that](databases.md#local-mode).");
 
     private static final Entry NO_LOCK_WAITS = new Entry(
             Status.IMPOSSIBLE,
             "ends only by a timeout",
-            "Nemcon cannot see who waits for whom, so the deadlock [ends by a timeout](deadlocks.md#what-only-a-timeout-ends).");
+            "Nemcon cannot see who waits for whom, so the deadlock"
+                    + " [ends by a timeout](deadlocks.md#what-only-a-timeout-ends).");
 
     private static final Entry NO_ROLLBACK_IN_H2 = new Entry(
             Status.IMPOSSIBLE,
             "fails to roll back its prepared branches",
-            "An H2 server cannot roll back the prepared branch of a closed connection completely while the database stays open. Use undo mode.");
+            "An H2 server cannot roll back the prepared branch of a closed connection completely"
+                    + " while the database stays open. Use undo mode.");
 
     private static final String SESSION_STAYS =
             "The server keeps the locks of a silent session until it notices that the connection is broken.";
