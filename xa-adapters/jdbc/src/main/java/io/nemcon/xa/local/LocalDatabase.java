@@ -129,9 +129,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
                         DecisionCheck.decidedBy(table, connection, true),
                         dialect.transactionNumbers(settings.name(), connection),
                         dialect.sessions(connection),
-                        dialect instanceof FailoverDialect.Provider provider
-                                ? provider.failoverDialect(settings, connection)
-                                : null,
+                        failoverOf(dialect, settings, connection),
                         dialect.localLimits(settings.url()));
             });
             if (reserving != null
@@ -165,14 +163,32 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
         if (!connection.getMetaData().supportsTransactions()) {
             return List.of(Finding.problem("transactions", "this database does not support transactions", ""));
         }
-        DecisionTable table = LocalDialect.of(connection).decisionTable(connection);
+        LocalDialect dialect = LocalDialect.of(connection);
+        FailoverDialect failover = failoverOf(dialect, settings, connection);
+        if (failover != null && failover.isReadOnly(connection)) {
+            return List.of(Finding.note(
+                    "transactions",
+                    "the server is read-only, so it can only serve transactions that read this database alone",
+                    "point the URL at the primary"));
+        }
+        DecisionTable table = dialect.decisionTable(connection);
+        Finding decisions = DecisionCheck.of(table, connection, settings.userInWords());
         return List.of(
                 Finding.ok(
                         "transactions",
-                        "this database takes part as the last resource: its local commit decides"
-                                + " the transaction after the other databases have prepared"),
-                DecisionCheck.of(table, connection, settings.userInWords()),
+                        decisions.verdict() == Finding.Verdict.OK
+                                ? "this database takes part as the last resource: its local commit decides the"
+                                        + " transaction after the other databases have prepared"
+                                : "a transaction can use this database alone"),
+                decisions,
                 DecisionCheck.decidedBy(table, connection, true));
+    }
+
+    private static @Nullable FailoverDialect failoverOf(
+            LocalDialect dialect, AdapterSettings settings, Connection connection) throws SQLException {
+        return dialect instanceof FailoverDialect.Provider provider
+                ? provider.failoverDialect(settings, connection)
+                : null;
     }
 
     @Override

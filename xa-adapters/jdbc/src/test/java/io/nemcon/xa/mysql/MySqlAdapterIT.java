@@ -285,6 +285,18 @@ class MySqlAdapterIT {
         }
 
         @Test
+        void theDoctorSaysInLocalModeThatAServerIsReadOnly() throws SQLException {
+            TestMySql.execute("set global read_only = on");
+            try {
+                assertThat(findingsInLocalMode(TestMySql.USER))
+                        .extracting(Finding::verdict)
+                        .containsExactly(Finding.Verdict.NOTE);
+            } finally {
+                TestMySql.execute("set global read_only = off");
+            }
+        }
+
+        @Test
         void theDoctorGivesAUserWhoCannotCreateTheDecisionTableTheStatementsForIt() throws SQLException {
             TestMySql.execute(
                     "drop user if exists reader",
