@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -100,6 +101,9 @@ final class AsyncPhaseTwo {
     private long betweenVotesNanos = MOMENT_MIN_NANOS / (2 * TAKEN_MIN);
 
     private @Nullable Thread thread;
+
+    /** Results that other threads are still passing on. The client must have them before it closes in its turn. */
+    private final AtomicInteger beingTold = new AtomicInteger();
 
     /** Whether the thread sleeps until it is woken. */
     private boolean asleep;
@@ -277,6 +281,7 @@ final class AsyncPhaseTwo {
             if (!unfinished.remove(one)) {
                 return;
             }
+            beingTold.incrementAndGet();
         }
         try {
             one.ended.accept(end);
@@ -287,6 +292,8 @@ final class AsyncPhaseTwo {
                     resource,
                     one.branch,
                     broken);
+        } finally {
+            beingTold.decrementAndGet();
         }
     }
 
@@ -483,6 +490,10 @@ final class AsyncPhaseTwo {
             }
         }
         settleOrLeave();
+        long begunNanos = System.nanoTime();
+        while (beingTold.get() > 0 && System.nanoTime() - begunNanos < timeoutNanos) {
+            LockSupport.parkNanos(this, SETTLING_NANOS);
+        }
     }
 
     /** There is no next attempt after {@link #close}: what can't be committed now is the agent's. */
