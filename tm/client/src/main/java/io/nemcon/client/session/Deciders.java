@@ -9,6 +9,7 @@ import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
+import io.nemcon.core.protocol.LockQuery;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.RequestHeader;
@@ -374,6 +375,11 @@ public final class Deciders {
                     .whenComplete((result, failure) -> keeping.set(false));
         }
         return kept;
+    }
+
+    /** Asks the group for the state of the session's claims with these numbers. */
+    CompletableFuture<Answer> claims(ClientSession session, List<Long> numbers) {
+        return sessions.group().query(new LockQuery.Claims(session.id(), numbers));
     }
 
     /** Completes with the group's answer, after that has been recorded. */

@@ -2,7 +2,6 @@ package io.nemcon.client.session;
 
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.LockAnswer;
-import io.nemcon.core.protocol.LockQuery;
 import io.nemcon.core.protocol.Result;
 import java.util.List;
 import java.util.Optional;
@@ -65,8 +64,7 @@ final class LateLockKeeping {
 
     private boolean areHeld(List<LockClaim> claims) throws ExecutionException, TimeoutException, InterruptedException {
         List<Long> numbers = claims.stream().map(LockClaim::requestNumber).toList();
-        return await(sessions.group().query(new LockQuery.Claims(session.id(), numbers)))
-                        instanceof LockAnswer.Claims answer
+        return await(sessions.deciders().claims(session, numbers)) instanceof LockAnswer.Claims answer
                 && answer.claims().stream().allMatch(claim -> claim.state() == LockAnswer.ClaimState.HELD);
     }
 

@@ -183,6 +183,7 @@ public final class CrashPoints {
             after(CrashPoint.CLIENT_DECIDER_TOLD, SESSION + "Deciders.propose", 2, GROUP_SILENT)
                     .about(CrashPoints::isDecider),
             before(CrashPoint.CLIENT_BEFORE_DECISION_DOUBTED, SESSION + "Deciders.outcome", 2, LOST),
+            before(CrashPoint.CLIENT_BEFORE_DECISION_DOUBTED, SESSION + "Deciders.claims", 2, GROUP_NOT_ASKED),
             before(CrashPoint.CLIENT_BEFORE_INSTANCE_TOLD, CLIENT + "registry.OwnInstance.send", 1, GROUP_SILENT),
             after(CrashPoint.CLIENT_INSTANCE_TOLD, CLIENT + "registry.OwnInstance.send", 1, GROUP_SILENT),
             before(CrashPoint.CLIENT_BEFORE_INSTANCES_ASKED, CLIENT + "registry.RegistryMeans.ask", 2, GROUP_NOT_ASKED),
@@ -243,6 +244,7 @@ public final class CrashPoints {
             before(CrashPoint.AGENT_BEFORE_COPIED, AGENT + "ShippingWorker.copy", 0, NO_RESOURCE),
             after(CrashPoint.AGENT_COPIED, AGENT + "ShippingWorker.copy", 0, NO_RESOURCE),
             before(CrashPoint.AGENT_BEFORE_SIGNED_OFF, AGENT + "ResourceAgent.signOff", 0, LOST),
+            before(CrashPoint.AGENT_BEFORE_SIGNED_OFF, AGENT + "ResourceAgent.leaveToOthersUntilTheRoundEnds", 0, LOST),
             before(CrashPoint.AGENT_BEFORE_SIGNED_OFF, AGENT + "ResourceAgent.stepAside", 1, NO_GROUP));
 
     private static final Map<String, CrashPlace> BY_NAME =
