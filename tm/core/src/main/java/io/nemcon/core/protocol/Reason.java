@@ -6,9 +6,12 @@ public enum Reason {
     NONE,
     /** The application rolled it back. */
     APPLICATION,
-    /** A database refused to prepare, for example because of a deferred constraint. */
+    /**
+     * A database refused to prepare, for example because of a deferred constraint, or its connection was lost and the
+     * branch is certainly not prepared.
+     */
     VOTED_NO,
-    /** A database did not answer its prepare. */
+    /** A database did not answer its prepare, and the branch may be prepared. Recovery rolls it back. */
     PREPARE_UNANSWERED,
     /** It reached its timeout. */
     TIMEOUT,
