@@ -8,6 +8,7 @@ import io.nemcon.benchmarks.system.SystemName;
 import io.nemcon.benchmarks.system.SystemUnderTest;
 import io.nemcon.fixtures.process.ChildMain;
 import io.nemcon.fixtures.process.ParentPipe;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,19 +18,23 @@ import org.jspecify.annotations.Nullable;
 /** Main class of an application that works until it is killed. Without threads it only recovers what others left. */
 public final class CrashApp {
 
-    /** Said once it works, or recovers. */
+    /** Said once it has connected to its databases. */
     static final String READY = "ready";
+
+    private static final long POLL_MS = 10;
 
     /**
      * Settings of the process, which it reads from a file.
      *
      * @param folder for the system's log
+     * @param startSignal a file whose creation starts the work, which would slow down the start of other processes
      * @param endpoints of the group, for a system that needs one
      */
     record Config(
             SystemName system,
             int threads,
             Path folder,
+            Path startSignal,
             @Nullable String endpoints,
             Bank bank) {}
 
@@ -50,8 +55,11 @@ public final class CrashApp {
         for (int i = 0; i < config.threads(); i++) {
             loops.add(new TimedTransactions(system.transfers(config.bank())));
         }
-        LoadCrew.start(loops);
         ParentPipe.say(READY);
+        while (!loops.isEmpty() && !Files.exists(config.startSignal())) {
+            Thread.sleep(POLL_MS);
+        }
+        LoadCrew.start(loops);
         new CountDownLatch(1).await(); // until it is killed, or its parent has gone
     }
 }

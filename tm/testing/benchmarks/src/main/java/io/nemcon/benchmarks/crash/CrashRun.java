@@ -11,6 +11,7 @@ import io.nemcon.harness.database.DatabaseKind;
 import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.TmGroup;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -46,6 +47,7 @@ public record CrashRun(
     private static final int SPARE_CONNECTIONS = 20;
     private static final String VICTIM = "victim";
     private static final String RECOVERING = "recovering";
+    private static final String START = "start";
     private static final String LOG = "log";
     private static final long POLL_MS = 10;
     private static final Duration GONE_TIMEOUT = Duration.ofSeconds(30);
@@ -79,7 +81,9 @@ public record CrashRun(
     private CrashRow kill(ChildProcess victim, BankServers servers, @Nullable TmGroup group)
             throws IOException, SQLException, InterruptedException {
         long term = group == null ? 0 : group.term();
+        Path signal = Files.createFile(folder.resolve(START));
         Thread.sleep(Duration.ofSeconds(seconds).toMillis());
+        Files.delete(signal);
 
         long killedNs = System.nanoTime();
         victim.kill();
@@ -105,7 +109,8 @@ public record CrashRun(
 
     private ChildProcess start(String name, int working, BankServers servers, @Nullable String endpoints, Path log)
             throws IOException {
-        CrashApp.Config config = new CrashApp.Config(crash.system(), working, log, endpoints, servers.bank(name));
+        CrashApp.Config config =
+                new CrashApp.Config(crash.system(), working, log, folder.resolve(START), endpoints, servers.bank(name));
         return teardown.add(ChildProcess.start(name, folder, MeasuringProcess.JVM, CrashApp.class, config))
                 .awaitLine(CrashApp.READY);
     }
