@@ -121,6 +121,9 @@ public class DecisionTable {
                 + " The same holds after a crash if the database does not force each commit to disk.");
     }
 
+    /** Throws if the server is a replica that would let this user write all the same. */
+    protected void requirePrimary(Connection connection) throws SQLException {}
+
     /** See {@link ServerState#run}. */
     public final String run(Connection connection) throws SQLException {
         return state(connection).run();

@@ -44,6 +44,7 @@ final class JdbcDecisionStore implements DecisionStore {
 
     @Override
     public boolean exists() throws SQLException {
+        table.requirePrimary(connection);
         if (!table.isThere(connection)) {
             return false;
         }

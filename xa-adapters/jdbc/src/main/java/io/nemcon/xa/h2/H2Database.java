@@ -105,8 +105,8 @@ final class H2Database implements AdaptedDatabase {
             return FOR_ALL + networkLimits(url)
                     + " If an application is killed while the database stays open, H2 fails to roll back its prepared"
                     + " branches completely, and later transactions may fail until the server is restarted; use"
-                    + " undo mode. Only an administrator can see that the session of a lost connection has ended. The server"
-                    + " does not force prepared branches to disk, so a power failure may lose them.";
+                    + " undo mode. Only an administrator can see that the session of a lost connection has ended."
+                    + " The server does not force prepared branches to disk, so a power failure may lose them.";
         }
         return FOR_ALL
                 + "An H2 file keeps prepared branches when its process is killed, and they are finished when it is"

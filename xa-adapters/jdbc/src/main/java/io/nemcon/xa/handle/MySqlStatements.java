@@ -49,8 +49,8 @@ public final class MySqlStatements {
                 return end != null ? end : committingCommand(SqlText.firstWord(content, 0), content);
             }
         }
-        if (sql.lastIndexOf('#', start)
-                >= 0) { // Only this server has such comments, so the caller has not skipped them.
+        // Only this server has such comments, so the caller has not skipped them.
+        if (sql.lastIndexOf('#', start) >= 0) {
             String content = sql.substring(start);
             String end = SqlText.endOfTransaction(content, 0);
             return end != null ? end : committingCommand(SqlText.firstWord(content, 0), content);

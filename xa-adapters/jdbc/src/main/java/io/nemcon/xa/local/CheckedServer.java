@@ -71,7 +71,7 @@ final class CheckedServer implements Runner {
                 throw new UnsupportedOperationException("this database has no transaction numbers");
             }
 
-            /** A read-only server may lag. It answers no question either, because every answer needs a write. */
+            /** A read-only server may lag. It is asked about no decision either. */
             @Override
             public String lostCommit(long timeline, long position) throws ResourceUnreachableException {
                 CommitEvidence.Commit commit = new CommitEvidence.Commit(timeline, position, null);

@@ -257,8 +257,9 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         };
     }
 
+    /** A connection that still works is left alone, because the application's pool may have handed it out again. */
     private boolean endSession(Connection open) throws SQLException {
-        return session == null || session.end(open);
+        return session == null || !(gate.isBusy() || session.isDisconnected()) || session.end(open);
     }
 
     /** Returns an outcome that holds whether or not the session can be ended. */

@@ -15,6 +15,9 @@ public interface ServerSessions {
         /** Returns the name under which it appears in these lock waits. */
         ServerConnection seenBy(LockWaitSource source);
 
+        /** Whether the driver has closed the connection, so that no pool can hand it out again. */
+        boolean isDisconnected() throws SQLException;
+
         /** Ends it over another connection, which releases its locks. Returns false if it is not gone yet. */
         boolean end(Connection other) throws SQLException;
     }

@@ -32,7 +32,8 @@ final class Drivers {
 
     /** Returns the id that the server, or a proxy in front of it, has told the driver; empty for an unknown driver. */
     static OptionalLong connectionIdTold(Connection own) {
-        if (isMariaDb(own)) {
+        // An application's own data source may use release 2 of MariaDB's driver, which lacks this class.
+        if (own.getClass().getName().equals("org.mariadb.jdbc.Connection")) {
             return OptionalLong.of(((org.mariadb.jdbc.Connection) own).getThreadId());
         }
         try {

@@ -43,10 +43,15 @@ final class InnoDbSessions implements ServerSessions {
         Connection own = pooled.unwrap(Connection.class);
         long told = Drivers.connectionIdTold(own).orElse(-1);
         Owner owner = told < 0 ? null : owners.of(own);
-        return owner != null && owner.connectionId() == told ? new InnoDbSession(owner) : null;
+        return owner != null && owner.connectionId() == told ? new InnoDbSession(owner, own) : null;
     }
 
-    private record InnoDbSession(Owner owner) implements Session {
+    private record InnoDbSession(Owner owner, Connection own) implements Session {
+        @Override
+        public boolean isDisconnected() throws SQLException {
+            return own.isClosed();
+        }
+
         @Override
         public ServerConnection seenBy(LockWaitSource source) {
             return owner.seenBy(source);

@@ -85,6 +85,11 @@ public class MariaDbDecisionTable extends DecisionTable {
     }
 
     @Override
+    protected void requirePrimary(Connection connection) throws SQLException {
+        ServerRole.requirePrimary(connection);
+    }
+
+    @Override
     protected boolean mayWrite(Connection connection) throws SQLException {
         return isAllowed(
                 connection,

@@ -32,6 +32,11 @@ public final class MySqlDecisionTable extends QualifiedTable {
     }
 
     @Override
+    protected void requirePrimary(Connection connection) throws SQLException {
+        ServerRole.requirePrimary(connection);
+    }
+
+    @Override
     protected boolean mayWrite(Connection connection) throws SQLException {
         return isAllowed(
                         connection,

@@ -296,6 +296,26 @@ class MySqlAdapterIT {
             }
         }
 
+        /** An administrator may write to a read-only server, so the server itself would not refuse the question. */
+        @Test
+        void anAgentInLocalModeAsksNoReplicaForADecision() throws SQLException {
+            FakeRegistrar registrar = new FakeRegistrar();
+            try (NemconDataSource orders = builder(url, registrar)
+                    .user("root")
+                    .password("")
+                    .mode(Mode.LOCAL)
+                    .build()) {
+                RecoverableResource agent = registrar.resource(orders.name().value());
+                TestMySql.execute("set global read_only = on");
+
+                assertThatThrownBy(() ->
+                                agent.decisions().ask(branch(new Random(1)).gtrid(), true))
+                        .hasMessageContaining("read-only");
+            } finally {
+                TestMySql.execute("set global read_only = off");
+            }
+        }
+
         @Test
         void theDoctorGivesAUserWhoCannotCreateTheDecisionTableTheStatementsForIt() throws SQLException {
             TestMySql.execute(
