@@ -86,7 +86,9 @@ final class LocksRead {
     private final Predicate<SessionId> alive;
     private final Function<Gtrid, Outcome> outcome;
 
-    /** The last transaction with an explicit decision; gives the group's id. */
+    private boolean formed;
+
+    /** Gives the group's id: the last transaction with an explicit decision, and before that one that never began. */
     private Gtrid newest = new Gtrid(new GroupId(1), 1, new SessionId(1), 1);
 
     LocksRead(Predicate<SessionId> alive, Function<Gtrid, Outcome> outcome) {
@@ -125,6 +127,14 @@ final class LocksRead {
     /** Whether each of these locks is held, and may be relied on. */
     boolean areHeld(List<Long> tokens) {
         return tokens.stream().allMatch(token -> byToken.containsKey(token) && !isLost(byToken.get(token)));
+    }
+
+    /** A database may decide transactions before the log has any decision. Only the first of these commands counts. */
+    void formed(GroupId group, int incarnation) {
+        if (!formed) {
+            formed = true;
+            newest = new Gtrid(group, incarnation, newest.session(), newest.sequence());
+        }
     }
 
     void decided(Gtrid gtrid) {

@@ -152,6 +152,8 @@ final class LoggedDecisions {
     private void observe(long id, Command command) {
         if (command instanceof Command.OpenSession open) {
             open(new SessionId(id), open);
+        } else if (command instanceof Command.FormGroup form) {
+            locks.formed(form.group(), form.incarnation());
         } else if (command instanceof Command.EndSession end) {
             end(end);
         } else if (command instanceof Command.FromSession from) {
