@@ -2,6 +2,7 @@ package io.nemcon.client.branch;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 
 /** A branch that has a JDBC connection, on which the transaction can set savepoints. */
 public interface JdbcBranch extends Branch {
@@ -12,4 +13,9 @@ public interface JdbcBranch extends Branch {
      * @throws SQLException if the branch takes no more work
      */
     Connection newHandle() throws SQLException;
+
+    /** Returns the error, such as a deadlock, because of which the database has rolled back the branch's work, or null. */
+    default @Nullable SQLException failure() {
+        return null;
+    }
 }

@@ -10,6 +10,7 @@ import io.nemcon.core.protocol.LockWant;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.SessionCommand;
 import jakarta.transaction.Status;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -166,6 +167,11 @@ final class LocalTerminator implements Terminator {
     @Override
     public void dependOn(HeldClaim held) {
         locks.dependOn(held);
+    }
+
+    @Override
+    public void checkLocksBeforeWork() throws SQLException {
+        locks.checkBeforeWork();
     }
 
     @Override

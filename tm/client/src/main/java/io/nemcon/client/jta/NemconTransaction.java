@@ -6,6 +6,7 @@ import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.branch.Enlister.BranchFactory;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.lock.HeldClaim;
+import io.nemcon.client.lock.LockException;
 import io.nemcon.client.metrics.TransactionMetrics;
 import io.nemcon.client.session.TransactionSlot;
 import io.nemcon.core.commit.Told;
@@ -275,6 +276,7 @@ public class NemconTransaction implements Transaction {
     Branch enlist(ResourceName resource, BranchFactory factory) throws SQLException {
         context.requireActive();
         Branch branch = branches.enlist(resource, resource, factory, context).branch();
+        terminator.checkLocksBeforeWork();
         TransactionControl known = control;
         if (known != null) {
             known.enlisted(branch);
@@ -308,6 +310,13 @@ public class NemconTransaction implements Transaction {
     void dependOn(HeldClaim held) {
         requireBeforeEnd("it can't be made dependent on a lock");
         terminator.dependOn(held);
+    }
+
+    /** @throws LockException if it is open, and could not commit under a lock that a thread owns */
+    void checkMayDependOnThreadLock() {
+        if (lifecycle.beforeEnd()) {
+            LocalModeLocks.checkBeforeOtherLock(gtrid(), branches.all());
+        }
     }
 
     private void requireBeforeEnd(String what) {

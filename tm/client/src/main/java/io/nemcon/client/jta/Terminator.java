@@ -4,6 +4,7 @@ import io.nemcon.client.lock.HeldClaim;
 import io.nemcon.client.lock.LockException;
 import io.nemcon.core.commit.Told;
 import io.nemcon.core.protocol.LockWant;
+import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,9 @@ interface Terminator {
      * @throws LockException if another process began the transaction
      */
     void dependOn(HeldClaim held);
+
+    /** @throws SQLException if the enlisted branches could not commit under the locks that the transaction depends on */
+    default void checkLocksBeforeWork() throws SQLException {}
 
     /** Whether the end has begun and relies on locks. */
     default boolean reliesOnLocks() {

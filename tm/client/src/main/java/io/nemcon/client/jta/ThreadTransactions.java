@@ -123,6 +123,11 @@ final class ThreadTransactions {
         }
 
         @Override
+        public void checkMayDependOnThreadLock() {
+            transaction.checkMayDependOnThreadLock();
+        }
+
+        @Override
         public void whenOver(Runnable action) {
             transaction.whenOver(action);
         }

@@ -8,6 +8,7 @@ import jakarta.transaction.Transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.sql.SQLTransactionRollbackException;
 import java.sql.Savepoint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -149,9 +150,7 @@ public final class TransactionControl {
         try {
             open.subList(indexOf(point) + 1, open.size()).clear();
             for (Map.Entry<JdbcBranch, Savepoint> one : point.inBranches.entrySet()) {
-                try (Connection connection = one.getKey().newHandle()) {
-                    connection.rollback(one.getValue());
-                }
+                rollbackTo(one.getKey(), one.getValue());
             }
             lifecycle.unmark();
         } catch (SQLException | RuntimeException failed) {
@@ -159,6 +158,26 @@ public final class TransactionControl {
             throw failed;
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** A deadlock may take the savepoints with it. The caller is then told of the deadlock, which it can retry. */
+    private static void rollbackTo(JdbcBranch branch, Savepoint savepoint) throws SQLException {
+        SQLException earlier = branch.failure();
+        try (Connection connection = branch.newHandle()) {
+            connection.rollback(savepoint);
+        } catch (SQLException failed) {
+            if (earlier == null || !String.valueOf(earlier.getSQLState()).startsWith("40")) {
+                throw failed;
+            }
+            SQLException lost = new SQLTransactionRollbackException(
+                    "the savepoint is gone, because the database has rolled back the whole branch: "
+                            + earlier.getMessage(),
+                    earlier.getSQLState(),
+                    earlier.getErrorCode(),
+                    earlier);
+            lost.addSuppressed(failed);
+            throw lost;
         }
     }
 

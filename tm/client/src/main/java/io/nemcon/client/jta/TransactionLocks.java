@@ -11,6 +11,7 @@ import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.LockWant;
 import io.nemcon.node.host.Host;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -52,6 +53,7 @@ final class TransactionLocks {
             return true;
         }
         refuseIfRowsMayBeOld(slot.gtrid(), branches, missing);
+        LocalModeLocks.checkBeforeOwnLock(slot.gtrid(), branches.all());
         if (reliedOnNow().size() >= CommandCodec.TOKENS_MAX) {
             throw new LockException(
                     LockException.Kind.REFUSED, "lock " + missing.get(0).lock() + ": " + tooMany());
@@ -75,7 +77,21 @@ final class TransactionLocks {
     }
 
     void dependOn(HeldClaim held) {
+        LocalModeLocks.checkBeforeOtherLock(slot.gtrid(), branches.all());
         add(held.claim());
+    }
+
+    /** Refuses work, on the calling thread, that could not commit under the locks that the transaction depends on. */
+    void checkBeforeWork() throws SQLException {
+        if (!LocalModeLocks.anyInLocalMode(branches.all())) {
+            return;
+        }
+        Set<LockClaim> all = reliedOnNow();
+        if (!all.isEmpty()) {
+            long sequence = slot.gtrid().sequence();
+            boolean anyOther = all.stream().anyMatch(claim -> claim.acquire().sequence() != sequence);
+            LocalModeLocks.checkBeforeWork(slot.gtrid(), branches.all(), anyOther);
+        }
     }
 
     private synchronized boolean has(LockWant want) {

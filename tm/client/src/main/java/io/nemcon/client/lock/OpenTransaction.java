@@ -12,6 +12,13 @@ public interface OpenTransaction {
     default void onLockRequest(LockClaim claim) {}
 
     /**
+     * Called before a thread of the transaction requests a lock that its commit would depend on.
+     *
+     * @throws LockException if the transaction could not commit under such a lock
+     */
+    default void checkMayDependOnThreadLock() {}
+
+    /**
      * Runs the action when the transaction has ended here, on the thread that ended it; at once if it has ended. The
      * action must not block.
      */

@@ -180,6 +180,19 @@ public final class ThreadHolds {
         }
     }
 
+    /**
+     * Call this before a claim that the calling thread will own.
+     *
+     * @throws LockException if its transaction could not commit under that lock
+     */
+    void checkBeforeThreadLock(List<LockWant> wants) {
+        refuseTooMany(wants);
+        OpenTransaction open = transaction();
+        if (open != null) {
+            open.checkMayDependOnThreadLock();
+        }
+    }
+
     /** Locks that the calling thread's transaction keeps. */
     List<Grant> keptHere() {
         OpenTransaction open = transaction();

@@ -86,7 +86,7 @@ final class ThreadLock implements DistributedLock {
             holds.add(wants, new Hold(kept));
             return true;
         }
-        holds.refuseTooMany(wants);
+        holds.checkBeforeThreadLock(wants);
         long thread = holds.thread();
         LockClaim claim = claiming.await(
                 wants,

@@ -60,7 +60,7 @@ final class TimedHold implements TimedLock, HeldClaim {
         if (before != null && (!before.timed || before.claim.isHeld())) {
             return null;
         }
-        holds.refuseTooMany(wants);
+        holds.checkBeforeThreadLock(wants);
         long number = claiming.numberOfItsOwn();
         Duration delay = atLeast.compareTo(DELAY_MAX) > 0 ? DELAY_MAX : atLeast;
         LockClaim claim = claiming.await(

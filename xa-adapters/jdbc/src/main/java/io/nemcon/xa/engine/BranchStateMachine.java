@@ -481,8 +481,11 @@ public class BranchStateMachine implements Branch {
         return failure == null ? refusal : failure;
     }
 
-    /** Some drivers can't tell while a statement runs: they would wait for its end. */
-    private @Nullable SQLException failure() {
+    /**
+     * Returns the error that has ended the branch's work, or null. Some drivers cannot tell while a statement runs,
+     * because they would wait for its end.
+     */
+    public @Nullable SQLException failure() {
         return connection.isIdle() ? transaction.work().failure() : null;
     }
 

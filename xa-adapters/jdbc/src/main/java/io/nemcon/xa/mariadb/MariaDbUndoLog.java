@@ -364,7 +364,8 @@ final class MariaDbUndoLog implements UndoLog {
             LOG.warn(
                     "resource {}: the undo log lacks the procedure nemcon_record_intent, or this user may not call it. If a"
                             + " stored procedure commits and the application is then killed, that work is neither"
-                            + " undone nor reported; {} --grant-to {}",
+                            + " undone nor reported. An undo log of an earlier release may also be written on a former"
+                            + " primary after a switchover; {} --grant-to {}",
                     resource,
                     FIX,
                     user);

@@ -28,7 +28,9 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -255,6 +257,41 @@ public abstract class ClientConformance extends Conformance {
 
         assertThat(balance(1)).isEqualTo(90);
         assertThat(balance(2)).isEqualTo(110);
+    }
+
+    @Test
+    void theLoserOfADeadlockAfterASavepointCanGoOnOrIsToldToRetry() throws Exception {
+        require(Trait.SAVEPOINTS, "its driver refuses them there");
+        require(Trait.DEADLOCK_ENDS_WORK, "the winner waits until the loser's transaction is ended");
+        NemconDataSource orders = open(ofClient("orders", database.url()));
+        CyclicBarrier bothHoldARow = new CyclicBarrier(2);
+        FutureTask<String> other = new FutureTask<>(() -> updateAfterASavepoint(orders, 2, bothHoldARow, 1));
+        new Thread(other).start();
+
+        List<String> results = List.of(updateAfterASavepoint(orders, 1, bothHoldARow, 2), other.get());
+
+        assertThat(results).contains("won").containsAnyOf("went on", "retry 40");
+    }
+
+    private String updateAfterASavepoint(NemconDataSource orders, int first, CyclicBarrier between, int second)
+            throws Exception {
+        TransactionControl control = beginWithSettings(BranchSettings.DEFAULT_ISOLATION, false);
+        TransactionControl.Point point = control.setSavepoint();
+        update(orders, "update account set balance = 0 where id = " + first);
+        between.await(1, TimeUnit.MINUTES);
+        try {
+            update(orders, "update account set balance = 0 where id = " + second);
+            return "won";
+        } catch (SQLException deadlock) {
+            try {
+                control.rollbackTo(point);
+                return "went on";
+            } catch (SQLException failed) {
+                return "retry " + failed.getSQLState().substring(0, 2);
+            }
+        } finally {
+            transaction.rollback();
+        }
     }
 
     @Test

@@ -5,7 +5,7 @@ final class Contract {
 
     enum Status {
         HOLDS("holds"),
-        /** Nemcon refuses the work before any of it is committed, with the cause and a remedy. */
+        /** Nemcon refuses the call that asks for it before that has any effect, with the cause and a remedy. */
         REFUSED("refused"),
         /** The database cannot do it, and the data source says so at start-up. */
         IMPOSSIBLE("impossible"),
@@ -39,8 +39,8 @@ final class Contract {
     private static final Entry ONLY_TRANSACTION_LOCKS = new Entry(
             Status.REFUSED,
             "tx.lock",
-            "The group has to confirm these locks after all branches are prepared, and local mode cannot prepare. The"
-                    + " commit rolls back. Use `tx.lock`, or another mode.");
+            "The group has to confirm these locks after all branches are prepared, and local mode cannot prepare."
+                    + " Use `tx.lock`, or another mode.");
 
     private static final Entry PROCEDURES_MAY_COMMIT = new Entry(
             Status.HOLDS,

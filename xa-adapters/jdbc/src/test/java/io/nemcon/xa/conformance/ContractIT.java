@@ -3,7 +3,6 @@ package io.nemcon.xa.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import jakarta.transaction.RollbackException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -58,9 +57,13 @@ class ContractIT {
         Contract.Entry entry = Contract.entry(promise, combination);
         try (ContractCase test = new ContractCase(combination, database, login, ledger)) {
             if (entry.status() == Contract.Status.REFUSED) {
+                // A refusal by the commit, which would come too late, is a RollbackException.
                 assertThatThrownBy(() -> promise.verify(test))
-                        .isInstanceOfAny(SQLException.class, RollbackException.class)
+                        .isInstanceOf(SQLException.class)
                         .hasMessageContaining(entry.message());
+                if (promise == Promise.OTHER_LOCKS) {
+                    LockPromises.refusesEachLockOfItsProcessBeforeAnyWork(test, entry.message());
+                }
                 test.assertTransferred(1, 0);
                 return;
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.client.AgentPort;
+import io.nemcon.client.lock.LockException;
 import io.nemcon.client.lock.Locks;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Decision;
@@ -45,23 +46,50 @@ final class LockPromises {
 
     static void dependsOnTheLocksOfItsProcess(ContractCase test) throws Exception {
         ContractApplication application = test.open();
+        dependsOn(test, application, locksOfTheProcess(application));
+    }
+
+    static void refusesEachLockOfItsProcessBeforeAnyWork(ContractCase test, String remedy) throws Exception {
+        ContractApplication application = test.open();
+        int number = 0;
+        for (Locking kind : locksOfTheProcess(application)) {
+            String name = "refused-" + number++;
+            resultOf(start(() -> {
+                application.transaction().begin();
+                kind.lock(name + "-first");
+                assertThatThrownBy(application.orders()::getConnection)
+                        .isInstanceOf(SQLException.class)
+                        .hasMessageContaining(remedy);
+                application.transaction().rollback();
+                return "";
+            }));
+            resultOf(start(() -> {
+                application.transaction().begin();
+                application.withdraw(1);
+                assertThatThrownBy(() -> kind.lock(name + "-late"))
+                        .isInstanceOf(LockException.class)
+                        .hasMessageContaining(remedy);
+                application.transaction().rollback();
+                return "";
+            }));
+        }
+    }
+
+    private static List<Locking> locksOfTheProcess(ContractApplication application) {
         Locks locks = application.nemcon().locks();
-        dependsOn(
-                test,
-                application,
-                List.of(
-                        name -> locks.lock(name).lock(),
-                        name -> locks.all(name, name + "/too").lock(),
-                        name -> locks.readWriteLock(name).readLock().lock(),
-                        name -> locks.readWriteLock(name).writeLock().lock(),
-                        name -> assertThat(locks.tryLockFor(name, Duration.ZERO, Duration.ofMinutes(10)))
-                                .isNotNull(),
-                        name -> application
-                                .transaction()
-                                .dependOn(locks.semaphore(name, 2).acquire(1)),
-                        name -> application
-                                .transaction()
-                                .dependOn(locks.election(name).stand("here").get())));
+        return List.of(
+                name -> locks.lock(name).lock(),
+                name -> locks.all(name, name + "/too").lock(),
+                name -> locks.readWriteLock(name).readLock().lock(),
+                name -> locks.readWriteLock(name).writeLock().lock(),
+                name -> assertThat(locks.tryLockFor(name, Duration.ZERO, Duration.ofMinutes(10)))
+                        .isNotNull(),
+                name -> application
+                        .transaction()
+                        .dependOn(locks.semaphore(name, 2).acquire(1)),
+                name -> application
+                        .transaction()
+                        .dependOn(locks.election(name).stand("here").get()));
     }
 
     /** Each transaction has a thread of its own, because a commit depends on all locks that its thread holds. */
