@@ -45,8 +45,9 @@ final class LockPromises {
     }
 
     static void dependsOnTheLocksOfItsProcess(ContractCase test) throws Exception {
-        ContractApplication application = test.open();
-        dependsOn(test, application, locksOfTheProcess(application));
+        try (ContractApplication application = test.open()) {
+            dependsOn(test, application, locksOfTheProcess(application));
+        }
     }
 
     static void refusesEachLockOfItsProcessBeforeAnyWork(ContractCase test, String remedy) throws Exception {
