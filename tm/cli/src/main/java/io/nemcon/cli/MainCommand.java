@@ -12,6 +12,7 @@ import io.nemcon.cli.manual.CompletionCommand;
 import io.nemcon.cli.manual.NestedHelpCommand;
 import io.nemcon.cli.node.StatusCommand;
 import io.nemcon.cli.operator.ElectionCommand;
+import io.nemcon.cli.operator.GroupCommand;
 import io.nemcon.cli.operator.IncidentCommand;
 import io.nemcon.cli.operator.LockSubcommands;
 import io.nemcon.cli.operator.LogLevelCommand;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Command;
             ServerCommand.class,
             AgentCommand.class,
             StatusCommand.class,
+            GroupCommand.class,
             MemberCommand.class,
             TransferLeaderCommand.class,
             TxCommand.class,

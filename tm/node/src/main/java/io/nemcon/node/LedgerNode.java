@@ -6,6 +6,7 @@ import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.deadlock.BlockedTransaction;
 import io.nemcon.core.deadlock.WaitNotice;
 import io.nemcon.core.deadlock.WaitReport;
+import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.ledger.Applied;
@@ -93,6 +94,8 @@ public final class LedgerNode implements AutoCloseable {
     /** {@link WatchPoint#history()} of this ledger, for other threads. */
     private volatile long history;
 
+    private volatile long groupId;
+
     private long watchersToldNs;
 
     /** @param onStopped called once if the log or the state failed for good; the node answers nothing any more */
@@ -164,6 +167,11 @@ public final class LedgerNode implements AutoCloseable {
                     case STOPPED -> true;
                     default -> !state.leader().isEmpty();
                 });
+    }
+
+    /** Returns the id of the group as a number; 0 until the ledger here has applied the entry that founds it. */
+    public long groupId() {
+        return groupId;
     }
 
     /** Index of the newest entry that the ledger here has applied. */
@@ -525,9 +533,15 @@ public final class LedgerNode implements AutoCloseable {
             return applied.results();
         }
 
+        private void noteIdentity() {
+            GroupId group = ledger.group();
+            groupId = group == null ? 0 : group.bits();
+            history = WatchPoint.historyOf(group, ledger.incarnation());
+        }
+
         private void tellChanges(long index, List<Effect> effects) {
             if (history == 0) {
-                history = WatchPoint.historyOf(ledger.group(), ledger.incarnation());
+                noteIdentity();
             }
             List<Change> changes = new ArrayList<>();
             for (Effect effect : effects) {
@@ -585,7 +599,7 @@ public final class LedgerNode implements AutoCloseable {
             versions.reached(ledger.version());
             duties.silent().restored();
             timeout.restored(ledger.wantedLocks());
-            history = WatchPoint.historyOf(ledger.group(), ledger.incarnation());
+            noteIdentity();
             watches.restored(ledger.index());
             recent.restored(ledger.index());
         }

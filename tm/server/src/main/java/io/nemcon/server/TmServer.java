@@ -13,9 +13,11 @@ import io.nemcon.node.log.LogState;
 import io.nemcon.node.recent.Changes;
 import io.nemcon.server.access.AuthorizedService;
 import io.nemcon.server.config.NodeConfig;
+import io.nemcon.server.forward.ForwardingService;
 import io.nemcon.server.ledger.LedgerService;
 import io.nemcon.server.ledger.NodeMachine;
 import io.nemcon.server.members.GroupMembers;
+import io.nemcon.server.members.PeerService;
 import io.nemcon.server.metrics.Measurement;
 import io.nemcon.server.metrics.NodeMetrics;
 import io.nemcon.server.raft.GroupRestore;
@@ -76,6 +78,8 @@ public final class TmServer implements AutoCloseable {
     private final GroupMembers members;
     private final NodeMachine machine;
     private final LedgerService ledgerService;
+    private final ForwardingService forwarding;
+    private final PeerService peers;
     private final WireServer wire;
     private final GroupChannel own;
     private final String version;
@@ -138,6 +142,7 @@ public final class TmServer implements AutoCloseable {
                 nodeConfig(config).withVersions(versions),
                 measured.of(tree.ledgerLog()),
                 stopped::completeExceptionally);
+        log.groupIdFrom(node::groupId);
         this.mirror = new ServiceMirror(host, node, tree);
         tree.observe(mirror);
         this.own = node.channel(config.name());
@@ -150,6 +155,17 @@ public final class TmServer implements AutoCloseable {
                 node.channel("operators of " + config.name())::propose);
         this.machine = new NodeMachine(host, config.folder());
         this.ledgerService = new LedgerService(host, node, version, members::ask, machine::addTo, tree::copy);
+        WireService ledger = authorized(host, measured.of(ledgerService));
+        this.forwarding = new ForwardingService(
+                host,
+                () -> new WireClient(
+                        new WireClientConfig("node " + config.name(), "", config.security(), WireLimits.defaults())),
+                node::state,
+                ledger,
+                () -> credentials().current());
+        this.peers = new PeerService(host, log, forwarding::lastingClients);
+        Stream<WireService> others =
+                Stream.concat(Stream.of(transport.service(), tree.wireService(), peers), more.stream());
         this.wire = new WireServer(
                 new WireServerConfig(
                         config.name(),
@@ -158,14 +174,14 @@ public final class TmServer implements AutoCloseable {
                         "",
                         config.security(),
                         WireLimits.defaults().withConnectionsMax(ConnectionLimit.of(config.connectionsMax()))),
-                Stream.concat(
-                                Stream.of(measured.of(ledgerService), transport.service(), tree.wireService()),
-                                more.stream())
-                        .<WireService>map(service -> new AuthorizedService(
-                                host, service, node, () -> credentials().current()))
+                Stream.concat(Stream.of(ledger, forwarding), others.map(service -> authorized(host, service)))
                         .toList());
         measured.opened(config.address(), config.folder(), log, node, wire);
         machine.faults(this::faults);
+    }
+
+    private WireService authorized(Host host, WireService service) {
+        return new AuthorizedService(host, service, node, () -> credentials().current());
     }
 
     private Set<NodeStatus.Fault> faults() {
@@ -227,7 +243,8 @@ public final class TmServer implements AutoCloseable {
 
     private static RaftLogConfig raftConfig(NodeConfig config) {
         return RaftLogConfig.of(config.group(), config.address(), config.voters(), config.observers(), config.folder())
-                .with(new RaftTimings(config.electionTimeout(), config.maxElectionDelay(), config.rpcTimeout()));
+                .with(new RaftTimings(config.electionTimeout(), config.maxElectionDelay(), config.rpcTimeout()))
+                .with(config.founding());
     }
 
     /**
@@ -316,7 +333,9 @@ public final class TmServer implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        forwarding.close();
         wire.close();
+        peers.close();
         members.close();
         machine.close();
         mirror.close();

@@ -38,7 +38,9 @@ public final class WireRequest {
             7, "READ_INDEX");
 
     private static final Map<Integer, String> OF_LOGGING = Map.of(1, "LOG_LEVELS");
-    private static final Map<Integer, Map<Integer, String>> NAMES = Map.of(1, OF_LEDGER, 2, OF_RAFT, 3, OF_LOGGING);
+    private static final Map<Integer, String> OF_PEERS = Map.of(1, "PEER_REPORT", 2, "FOUND");
+    private static final Map<Integer, Map<Integer, String>> NAMES =
+            Map.of(1, OF_LEDGER, 2, OF_RAFT, 3, OF_LOGGING, 1003, OF_PEERS);
 
     private WireRequest() {}
 

@@ -2,6 +2,8 @@ package io.nemcon.cli.group;
 
 import io.nemcon.node.NodeStatus;
 import io.nemcon.node.health.NodeRules;
+import io.nemcon.node.health.PeerReport;
+import io.nemcon.node.health.PeerRules;
 import io.nemcon.node.health.Problem;
 import io.nemcon.node.log.Role;
 import io.nemcon.server.members.MemberList;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -24,8 +27,13 @@ import org.jspecify.annotations.Nullable;
  * The nodes of a group: as each reports itself, and as the leader sees them if there is one.
  *
  * @param members null if no leader answers
+ * @param reports what the nodes know of each other; nodes of earlier releases have no report
  */
-public record GroupNodes(List<Row> rows, @Nullable MemberList members) {
+public record GroupNodes(List<Row> rows, @Nullable MemberList members, Map<WireEndpoint, PeerReport> reports) {
+
+    public GroupNodes(List<Row> rows, @Nullable MemberList members) {
+        this(rows, members, Map.of());
+    }
 
     /** A node's answer, or why there is none. */
     public record Row(WireEndpoint node, @Nullable NodeStatus status, String why) {}
@@ -68,7 +76,20 @@ public record GroupNodes(List<Row> rows, @Nullable MemberList members) {
                 }
             }
         }
-        return new GroupNodes(List.copyOf(rows), members);
+        return new GroupNodes(List.copyOf(rows), members, reportsOf(client, rows, timeout));
+    }
+
+    private static Map<WireEndpoint, PeerReport> reportsOf(GroupClient client, List<Row> rows, Duration timeout) {
+        Map<WireEndpoint, PeerReport> reports = new ConcurrentHashMap<>();
+        CompletableFuture.allOf(rows.stream()
+                        .filter(row -> row.status() != null)
+                        .map(row -> client.nodes()
+                                .call(row.node(), PeerReport.SERVICE, PeerReport.REPORT, new byte[0], timeout)
+                                .thenAccept(answer -> reports.put(row.node(), PeerReport.fromBytes(answer))))
+                        .toArray(CompletableFuture<?>[]::new))
+                .exceptionally(noReport -> null)
+                .join();
+        return Map.copyOf(reports);
     }
 
     private static Row row(WireEndpoint node, CompletableFuture<NodeStatus> answer) throws InterruptedException {
@@ -130,7 +151,22 @@ public record GroupNodes(List<Row> rows, @Nullable MemberList members) {
                         behind == null ? 0 : behind));
             }
         }
-        return NodeRules.of(nodes, hasLeader(), seen != null && seen.spare() <= 0);
+        List<Problem> found = new ArrayList<>(PeerRules.of(reportingNodes(), hasLeader()));
+        found.addAll(NodeRules.of(nodes, hasLeader(), seen != null && seen.spare() <= 0));
+        return PeerRules.withoutEffects(found);
+    }
+
+    private List<PeerRules.Node> reportingNodes() {
+        List<PeerRules.Node> nodes = new ArrayList<>();
+        for (Row row : rows) {
+            PeerReport report = reports.get(row.node());
+            NodeStatus.Machine machine =
+                    row.status() == null ? null : row.status().machine();
+            if (report != null && machine != null && (members == null || memberOf(row) != null)) {
+                nodes.add(new PeerRules.Node(row.node().toString(), report, machine.upMs()));
+            }
+        }
+        return nodes;
     }
 
     /** Says how many members answer. */

@@ -27,7 +27,7 @@ public record MemberAction(Verb verb, WireEndpoint node, boolean dryRun, boolean
         return verb == Verb.PROMOTE
                 ? node + " is a voter already"
                 : node
-                        + " is a voter already. If it lost its disk, remove it and add it again: until then its vote"
+                        + " is a voter already. If it lost its disk, run 'nemcon member replace': until then its vote"
                         + " does not count";
     }
 

@@ -7,13 +7,14 @@ import picocli.CommandLine.HelpCommand;
 @Command(
         name = "member",
         mixinStandardHelpOptions = true,
-        description = "Lists, adds, promotes and removes the nodes of a running group.",
+        description = "Lists, adds, promotes, removes and replaces the nodes of a running group.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             MemberListCommand.class,
             MemberAddCommand.class,
             MemberPromoteCommand.class,
             MemberRemoveCommand.class,
+            MemberReplaceCommand.class,
             HelpCommand.class
         })
 public class MemberCommand {}

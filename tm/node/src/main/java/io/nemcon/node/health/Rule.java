@@ -5,6 +5,9 @@ package io.nemcon.node.health;
  * names appear in JSON and in metrics, so they never change.
  */
 public enum Rule {
+    TWO_GROUPS(Severity.CRITICAL, Area.CLUSTER),
+    NOT_FOUNDED(Severity.CRITICAL, Area.CLUSTER),
+    DISK_LOST(Severity.CRITICAL, Area.CLUSTER),
     NO_LEADER(Severity.CRITICAL, Area.CLUSTER),
     INCIDENT(Severity.CRITICAL, Area.INCIDENTS),
     DATABASE_UNREACHABLE(Severity.CRITICAL, Area.DATABASES),
@@ -24,6 +27,8 @@ public enum Rule {
     CHECK_INCOMPLETE(Severity.WARNING, Area.CLUSTER),
     NODE_STARTING(Severity.WARNING, Area.CLUSTER),
     NODE_UNREACHABLE(Severity.WARNING, Area.CLUSTER),
+    NODES_PARTITIONED(Severity.WARNING, Area.CLUSTER),
+    CLIENTS_PARTITIONED(Severity.WARNING, Area.CLUSTER),
     NODE_BEHIND(Severity.WARNING, Area.CLUSTER),
     CREDENTIALS_REJECTED(Severity.WARNING, Area.CLUSTER),
     TREE_NEARLY_FULL(Severity.WARNING, Area.CLUSTER),

@@ -10,6 +10,7 @@ import io.nemcon.core.protocol.LockQuery;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.RegistryQuery;
 import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.health.PeerReport;
 import io.nemcon.server.tree.service.TreeImport;
 import io.nemcon.wire.access.AccessRole;
 import java.util.Map;
@@ -87,6 +88,7 @@ public final class RequestRules {
             case LedgerProtocol.SERVICE -> LEDGER_METHODS.getOrDefault(method, NODES);
             case LOG_LEVELS -> method == 1 ? READERS : NODES;
             case TreeImport.SERVICE -> method == TreeImport.METHOD ? OPERATORS : NODES;
+            case PeerReport.SERVICE -> method == PeerReport.REPORT ? READERS : OPERATORS;
             default -> NODES;
         };
     }

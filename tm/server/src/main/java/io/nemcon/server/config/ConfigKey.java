@@ -24,6 +24,12 @@ public enum ConfigKey implements Setting {
             "group.join",
             "false",
             "true if this node joins a running group; group.nodes then lists that" + " group's nodes"),
+    GROUP_FOUNDING(
+            "group.founding",
+            "automatic",
+            "manual if nodes with empty folders found the group only when 'nemcon group found' is run"),
+    GROUP_FOUNDING_TIMEOUT(
+            "group.foundingTimeout", "30s", "how long automatic founding waits for voters that do not answer"),
     DATA_FOLDER("data.folder", "", "folder for the log and snapshots of this node, used by no other node"),
     SECURITY_SECRET("security.secret", "", "shared secret that nodes and clients authenticate with"),
     SECURITY_SECRET_FILE("security.secretFile", "", "file with the shared secret on its first line"),

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param zooKeeper the port of {@code nemcon server} for ZooKeeper's clients
  * @param discovery the ports of {@code nemcon server} for Eureka's and Consul's clients
  * @param connectionsMax limit of connections of clients, operators and other nodes
+ * @param founding when nodes with empty data folders found their group
  * @param described every key with its value, secrets masked
  */
 public record NodeConfig(
@@ -50,9 +51,54 @@ public record NodeConfig(
         ZooKeeperConfig zooKeeper,
         DiscoveryConfig discovery,
         int connectionsMax,
+        FoundingConfig founding,
         String described) {
 
     private static final WireEndpoint HTTP_DEFAULT = new WireEndpoint("127.0.0.1", 7660);
+
+    /** Creates the configuration of a node that founds its group automatically. */
+    public NodeConfig(
+            String name,
+            WireEndpoint listen,
+            WireEndpoint address,
+            String group,
+            List<WireEndpoint> voters,
+            List<WireEndpoint> observers,
+            boolean joins,
+            Path folder,
+            WireSecurity security,
+            Duration electionTimeout,
+            Duration maxElectionDelay,
+            Duration rpcTimeout,
+            Duration disconnectGrace,
+            Duration retention,
+            HttpConfig http,
+            ZooKeeperConfig zooKeeper,
+            DiscoveryConfig discovery,
+            int connectionsMax,
+            String described) {
+        this(
+                name,
+                listen,
+                address,
+                group,
+                voters,
+                observers,
+                joins,
+                folder,
+                security,
+                electionTimeout,
+                maxElectionDelay,
+                rpcTimeout,
+                disconnectGrace,
+                retention,
+                http,
+                zooKeeper,
+                discovery,
+                connectionsMax,
+                FoundingConfig.DEFAULT,
+                described);
+    }
 
     /** Creates the configuration of a node with the default limit of connections. */
     public NodeConfig(
@@ -249,6 +295,7 @@ public record NodeConfig(
                     ZooKeeperConfig.read(values, read, security),
                     DiscoveryConfig.read(values, read, security),
                     read.number(ConfigKey.NODE_CONNECTIONS_MAX, CONNECTIONS_LEAST, CONNECTIONS_MOST),
+                    FoundingConfig.read(values, read),
                     values.describe());
             checkPorts(config);
             values.check();

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -163,13 +164,21 @@ final class DataFolder implements AutoCloseable {
     /** See {@link NodeIdentity#FORMAT}. */
     private void closeToEarlierReleases() throws IOException {
         if (!identity.format().equals(NodeIdentity.FORMAT)) {
-            identify(identity.withFormat(NodeIdentity.FORMAT));
+            change(known -> known.withFormat(NodeIdentity.FORMAT));
         }
     }
 
-    private void identify(NodeIdentity changed) throws IOException {
-        DurableFile.write(folder.resolve(IDENTITY), changed.toText());
-        identity = changed;
+    /** Rewrites the identity, if the function changes it. Waits for the disk. */
+    synchronized void change(UnaryOperator<NodeIdentity> how) throws IOException {
+        NodeIdentity changed = how.apply(identity);
+        if (!changed.equals(identity)) {
+            DurableFile.write(folder.resolve(IDENTITY), changed.toText());
+            identity = changed;
+        }
+    }
+
+    NodeIdentity identity() {
+        return identity;
     }
 
     private NodeFiles files() {
@@ -189,7 +198,7 @@ final class DataFolder implements AutoCloseable {
     void note(Reached reached) {
         try {
             if (reached.note() && !identity.begun()) {
-                identify(identity.withLogBegun());
+                change(NodeIdentity::withLogBegun);
             }
         } catch (IOException e) {
             LOG.warn("could not record the last index of the log in {}, trying again", folder, e);

@@ -64,11 +64,7 @@ final class EarlyElection implements LeaderWatch {
 
     @Override
     public long lastIndex() {
-        try {
-            return engine.node().getLastLogIndex();
-        } catch (IllegalStateException stopping) {
-            return 0;
-        }
+        return engine.lastIndex();
     }
 
     @Override

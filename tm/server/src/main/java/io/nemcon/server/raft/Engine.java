@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.RaftServiceFactory;
 import com.alipay.sofa.jraft.StateMachine;
+import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -101,7 +102,7 @@ final class Engine {
         RaftTimings timings = config.timings();
         NodeOptions options = new TransportOptions(transport);
         options.setFsm(fsm);
-        options.setInitialConf(founders());
+        options.setInitialConf(Founder.foundsAtOnce(config) ? founders() : new Configuration());
         options.setLogUri(folder.log().toString());
         options.setRaftMetaUri(folder.vote().toString());
         options.setSnapshotUri(folder.snapshots().toString());
@@ -140,15 +141,27 @@ final class Engine {
         return options;
     }
 
-    /**
-     * Returns the founding members of the group; empty on a node that joins later, for the leader tells it the members.
-     */
+    /** Makes the configured nodes the members of a new group, so that they can elect its first leader. */
+    void found() {
+        Status status = node.resetPeers(founders());
+        if (!status.isOk()) {
+            throw new IllegalStateException("JRaft did not accept the founding members: " + status);
+        }
+    }
+
+    /** Returns the index of the last entry in this node's log; 0 if the node is stopping. */
+    long lastIndex() {
+        try {
+            return node.getLastLogIndex();
+        } catch (IllegalStateException stopping) {
+            return 0;
+        }
+    }
+
     private Configuration founders() {
         Configuration founders = new Configuration();
-        if (config.founding()) {
-            config.voters().forEach(voter -> founders.addPeer(peer(voter)));
-            config.observers().forEach(observer -> founders.addLearner(peer(observer)));
-        }
+        config.voters().forEach(voter -> founders.addPeer(peer(voter)));
+        config.observers().forEach(observer -> founders.addLearner(peer(observer)));
         return founders;
     }
 

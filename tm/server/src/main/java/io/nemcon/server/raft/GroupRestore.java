@@ -137,14 +137,20 @@ public final class GroupRestore {
         }
     }
 
-    /** @throws LogException if this node is a founding member of a restored group, and its folder is empty */
+    static boolean isRestored(RaftLogConfig config) {
+        return RESTORED.matcher(config.group()).matches();
+    }
+
+    /** @throws LogException if this node would found a restored group, and its folder is empty */
     static void requireRestored(RaftLogConfig config) throws LogException {
-        if (RESTORED.matcher(config.group()).matches()
+        if (isRestored(config)
                 && config.founding()
+                && !config.foundingConfig().manual()
                 && !Files.exists(config.folder().resolve(IDENTITY))) {
             throw new LogException("group " + config.group() + " was restored from a backup, and data folder "
                     + config.folder() + " is empty: first start this node with --restore-from and the same"
-                    + " backup as the other nodes");
+                    + " backup as the other nodes. If the restored group is running and only this node has lost its"
+                    + " disk, start it with group.founding=manual");
         }
     }
 

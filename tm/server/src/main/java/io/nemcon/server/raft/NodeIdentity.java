@@ -15,8 +15,11 @@ import org.jspecify.annotations.Nullable;
  *     another one
  * @param begun whether its log ever had an entry, so that an empty log is a loss; false if an earlier release wrote
  *     this
+ * @param groupId the id of the group, so that it is known before the log is applied; 0 if it has not been recorded
+ * @param groupExists whether a peer has said that the group exists while this node's log was empty
  */
-record NodeIdentity(String format, String group, String self, long incarnation, boolean begun) {
+record NodeIdentity(
+        String format, String group, String self, long incarnation, boolean begun, long groupId, boolean groupExists) {
 
     /** The format of releases that have the log in RocksDB. */
     static final String IN_ROCKSDB = "1";
@@ -29,6 +32,11 @@ record NodeIdentity(String format, String group, String self, long incarnation, 
 
     private static final List<String> NAMES = List.of("format", "group", "self", "life");
     private static final String BEGUN = "log=begun";
+    private static final String GROUP_EXISTS = "founded=elsewhere";
+
+    NodeIdentity(String format, String group, String self, long incarnation, boolean begun) {
+        this(format, group, self, incarnation, begun, 0, false);
+    }
 
     String toText() {
         return Stream.of(
@@ -36,16 +44,27 @@ record NodeIdentity(String format, String group, String self, long incarnation, 
                         "group=" + group,
                         "self=" + self,
                         "life=" + HexFormat.of().toHexDigits(incarnation),
-                        begun ? BEGUN + "\n" : "")
-                .collect(Collectors.joining("\n"));
+                        begun ? BEGUN : "",
+                        groupId != 0 ? "groupId=" + HexFormat.of().toHexDigits(groupId) : "",
+                        groupExists ? GROUP_EXISTS : "")
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining("\n", "", "\n"));
     }
 
     NodeIdentity withFormat(String other) {
-        return new NodeIdentity(other, group, self, incarnation, begun);
+        return new NodeIdentity(other, group, self, incarnation, begun, groupId, groupExists);
     }
 
     NodeIdentity withLogBegun() {
-        return new NodeIdentity(format, group, self, incarnation, true);
+        return new NodeIdentity(format, group, self, incarnation, true, groupId, groupExists);
+    }
+
+    NodeIdentity withGroupId(long id) {
+        return new NodeIdentity(format, group, self, incarnation, begun, id, groupExists);
+    }
+
+    NodeIdentity withGroupExists(boolean exists) {
+        return new NodeIdentity(format, group, self, incarnation, begun, groupId, exists);
     }
 
     /** Reads an identity; null if the text is not one that this version or an earlier one wrote. */
@@ -66,7 +85,9 @@ record NodeIdentity(String format, String group, String self, long incarnation, 
                     values.getOrDefault("group", ""),
                     values.getOrDefault("self", ""),
                     Long.parseUnsignedLong(values.getOrDefault("life", ""), 16),
-                    text.lines().anyMatch(BEGUN::equals));
+                    text.lines().anyMatch(BEGUN::equals),
+                    Long.parseUnsignedLong(values.getOrDefault("groupId", "0"), 16),
+                    text.lines().anyMatch(GROUP_EXISTS::equals));
         } catch (NumberFormatException e) {
             return null;
         }

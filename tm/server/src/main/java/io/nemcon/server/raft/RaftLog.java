@@ -3,6 +3,7 @@ package io.nemcon.server.raft;
 import com.alipay.sofa.jraft.JRaftServiceFactory;
 import com.alipay.sofa.jraft.entity.Task;
 import io.nemcon.core.check.CorruptStateError;
+import io.nemcon.node.health.PeerReport;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.LogListener;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A voter that lost its disk must not come back under its address as if nothing had happened. Nodes that knew it
  * detect that and do not count it ({@link io.nemcon.server.raft.rpc.LifeBook}), until it was removed from the group and
- * added again.
+ * added again. A node with an empty log founds no group if a peer knows an existing one ({@link Founder}).
  */
 public final class RaftLog implements ReplicatedLog {
 
@@ -64,6 +66,7 @@ public final class RaftLog implements ReplicatedLog {
     private final Object lifecycle = new Object();
     private volatile @Nullable RunningLog running;
     private volatile boolean closed;
+    private volatile LongSupplier groupId = () -> 0;
 
     /** Takes over the transport: it is started and closed with this log. */
     public RaftLog(Host host, RaftLogConfig config, RaftTransport transport) {
@@ -109,7 +112,7 @@ public final class RaftLog implements ReplicatedLog {
             GroupRestore.requireRestored(config);
             DataFolder folder = DataFolder.open(config.folder(), config.group(), config.self());
             LogInspection inspected = inspect(folder);
-            RunningLog starting = new RunningLog(config, listener, folder, transport, checkInterval);
+            RunningLog starting = new RunningLog(config, listener, folder, transport, groupId, checkInterval);
             try {
                 starting.start(host, storages, inspected);
             } catch (LogException | RuntimeException e) {
@@ -225,13 +228,36 @@ public final class RaftLog implements ReplicatedLog {
         return present == null ? 0 : present.engine.node().getLastCommittedIndex();
     }
 
-    /** Returns the members of the group. The log must have been started. */
-    public RaftMembers members() {
+    /** Sets the source of the group's id, which returns 0 until that is known. Called before the start. */
+    public void groupIdFrom(LongSupplier source) {
+        groupId = source;
+    }
+
+    /** Returns what this node knows of its group and its peers. May wait for JRaft's locks. */
+    public PeerReport report() {
+        return requireRunning().report();
+    }
+
+    /**
+     * Founds the group at an operator's request, unless it exists. May wait for JRaft's locks and for the disk.
+     *
+     * @throws io.nemcon.node.GroupException if that is not known to be safe
+     */
+    public void found() {
+        requireRunning().founder.foundOnRequest();
+    }
+
+    private RunningLog requireRunning() {
         RunningLog present = running;
         if (present == null) {
             throw new IllegalStateException("the log of " + config.self() + " was not started");
         }
-        return new RaftMembers(present.engine.node(), transport);
+        return present;
+    }
+
+    /** Returns the members of the group. The log must have been started. */
+    public RaftMembers members() {
+        return new RaftMembers(requireRunning().engine.node(), transport);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.nemcon.server.raft;
 
+import io.nemcon.server.config.FoundingConfig;
 import io.nemcon.server.raft.rpc.PeerAddresses;
 import io.nemcon.wire.WireEndpoint;
 import java.nio.file.Path;
@@ -25,7 +26,8 @@ public record RaftLogConfig(
         Path folder,
         RaftTimings timings,
         SnapshotPolicy snapshots,
-        RaftLimits limits) {
+        RaftLimits limits,
+        FoundingConfig foundingConfig) {
 
     private static final Pattern GROUP = Pattern.compile("[0-9A-Za-z_-]{1,64}");
 
@@ -64,19 +66,24 @@ public record RaftLogConfig(
                 folder,
                 RaftTimings.standard(),
                 SnapshotPolicy.standard(),
-                RaftLimits.standard());
+                RaftLimits.standard(),
+                FoundingConfig.DEFAULT);
     }
 
     public RaftLogConfig with(RaftTimings other) {
-        return new RaftLogConfig(group, self, voters, observers, folder, other, snapshots, limits);
+        return new RaftLogConfig(group, self, voters, observers, folder, other, snapshots, limits, foundingConfig);
     }
 
     public RaftLogConfig with(SnapshotPolicy other) {
-        return new RaftLogConfig(group, self, voters, observers, folder, timings, other, limits);
+        return new RaftLogConfig(group, self, voters, observers, folder, timings, other, limits, foundingConfig);
     }
 
     public RaftLogConfig with(RaftLimits other) {
-        return new RaftLogConfig(group, self, voters, observers, folder, timings, snapshots, other);
+        return new RaftLogConfig(group, self, voters, observers, folder, timings, snapshots, other, foundingConfig);
+    }
+
+    public RaftLogConfig with(FoundingConfig other) {
+        return new RaftLogConfig(group, self, voters, observers, folder, timings, snapshots, limits, other);
     }
 
     /** Whether this node is a founding member of the group; if not, it waits to be added. */

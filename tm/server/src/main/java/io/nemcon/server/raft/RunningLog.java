@@ -3,6 +3,7 @@ package io.nemcon.server.raft;
 import com.alipay.sofa.jraft.JRaftServiceFactory;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
+import io.nemcon.node.health.PeerReport;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.LogListener;
@@ -16,12 +17,15 @@ import io.nemcon.server.raft.rpc.PeerAddresses;
 import io.nemcon.server.raft.rpc.RaftTransport;
 import io.nemcon.wire.WireEndpoint;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +41,7 @@ final class RunningLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftLog.class);
     private static final long ROUND_MILLIS = 1000;
+    private static final long FOUNDING_CHECK_MILLIS = 50;
     /** Timeout of a read, in rpcTimeouts: one for the way to the leader, one to catch up with the log. */
     private static final int READ_TIMEOUT = 2;
 
@@ -58,6 +63,7 @@ final class RunningLog {
     final Reads reads;
     final Standing standing;
     final Engine engine;
+    final Founder founder;
     final ScheduledThreadPoolExecutor background;
     private final RaftTransport transport;
     private final Watchdog watchdog;
@@ -87,6 +93,7 @@ final class RunningLog {
             LogListener listener,
             DataFolder folder,
             RaftTransport transport,
+            LongSupplier groupId,
             Duration checkInterval)
             throws LogException {
         this.transport = transport;
@@ -103,6 +110,7 @@ final class RunningLog {
                 config.timings().rpcTimeout().multipliedBy(READ_TIMEOUT));
         this.standing = new Standing(config, listener);
         this.engine = new Engine(config, folder);
+        this.founder = new Founder(config, folder, engine, groupId, System::nanoTime);
         this.background = new ScheduledThreadPoolExecutor(1, new DaemonThreads("nemcon-raft-files"));
     }
 
@@ -113,6 +121,7 @@ final class RunningLog {
                 config.group(),
                 folder.incarnation(),
                 roster.incarnations(),
+                founder,
                 new EarlyElection(engine, transport, config.self(), background));
         roster.connect(config.voters(), config.observers());
         background.scheduleWithFixedDelay(() -> round(roster), ROUND_MILLIS, ROUND_MILLIS, TimeUnit.MILLISECONDS);
@@ -130,6 +139,36 @@ final class RunningLog {
                         new CommitNotifier(engine.node(), background, host::nanoTime),
                         reached),
                 NodeFiles.storages(storages, reached, inspected, writes, this::onStorageFailure));
+        checkFounding();
+    }
+
+    private void checkFounding() {
+        try {
+            if (!founder.check()) {
+                return;
+            }
+        } catch (RuntimeException e) {
+            LOG.debug("node {} could not check whether to found its group, and will try again", config.self(), e);
+        }
+        try {
+            background.schedule(this::checkFounding, FOUNDING_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.trace("the node is closing", e);
+        }
+    }
+
+    /** May wait for JRaft's locks. */
+    PeerReport report() {
+        Configuration known = engine.members();
+        List<WireEndpoint> members = new ArrayList<>(known.isEmpty() ? config.voters() : endpoints(known.listPeers()));
+        members.addAll(known.isEmpty() ? config.observers() : endpoints(known.listLearners()));
+        members.remove(config.self());
+        return new PeerReport(
+                founder.groupId(),
+                founder.founding(),
+                config.foundingConfig().manual(),
+                transport.faultsOf(members),
+                List.of());
     }
 
     /** Does the periodic work. An exception must not escape, because it would cancel all later rounds. */

@@ -13,8 +13,7 @@ final class WayBack {
                     + " away, and create it again with --restore-from and its latest backup; the folder"
                     + " that was moved away may serve as the backup";
         }
-        return "The other nodes have all the data: give this node an empty folder, and add it again with 'nemcon member"
-                + " remove "
-                + config.self() + "', 'member add' and 'member promote'";
+        return "The other nodes have all the data: give this node an empty folder, start it, and run 'nemcon member"
+                + " replace " + config.self() + "'";
     }
 }

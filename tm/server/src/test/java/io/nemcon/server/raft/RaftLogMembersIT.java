@@ -138,8 +138,7 @@ final class RaftLogMembersIT {
 
             assertThatThrownBy(damaged::start)
                     .isInstanceOf(LogException.class)
-                    .hasMessageContainingAll(
-                            "damaged", "empty folder", "member remove " + damaged.self(), "member add", "promote");
+                    .hasMessageContainingAll("damaged", "empty folder", "member replace " + damaged.self());
 
             away.start();
             wipe(damaged);

@@ -1,6 +1,8 @@
 package io.nemcon.server.raft.rpc;
 
 import com.google.protobuf.Message;
+import io.nemcon.core.id.GroupId;
+import io.nemcon.node.health.PeerReport;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireStatus;
@@ -9,6 +11,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,20 +34,30 @@ final class GreetedPeers {
     private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration AGAIN = Duration.ofMillis(50);
     private static final Duration IDLE = Duration.ofSeconds(5);
-    private static final Duration AGAIN_IF_REFUSED = Duration.ofSeconds(5);
+    private static final Duration AGAIN_IF_REFUSED = Duration.ofSeconds(1);
+
+    /** A greeting is repeated until both nodes know their group, so that the two ids are compared. */
+    private static final Duration AGAIN_IF_NOT_FOUNDED = Duration.ofMillis(100);
 
     private final String group;
     private final PeerLinks links;
     private final LifeBook incarnations;
+    private final GroupIdentity identity;
     private final ScheduledExecutorService greeter;
     private final Map<WireEndpoint, Line> lines = new ConcurrentHashMap<>();
     private final List<Consumer<WireEndpoint>> readyListeners = new CopyOnWriteArrayList<>();
 
     /** Uses the greeter, one thread that may block on the book of lives. The caller closes it. */
-    GreetedPeers(String group, PeerLinks links, LifeBook incarnations, ScheduledExecutorService greeter) {
+    GreetedPeers(
+            String group,
+            PeerLinks links,
+            LifeBook incarnations,
+            GroupIdentity identity,
+            ScheduledExecutorService greeter) {
         this.group = group;
         this.links = links;
         this.incarnations = incarnations;
+        this.identity = identity;
         this.greeter = greeter;
     }
 
@@ -81,6 +94,15 @@ final class GreetedPeers {
     boolean isReady(WireEndpoint peer) {
         Line line = lines.get(peer);
         return line != null && line.incarnation != 0 && links.isUp(peer);
+    }
+
+    Optional<PeerReport.PeerFault> faultOf(WireEndpoint peer) {
+        Line line = lines.get(peer);
+        if (line == null || isReady(peer)) {
+            return Optional.empty();
+        }
+        long forMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - line.unusableSinceNanos);
+        return Optional.of(new PeerReport.PeerFault(peer.toString(), line.fault, forMs));
     }
 
     /** Returns the latest version of the ledger that the peer knows; 0 if it is not ready. */
@@ -120,6 +142,8 @@ final class GreetedPeers {
 
         private final WireEndpoint peer;
         private volatile long askedNanos = System.nanoTime();
+        private volatile long unusableSinceNanos = askedNanos;
+        private volatile PeerReport.Kind fault = PeerReport.Kind.UNREACHABLE;
         private boolean complained;
         /** The peer's life; 0 until it has answered a greeting. */
         private volatile long incarnation;
@@ -145,12 +169,20 @@ final class GreetedPeers {
 
         @SuppressWarnings("NonAtomicOperationOnVolatileField") // written by the connection's event loop alone
         private void onState(boolean up) {
-            incarnation = 0;
+            becomeUnusable(PeerReport.Kind.UNREACHABLE);
             times++;
             if (up) {
                 int now = times;
                 later(Duration.ZERO, () -> greet(now));
             }
+        }
+
+        private void becomeUnusable(PeerReport.Kind why) {
+            if (incarnation != 0) {
+                unusableSinceNanos = System.nanoTime();
+            }
+            fault = why;
+            incarnation = 0;
         }
 
         private void greet(int time) {
@@ -180,11 +212,26 @@ final class GreetedPeers {
         }
 
         private void meet(int time, Greeting.Answer said) {
-            if (!incarnations.learn(peer, said.incarnation())) {
-                complain(true, null);
-                later(AGAIN_IF_REFUSED, () -> greet(time));
+            identity.peerAnswered(peer, said.founding());
+            long ours = identity.groupId();
+            if (ours != 0 && said.groupId() != 0 && ours != said.groupId()) {
+                refuse(
+                        time,
+                        PeerReport.Kind.OTHER_GROUP,
+                        "belongs to group " + new GroupId(said.groupId()) + ", but this node belongs to group "
+                                + new GroupId(ours) + ", so the two do not work together");
                 return;
             }
+            if (!incarnations.learn(peer, said.incarnation())) {
+                refuse(
+                        time,
+                        PeerReport.Kind.OTHER_FOLDER,
+                        "now has a different data folder, so it may have lost log"
+                                + " entries and votes: its vote does not count until 'nemcon member replace " + peer
+                                + "' is run");
+                return;
+            }
+            boolean wasReady = incarnation != 0;
             complained = false;
             ledgerVersion = said.ledgerVersion();
             incarnation = said.incarnation();
@@ -192,7 +239,20 @@ final class GreetedPeers {
                 incarnation = 0;
                 return;
             }
-            readyListeners.forEach(listener -> listener.accept(peer));
+            if (said.founding() != null && (ours == 0 || said.groupId() == 0)) {
+                later(AGAIN_IF_NOT_FOUNDED, () -> greet(time));
+            }
+            if (!wasReady) {
+                readyListeners.forEach(listener -> listener.accept(peer));
+            }
+        }
+
+        private void refuse(int time, PeerReport.Kind kind, String why) {
+            if (fault != kind || incarnation != 0) {
+                LOG.error("{} {}", peer, why);
+            }
+            becomeUnusable(kind);
+            later(AGAIN_IF_REFUSED, () -> greet(time));
         }
 
         private void complain(boolean serious, @Nullable Throwable failure) {
@@ -201,15 +261,10 @@ final class GreetedPeers {
                 return;
             }
             complained = true;
-            if (failure == null) {
-                LOG.error(
-                        "{} now has a different data folder, so it may have lost log entries and votes: its"
-                                + " vote does not count until it is"
-                                + " removed from the group and added again",
-                        peer);
-            } else {
-                LOG.error("{} refuses the Raft handshake of this node: {}", peer, failure.getMessage());
-            }
+            LOG.error(
+                    "{} refuses the Raft handshake of this node: {}",
+                    peer,
+                    failure == null ? "" : failure.getMessage());
         }
 
         private void later(Duration delay, Runnable action) {

@@ -29,16 +29,26 @@ final class RaftReceiver {
     private static final Logger LOG = LoggerFactory.getLogger(RaftReceiver.class);
 
     private final String group;
-    private final Greeting.Answer self;
+    private final long incarnation;
+    private final int ledgerVersion;
+    private final GroupIdentity identity;
     private final Executor executor;
     private final LeaderWatch watch;
     private final LeaderConnection leader = new LeaderConnection();
     private final Map<RaftMethod, RpcProcessor<?>> processors;
     private volatile boolean complained;
 
-    RaftReceiver(String group, Greeting.Answer self, LeaderWatch watch, Executor executor) {
+    RaftReceiver(
+            String group,
+            long incarnation,
+            int ledgerVersion,
+            GroupIdentity identity,
+            LeaderWatch watch,
+            Executor executor) {
         this.group = group;
-        this.self = self;
+        this.incarnation = incarnation;
+        this.ledgerVersion = ledgerVersion;
+        this.identity = identity;
         this.watch = watch;
         this.executor = executor;
         this.processors = Map.of(
@@ -79,13 +89,23 @@ final class RaftReceiver {
         if (request instanceof AppendEntriesRequest append) {
             leader.heard(call.peer(), append.getTerm());
             process(method, call, request);
+        } else if (method == RaftMethod.REQUEST_VOTE) {
+            later(call, () -> vote(call, request));
         } else {
             later(call, () -> process(method, call, request));
         }
     }
 
-    private boolean isForAnother(WireCall call, long incarnation) {
-        boolean another = incarnation != self.incarnation();
+    private void vote(WireCall call, Message request) {
+        if (identity.mayVote()) {
+            process(RaftMethod.REQUEST_VOTE, call, request);
+        } else {
+            call.fail(WireStatus.UNAVAILABLE, "this node's log is empty, so it does not vote yet", "");
+        }
+    }
+
+    private boolean isForAnother(WireCall call, long meant) {
+        boolean another = meant != incarnation;
         if (another) {
             call.fail(
                     WireStatus.REFUSED,
@@ -127,17 +147,16 @@ final class RaftReceiver {
             call.fail(WireStatus.REFUSED, "this node belongs to group " + group + ", not to " + greeting.group(), "");
             return;
         }
-        if (greeting.expectedIncarnation() != 0
-                && greeting.expectedIncarnation() != self.incarnation()
-                && !complained) {
+        if (greeting.expectedIncarnation() != 0 && greeting.expectedIncarnation() != incarnation && !complained) {
             complained = true;
+            identity.knownWithAnotherFolder();
             LOG.error(
-                    "{} remembers this node with a different data folder: if this node is a voter, remove"
-                            + " it from the group and add it again; until then its vote does not count",
+                    "{} remembers this node with a different data folder, so this node's vote does not count; 'nemcon"
+                            + " status' says what to do",
                     call.peer().name());
         }
         call.peer().prefer();
-        call.reply(self.toBytes());
+        call.reply(new Greeting.Answer(incarnation, ledgerVersion, identity.groupId(), identity.founding()).toBytes());
     }
 
     @SuppressWarnings("unchecked") // each processor is filed under the method whose requests it takes

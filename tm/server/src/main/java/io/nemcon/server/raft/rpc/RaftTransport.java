@@ -1,6 +1,7 @@
 package io.nemcon.server.raft.rpc;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.nemcon.node.health.PeerReport;
 import io.nemcon.node.host.Host;
 import io.nemcon.wire.WireCall;
 import io.nemcon.wire.WireEndpoint;
@@ -10,6 +11,7 @@ import io.nemcon.wire.WireStatus;
 import java.nio.BufferUnderflowException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -51,7 +53,8 @@ public final class RaftTransport implements AutoCloseable {
     }
 
     /** Begins to take requests. May be called once. */
-    public synchronized void start(String group, long incarnation, LifeBook incarnations, LeaderWatch watch) {
+    public synchronized void start(
+            String group, long incarnation, LifeBook incarnations, GroupIdentity identity, LeaderWatch watch) {
         if (started != null) {
             throw new IllegalStateException(
                     "internal error: the Raft transport of group " + group + " was already started");
@@ -69,11 +72,11 @@ public final class RaftTransport implements AutoCloseable {
                 new DaemonThreads("nemcon-raft-request"));
         requests.allowCoreThreadTimeOut(true);
         started = new Started(
-                new GreetedPeers(group, links, incarnations, greeter),
+                new GreetedPeers(group, links, incarnations, identity, greeter),
                 new AppendPace(greeter, host::nanoTime),
                 greeter,
                 requests);
-        service.receiver = new RaftReceiver(group, new Greeting.Answer(incarnation, ledgerVersion), watch, requests);
+        service.receiver = new RaftReceiver(group, incarnation, ledgerVersion, identity, watch, requests);
     }
 
     /** Connects to those of these peers to which there is no connection. */
@@ -91,6 +94,11 @@ public final class RaftTransport implements AutoCloseable {
         GreetedPeers peers = peers();
         peers.open(peer);
         return peers.isReady(peer);
+    }
+
+    /** Returns why these peers cannot be used, for those that cannot. */
+    public List<PeerReport.PeerFault> faultsOf(Collection<WireEndpoint> peers) {
+        return peers.stream().flatMap(peer -> peers().faultOf(peer).stream()).toList();
     }
 
     /** Returns the latest version of the ledger that the peer knows; 0 if it can't be asked now. */

@@ -1,0 +1,45 @@
+package io.nemcon.cli.operator;
+
+import io.nemcon.cli.group.AskFailedException;
+import io.nemcon.cli.group.ExitCodes;
+import io.nemcon.cli.group.FoundAction;
+import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.JsonText;
+import java.io.IOException;
+import java.io.PrintWriter;
+import picocli.CommandLine.Command;
+
+/** {@code nemcon group found}. */
+@Command(
+        name = "found",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Founds a new group whose nodes have group.founding=manual.",
+            "Run it once, after the first start of all voters. It is refused if a voter does not answer, or if a node"
+                    + " has the log of an existing group."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:founded, or the group existed already",
+            "1:refused",
+            "2:wrong usage",
+            "3:no node answered, or the group exists and has no leader",
+            "4:the nodes were told, but no leader has answered yet; check with 'nemcon status'"
+        })
+final class GroupFoundCommand extends GroupTask {
+
+    @Override
+    protected int run(GroupClient client, PrintWriter out)
+            throws AskFailedException, IOException, InterruptedException {
+        FoundAction founding = FoundAction.run(client);
+        if (isJson()) {
+            out.println(JsonText.of(founding.json()));
+        } else {
+            MemberTable.print(founding.members(), out);
+        }
+        if (!founding.changed()) {
+            say("the group exists already; nothing was changed");
+        }
+        return ExitCodes.DONE;
+    }
+}

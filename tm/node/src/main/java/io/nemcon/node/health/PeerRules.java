@@ -1,0 +1,154 @@
+package io.nemcon.node.health;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The rules for what the nodes report of each other: lost disks, a second group, and partitions. */
+public final class PeerRules {
+
+    /** Nodes connect to a peer that has started within this time. */
+    static final long CONNECT_MS = 15_000;
+
+    /**
+     * A node that has answered.
+     *
+     * @param upMs for how long it has been running
+     */
+    public record Node(String address, PeerReport report, long upMs) {}
+
+    private PeerRules() {}
+
+    public static List<Problem> of(List<Node> nodes, boolean hasLeader) {
+        List<Problem> found = new ArrayList<>();
+        List<String> strangers = strangers(nodes);
+        if (!strangers.isEmpty()) {
+            found.add(problem(
+                    Rule.TWO_GROUPS,
+                    "",
+                    "The nodes belong to more than one group",
+                    "They disagree with " + Phrases.some(strangers) + " about the group's id. Each group has its own"
+                            + " decisions and locks, so two processes can hold the same lock.",
+                    "Stop the nodes of the newer group, and rebuild the group from a node of the older one"));
+            return found;
+        }
+        if (!hasLeader && !nodes.isEmpty() && nodes.stream().allMatch(PeerRules::waitsForAnOperator)) {
+            found.add(problem(
+                    Rule.NOT_FOUNDED,
+                    "",
+                    "The group has not been founded",
+                    "The nodes that answer have empty data folders. If the group has existed before, start its other"
+                            + " nodes or restore a backup instead.",
+                    "Run 'nemcon group found' once"));
+        }
+        for (Node node : nodes) {
+            if (hasLostItsDisk(node, nodes, hasLeader)) {
+                found.add(diskLost(node.address, hasLeader));
+            }
+            partitions(node, nodes, found);
+        }
+        return found;
+    }
+
+    /**
+     * Leaves out that a node does not answer the leader if its lost disk is the reason, because that advice would
+     * mislead.
+     */
+    public static List<Problem> withoutEffects(List<Problem> problems) {
+        Set<String> withoutDisk = problems.stream()
+                .filter(problem -> problem.rule() == Rule.DISK_LOST)
+                .map(Problem::subject)
+                .collect(Collectors.toSet());
+        return problems.stream()
+                .filter(problem -> (problem.rule() != Rule.QUORUM_AT_RISK && problem.rule() != Rule.NODE_UNREACHABLE)
+                        || !withoutDisk.contains(problem.subject()))
+                .toList();
+    }
+
+    private static boolean waitsForAnOperator(Node node) {
+        return node.report.manual() && node.report.founding() == Founding.WAITING;
+    }
+
+    /** Returns the nodes that belong to another group than the first node that knows of such a difference. */
+    private static List<String> strangers(List<Node> nodes) {
+        List<Node> founded =
+                nodes.stream().filter(node -> node.report.group() != 0).toList();
+        for (Node node : founded) {
+            List<String> others = Stream.concat(
+                            faults(node, PeerReport.Kind.OTHER_GROUP).map(PeerReport.PeerFault::peer),
+                            founded.stream()
+                                    .filter(other -> other.report.group() != node.report.group())
+                                    .map(Node::address))
+                    .distinct()
+                    .toList();
+            if (!others.isEmpty()) {
+                return others;
+            }
+        }
+        return List.of();
+    }
+
+    /** While there is a leader, an empty node that no peer has met before is sent the log without any help. */
+    private static boolean hasLostItsDisk(Node node, List<Node> nodes, boolean hasLeader) {
+        return (!hasLeader && node.report.founding() == Founding.EMPTY)
+                || nodes.stream()
+                        .flatMap(other -> faults(other, PeerReport.Kind.OTHER_FOLDER))
+                        .anyMatch(fault -> fault.peer().equalsIgnoreCase(node.address));
+    }
+
+    private static Problem diskLost(String address, boolean hasLeader) {
+        return problem(
+                Rule.DISK_LOST,
+                address,
+                "Node " + address + " has lost its data folder",
+                "Its vote does not count, because it may have forgotten log entries and earlier votes.",
+                hasLeader
+                        ? "Run 'nemcon member replace " + address + "'"
+                        : "Start the nodes that still have their folders. If they are no majority, rebuild the group"
+                                + " from one of them with 'nemcon server --restore-from'");
+    }
+
+    private static void partitions(Node node, List<Node> nodes, List<Problem> found) {
+        List<String> unreachable = faults(node, PeerReport.Kind.UNREACHABLE)
+                .filter(fault -> fault.forMs() >= CONNECT_MS)
+                .map(PeerReport.PeerFault::peer)
+                .filter(peer -> nodes.stream()
+                        .anyMatch(other -> other.address.equalsIgnoreCase(peer) && other.upMs >= CONNECT_MS))
+                .toList();
+        if (!unreachable.isEmpty()) {
+            found.add(problem(
+                    Rule.NODES_PARTITIONED,
+                    node.address,
+                    "Node " + node.address + " cannot reach " + Phrases.some(unreachable),
+                    "These nodes are running, so the network is partitioned, perhaps in one direction only. The next"
+                            + " election may fail.",
+                    "Check the network and the firewalls between the nodes"));
+        }
+        if (!node.report.forwardedClients().isEmpty()) {
+            found.add(problem(
+                    Rule.CLIENTS_PARTITIONED,
+                    node.address,
+                    "Some clients reach the leader only through " + node.address,
+                    "It forwards the requests of " + Phrases.some(node.report.forwardedClients()) + ".",
+                    "Check the network and the firewalls between these clients and the leader"));
+        }
+    }
+
+    private static Stream<PeerReport.PeerFault> faults(Node node, PeerReport.Kind kind) {
+        return node.report.faults().stream().filter(fault -> fault.kind() == kind);
+    }
+
+    private static Problem problem(Rule rule, String address, String summary, String detail, String advice) {
+        return new Problem(
+                rule,
+                address,
+                "",
+                summary,
+                detail,
+                0,
+                address.isEmpty() ? "the whole group" : "node " + address,
+                advice);
+    }
+}

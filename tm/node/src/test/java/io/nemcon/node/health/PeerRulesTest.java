@@ -1,0 +1,66 @@
+package io.nemcon.node.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nemcon.node.health.PeerReport.Kind;
+import io.nemcon.node.health.PeerReport.PeerFault;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PeerRulesTest {
+
+    private static final long LONG = PeerRules.CONNECT_MS;
+
+    private static PeerRules.Node node(String address, long upMs, PeerFault... faults) {
+        PeerReport report = new PeerReport(7, Founding.DONE, false, List.of(faults), List.of());
+        return new PeerRules.Node(address, PeerReport.fromBytes(report.toBytes()), upMs);
+    }
+
+    private static List<Rule> rules(boolean hasLeader, PeerRules.Node... nodes) {
+        return PeerRules.of(List.of(nodes), hasLeader).stream()
+                .map(Problem::rule)
+                .toList();
+    }
+
+    @Test
+    void aPeerThatHasBeenRunningAndUnreachableForAWhileIsAPartition() {
+        assertThat(rules(true, node("tm1", LONG, new PeerFault("tm2", Kind.UNREACHABLE, LONG)), node("tm2", LONG)))
+                .containsExactly(Rule.NODES_PARTITIONED);
+    }
+
+    @Test
+    void aPeerThatIsDownOrHasJustStartedIsNoPartition() {
+        PeerRules.Node first = node("tm1", LONG, new PeerFault("tm2", Kind.UNREACHABLE, LONG));
+
+        assertThat(rules(true, first)).isEmpty();
+        assertThat(rules(true, first, node("tm2", LONG - 1))).isEmpty();
+        assertThat(rules(true, node("tm1", LONG, new PeerFault("tm2", Kind.UNREACHABLE, 1)), node("tm2", LONG)))
+                .isEmpty();
+    }
+
+    @Test
+    void anEmptyNodeThatNobodyHasMetIsAProblemOnlyWithoutALeader() {
+        PeerRules.Node empty =
+                new PeerRules.Node("tm2", new PeerReport(0, Founding.EMPTY, false, List.of(), List.of()), LONG);
+
+        assertThat(rules(true, node("tm1", LONG), empty)).isEmpty();
+        assertThat(rules(false, node("tm1", LONG), empty)).containsExactly(Rule.DISK_LOST);
+    }
+
+    @Test
+    void nodesWithDifferentIdsAreTwoGroupsEvenIfTheyHaveNotMet() {
+        PeerRules.Node other =
+                new PeerRules.Node("tm2", new PeerReport(8, Founding.DONE, false, List.of(), List.of()), LONG);
+
+        assertThat(rules(true, node("tm1", LONG), other)).containsExactly(Rule.TWO_GROUPS);
+    }
+
+    @Test
+    void forwardedClientsAreNamed() {
+        PeerReport report = node("tm1", LONG).report().withForwardedClients(List.of("shop at 10.0.0.7:4711"));
+
+        assertThat(PeerRules.of(List.of(new PeerRules.Node("tm1", PeerReport.fromBytes(report.toBytes()), LONG)), true))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.detail()).contains("shop at 10.0.0.7:4711"));
+    }
+}

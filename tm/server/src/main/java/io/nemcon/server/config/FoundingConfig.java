@@ -1,0 +1,24 @@
+package io.nemcon.server.config;
+
+import io.nemcon.wire.config.ConfigReader;
+import io.nemcon.wire.config.ConfigValues;
+import java.time.Duration;
+
+/**
+ * When nodes with empty data folders found their group.
+ *
+ * @param manual whether they do so only when an operator runs {@code nemcon group found}
+ * @param peerTimeout how long they otherwise wait for voters that do not answer, and that may know the group
+ */
+public record FoundingConfig(boolean manual, Duration peerTimeout) {
+
+    public static final FoundingConfig DEFAULT = new FoundingConfig(false, Duration.ofSeconds(30));
+
+    static FoundingConfig read(ConfigValues values, ConfigReader read) {
+        String mode = read.text(ConfigKey.GROUP_FOUNDING, "automatic");
+        if (!mode.equalsIgnoreCase("automatic") && !mode.equalsIgnoreCase("manual")) {
+            values.fault(ConfigKey.GROUP_FOUNDING, "use automatic or manual");
+        }
+        return new FoundingConfig(mode.equalsIgnoreCase("manual"), read.duration(ConfigKey.GROUP_FOUNDING_TIMEOUT));
+    }
+}

@@ -1,0 +1,252 @@
+package io.nemcon.server.raft;
+
+import io.nemcon.core.text.Durations;
+import io.nemcon.node.GroupException;
+import io.nemcon.node.health.Founding;
+import io.nemcon.server.raft.rpc.GroupIdentity;
+import io.nemcon.wire.WireEndpoint;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides when a node with an empty log may found its group. Until then JRaft knows no members, so the node starts no
+ * election, and it refuses to vote. It always accepts a leader's entries, and is an ordinary member once it has some.
+ * Thread-safe.
+ *
+ * <p>A node that has heard from a peer that the group exists records that in its folder. It then founds a group only at
+ * an operator's request, and only if all voters answer that their logs are empty too.
+ */
+final class Founder implements GroupIdentity {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Founder.class);
+
+    /** An observer may be the last node that knows the group, but a group is often started without its observers. */
+    private static final Duration OBSERVER_TIMEOUT = Duration.ofSeconds(3);
+
+    /** Answers older than this count as none. Peers are greeted several times a second until the group is founded. */
+    private static final Duration ANSWER_LIFETIME = Duration.ofSeconds(3);
+
+    private record PeerState(Founding founding, long atNanos) {}
+
+    private final RaftLogConfig config;
+    private final DataFolder folder;
+    private final Engine engine;
+    private final LongSupplier appliedGroupId;
+    private final LongSupplier clock;
+    private final long startedNanos;
+    private final Map<WireEndpoint, PeerState> peers = new ConcurrentHashMap<>();
+
+    /** WAITING, AUTOMATIC or REQUESTED. */
+    private volatile Founding state = Founding.WAITING;
+
+    private volatile boolean groupExists;
+    private volatile boolean knownWithAnotherFolder;
+    private volatile boolean hasCommitted;
+    private volatile boolean hadEntries;
+    private volatile boolean started;
+    private String lastLogged = "";
+
+    /** @param appliedGroupId returns the id of the group by the applied entries, or 0 */
+    Founder(RaftLogConfig config, DataFolder folder, Engine engine, LongSupplier appliedGroupId, LongSupplier clock) {
+        this.config = config;
+        this.folder = folder;
+        this.engine = engine;
+        this.appliedGroupId = appliedGroupId;
+        this.clock = clock;
+        this.startedNanos = clock.getAsLong();
+        this.groupExists = folder.identity().groupExists() || GroupRestore.isRestored(config);
+        this.hasCommitted = folder.identity().begun();
+    }
+
+    /** Whether the node founds its group as it starts, because it has nobody to ask or to wait for. */
+    static boolean foundsAtOnce(RaftLogConfig config) {
+        return config.voters().equals(List.of(config.self()))
+                && config.observers().isEmpty()
+                && !config.foundingConfig().manual();
+    }
+
+    @Override
+    public long groupId() {
+        long applied = appliedGroupId.getAsLong();
+        return applied != 0 ? applied : folder.identity().groupId();
+    }
+
+    @Override
+    public Founding founding() {
+        if (hasCommitted || groupId() != 0) {
+            return Founding.DONE;
+        }
+        return groupExists && !hadEntries ? Founding.EMPTY : state;
+    }
+
+    @Override
+    public boolean mayVote() {
+        Founding now = founding();
+        return now == Founding.AUTOMATIC || now == Founding.REQUESTED || hasEntries();
+    }
+
+    private boolean hasEntries() {
+        return hasCommitted || (started && engine.lastIndex() > 0);
+    }
+
+    @Override
+    public void peerAnswered(WireEndpoint peer, @Nullable Founding founding) {
+        if (founding != null) {
+            peers.put(peer, new PeerState(founding, clock.getAsLong()));
+        }
+        if (founding == Founding.DONE && founding() != Founding.DONE) {
+            setGroupExists(true);
+        }
+    }
+
+    @Override
+    public void knownWithAnotherFolder() {
+        knownWithAnotherFolder = true;
+    }
+
+    private void setGroupExists(boolean exists) {
+        groupExists = exists;
+        record(identity -> identity.withGroupExists(exists));
+    }
+
+    private void record(UnaryOperator<NodeIdentity> change) {
+        try {
+            folder.change(change);
+        } catch (IOException e) {
+            LOG.warn("what this node knows of its group could not be recorded in {}", folder, e);
+        }
+    }
+
+    /**
+     * Founds the group if the time has come, and records its id once that is known. Called regularly after JRaft has
+     * started, until it returns false.
+     */
+    synchronized boolean check() {
+        started = true;
+        hasCommitted |= engine.node().getLastCommittedIndex() > 0;
+        long id = appliedGroupId.getAsLong();
+        if (id != 0) {
+            record(identity -> identity.withGroupId(id).withGroupExists(false));
+            return folder.identity().groupId() != id;
+        }
+        hadEntries = hasEntries();
+        if (config.founding() && !hadEntries) {
+            foundIfDue();
+        }
+        return true;
+    }
+
+    private void foundIfDue() {
+        Founding now = founding();
+        if (now == Founding.AUTOMATIC || now == Founding.REQUESTED) {
+            return;
+        }
+        if (anyPeerIs(Founding.REQUESTED) && refusalOfRequest().isEmpty()) {
+            found(Founding.REQUESTED);
+        } else if (now == Founding.EMPTY) {
+            logOnce(
+                    "this node's data folder is empty, but its group exists, so it does not vote until a leader has"
+                            + " sent it the log; 'nemcon status' says whether anything has to be done");
+        } else if (config.foundingConfig().manual()) {
+            logOnce("this node's data folder is empty, so it waits for a leader; if the group is new, start all its"
+                    + " nodes and run 'nemcon group found'");
+        } else if (hasWaitedForPeers()) {
+            found(Founding.AUTOMATIC);
+        }
+    }
+
+    private boolean hasWaitedForPeers() {
+        Duration waited = Duration.ofNanos(clock.getAsLong() - startedNanos);
+        Duration timeout = config.foundingConfig().peerTimeout();
+        List<WireEndpoint> silent = silent(config.voters());
+        if (silent.isEmpty()) {
+            return silent(config.observers()).isEmpty()
+                    || waited.compareTo(OBSERVER_TIMEOUT) >= 0
+                    || waited.compareTo(timeout) >= 0;
+        }
+        if (knownWithAnotherFolder) {
+            logOnce("a peer has known this node with another data folder, so this node founds no group while " + silent
+                    + " may know the existing one");
+            return false;
+        }
+        if (waited.compareTo(ANSWER_LIFETIME) >= 0) {
+            logOnce("this node's data folder is empty, and " + silent + " may know an existing group; it founds a new"
+                    + " one when they have answered, or after " + Durations.exact(timeout.toMillis())
+                    + " (group.foundingTimeout)");
+        }
+        return waited.compareTo(timeout) >= 0;
+    }
+
+    /**
+     * Founds the group at an operator's request. The other nodes follow when they next greet this one.
+     *
+     * @throws GroupException if that is not known to be safe
+     */
+    synchronized void foundOnRequest() {
+        if (founding() == Founding.DONE) {
+            return;
+        }
+        String refusal = refusalOfRequest();
+        if (!refusal.isEmpty()) {
+            throw new GroupException(GroupException.Knowledge.REFUSED, refusal);
+        }
+        found(Founding.REQUESTED);
+    }
+
+    private String refusalOfRequest() {
+        if (!config.founding()) {
+            return "this node has group.join=true, so it can only be added to a running group";
+        }
+        if (GroupRestore.isRestored(config)) {
+            return "group " + config.group() + " was restored from a backup: start its nodes with --restore-from";
+        }
+        if (anyPeerIs(Founding.DONE)) {
+            return "another node has the log of an existing group; 'nemcon status' says what to do";
+        }
+        List<WireEndpoint> silent = silent(config.voters());
+        return silent.isEmpty()
+                ? ""
+                : "there is no answer from " + silent + ", which may know an existing group: start all voters with this"
+                        + " release, and repeat the command";
+    }
+
+    private void found(Founding how) {
+        setGroupExists(false);
+        state = how;
+        if (anyPeerIs(Founding.DONE)) { // it has answered meanwhile
+            setGroupExists(true);
+        } else if (!hasEntries()) {
+            LOG.debug("no peer knows an existing group, so this node takes part in founding one");
+            engine.found();
+        }
+    }
+
+    private boolean anyPeerIs(Founding founding) {
+        return peers.values().stream().anyMatch(peer -> peer.founding == founding && isRecent(peer));
+    }
+
+    private List<WireEndpoint> silent(List<WireEndpoint> members) {
+        return members.stream()
+                .filter(member -> !member.equals(config.self()) && !isRecent(peers.get(member)))
+                .toList();
+    }
+
+    private boolean isRecent(@Nullable PeerState peer) {
+        return peer != null && clock.getAsLong() - peer.atNanos < ANSWER_LIFETIME.toNanos();
+    }
+
+    private void logOnce(String message) {
+        if (!message.equals(lastLogged)) {
+            lastLogged = message;
+            LOG.info(message);
+        }
+    }
+}
