@@ -133,6 +133,11 @@ final class ResourceAgent implements AutoCloseable {
     /** Created in the first round, because it needs the group's id. Agent thread only. */
     private @Nullable RecoveryProtocol protocol;
 
+    private @Nullable GroupId groupId;
+
+    /** The value of {@link #replacements} when the group's id was last asked for. */
+    private int groupAskedAt;
+
     private @Nullable WitnessSweep sweep;
 
     private @Nullable AskedDecisions decisions;
@@ -378,17 +383,29 @@ final class ResourceAgent implements AutoCloseable {
                 "unexpected answer to the registration as agent of " + resource.name() + ": " + result);
     }
 
-    /** @param suspended whether an open incident says that the database was set back */
-    private int round(boolean suspended)
-            throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
-        RecoveryProtocol of = protocol;
-        if (of == null) {
-            GroupId id = askGroupId();
-            of = new RecoveryProtocol(id, resource.name(), resource.hasWitness(), settings);
-            protocol = of;
+    /** A new session may belong to another group, to which the branches of the former one are foreign. */
+    private RecoveryProtocol protocolOfTheGroup() throws GroupUnreachableException, InterruptedException {
+        RecoveryProtocol known = protocol;
+        int replaced = replacements;
+        if (known != null && groupAskedAt == replaced) {
+            return known;
+        }
+        GroupId id = askGroupId();
+        groupAskedAt = replaced;
+        if (known == null || !id.equals(groupId)) {
+            groupId = id;
+            known = new RecoveryProtocol(id, resource.name(), resource.hasWitness(), settings);
+            protocol = known;
             sweep = new WitnessSweep(port, resource, id, notified::get);
             decisions = new AskedDecisions(port, resource, id, answers, notified::get);
         }
+        return known;
+    }
+
+    /** @param suspended whether an open incident says that the database was set back */
+    private int round(boolean suspended)
+            throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+        RecoveryProtocol of = protocolOfTheGroup();
         SetBack.Finding found = seeWhetherSetBack();
         if (!found.otherDatabase().isEmpty()) {
             stepAside(found.otherDatabase()); // a report from there would be about another database's branches

@@ -17,7 +17,7 @@ public final class HostedClient {
 
     /** Opens the channel to the group that such a client uses. */
     public static GroupChannel connect(Host host, NemconConfig config, Lines lines) {
-        return new RemoteGroup(host, NemconClient.groupConfig(config), lines);
+        return RemoteGroup.forSessions(host, NemconClient.groupConfig(config), lines);
     }
 
     /**

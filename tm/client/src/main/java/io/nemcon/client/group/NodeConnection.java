@@ -1,22 +1,87 @@
 package io.nemcon.client.group;
 
+import io.nemcon.core.id.GroupId;
+import io.nemcon.node.host.Host;
 import io.nemcon.wire.PushListener;
 import io.nemcon.wire.WireConnection;
 import io.nemcon.wire.WireEndpoint;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** The connection to one node, and the node's last refusal or failure. Thread-safe. */
 final class NodeConnection {
 
     private final WireConnection connection;
     private volatile String lastWord = "";
+    private volatile boolean wasUp;
+
+    private final Host host;
+    private volatile Epoch epoch;
+
+    /** What is known of the node from one change of the connection's state to the next. */
+    static final class Epoch {
+
+        private final long sinceNanos;
+
+        /** The id of the node's group, or the request for it that is under way. */
+        final AtomicReference<@Nullable CompletableFuture<GroupId>> group = new AtomicReference<>();
+
+        /** Whether the node's release is too old to forward requests. */
+        volatile boolean cannotForward;
+
+        /** When a request last timed out; null if one has been answered since. */
+        private volatile @Nullable Long timedOutNanos;
+
+        private Epoch(long sinceNanos) {
+            this.sinceNanos = sinceNanos;
+        }
+    }
 
     /** @param onUpOrDown is called on an event loop; must not block */
     NodeConnection(
-            Lines lines, WireEndpoint endpoint, PushListener pushes, BiConsumer<NodeConnection, Boolean> onUpOrDown) {
-        this.connection = lines.connect(endpoint, pushes, (up, why) -> onUpOrDown.accept(this, up));
+            Host host,
+            Lines lines,
+            WireEndpoint endpoint,
+            PushListener pushes,
+            BiConsumer<NodeConnection, Boolean> onUpOrDown) {
+        this.host = host;
+        this.epoch = new Epoch(host.nanoTime());
+        this.connection = lines.connect(endpoint, pushes, (up, why) -> {
+            if (up != wasUp) {
+                wasUp = up;
+                epoch = new Epoch(host.nanoTime());
+            }
+            onUpOrDown.accept(this, up);
+        });
+    }
+
+    Epoch epoch() {
+        return epoch;
+    }
+
+    /** Whether the connection has been down for at least this long. */
+    boolean isDownFor(long nanos) {
+        return !isUp() && host.nanoTime() - epoch.sinceNanos >= nanos;
+    }
+
+    /** Whether a request has timed out within this time, and none has been answered since. */
+    boolean hasTimedOutWithin(long nanos) {
+        Long timedOut = epoch.timedOutNanos;
+        return timedOut != null && host.nanoTime() - timedOut < nanos;
+    }
+
+    void timedOut() {
+        epoch.timedOutNanos = host.nanoTime();
+    }
+
+    void answered() {
+        Epoch now = epoch;
+        if (now.timedOutNanos != null) {
+            now.timedOutNanos = null;
+        }
     }
 
     WireEndpoint endpoint() {

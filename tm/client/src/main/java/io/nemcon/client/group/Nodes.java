@@ -1,5 +1,6 @@
 package io.nemcon.client.group;
 
+import io.nemcon.node.host.Host;
 import io.nemcon.wire.PushListener;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
@@ -8,7 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,6 +26,7 @@ final class Nodes {
 
     private static final Logger LOG = LoggerFactory.getLogger(Nodes.class);
 
+    private final Host host;
     private final Lines network;
     private final PushListener pushes;
     private final List<NodeConnection> lines = new CopyOnWriteArrayList<>();
@@ -38,9 +40,10 @@ final class Nodes {
     /** Called when another node answers as leader, or the same one over a new connection. Must not block. */
     private final Runnable onLeaderFound;
 
-    private volatile Consumer<NodeConnection> onDown = line -> {};
+    private volatile BiConsumer<NodeConnection, Boolean> onDown = (line, wasLeader) -> {};
 
-    Nodes(Lines network, List<WireEndpoint> endpoints, PushListener pushes, Runnable onLeaderFound) {
+    Nodes(Host host, Lines network, List<WireEndpoint> endpoints, PushListener pushes, Runnable onLeaderFound) {
+        this.host = host;
         this.network = network;
         this.pushes = pushes;
         this.onLeaderFound = onLeaderFound;
@@ -68,6 +71,17 @@ final class Nodes {
         return avoid != null && avoid.isUp() ? avoid : null;
     }
 
+    /** Returns the node that is believed to lead, or null. */
+    @Nullable
+    NodeConnection leader() {
+        return leader;
+    }
+
+    /** Asks this node first from now on. */
+    void prefer(NodeConnection line) {
+        leader = line;
+    }
+
     /** The known nodes, in the order in which they became known. */
     List<NodeConnection> lines() {
         return lines;
@@ -87,8 +101,10 @@ final class Nodes {
         return busy != null && busy.isUp() ? busy : null;
     }
 
-    /** Sets the listener that is told of lost connections, on an event loop. */
-    void onDown(Consumer<NodeConnection> listener) {
+    /**
+     * Sets the listener that is told of each lost connection, and whether it led to the leader. Runs on an event loop.
+     */
+    void onDown(BiConsumer<NodeConnection, Boolean> listener) {
         onDown = listener;
     }
 
@@ -109,8 +125,7 @@ final class Nodes {
      */
     private void upOrDown(NodeConnection line, boolean up) {
         if (!up) {
-            confirmed.compareAndSet(line, null);
-            onDown.accept(line);
+            onDown.accept(line, confirmed.compareAndSet(line, null));
         } else if (leader == line) {
             onLeaderFound.run();
         }
@@ -152,7 +167,7 @@ final class Nodes {
             if (lines.size() >= NODES_MAX) {
                 return null;
             }
-            NodeConnection line = new NodeConnection(network, endpoint, pushes, this::upOrDown);
+            NodeConnection line = new NodeConnection(host, network, endpoint, pushes, this::upOrDown);
             lines.add(line);
             return line;
         } catch (WireException closed) {

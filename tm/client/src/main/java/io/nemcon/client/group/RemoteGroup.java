@@ -11,6 +11,8 @@ import io.nemcon.core.protocol.AnswerCodec;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.JoinedVote;
+import io.nemcon.core.protocol.LockAnswer;
+import io.nemcon.core.protocol.LockQuery;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.QueryCodec;
 import io.nemcon.core.protocol.Result;
@@ -59,6 +61,9 @@ public final class RemoteGroup implements GroupChannel {
     private final Lines lines;
     private final Nodes nodes;
     private final Readers readers;
+    private final Forwarders forwarders;
+    private final ExpectedGroup expected = new ExpectedGroup(this::onGroupChanged);
+    private final boolean checksIdentity;
     private final RemoteWatches watches;
     private final Host.Timer timer;
 
@@ -77,33 +82,125 @@ public final class RemoteGroup implements GroupChannel {
 
     /** @param lines opens the connections; closed with this */
     public RemoteGroup(Host host, RemoteGroupConfig config, Lines lines) {
+        this(host, config, lines, false);
+    }
+
+    /** Creates one for a client with sessions, which checks on every connection that its group is still the same. */
+    public static RemoteGroup forSessions(Host host, RemoteGroupConfig config, Lines lines) {
+        return new RemoteGroup(host, config, lines, true);
+    }
+
+    private RemoteGroup(Host host, RemoteGroupConfig config, Lines lines, boolean checksIdentity) {
+        this.checksIdentity = checksIdentity;
         this.host = host;
         this.config = config;
         this.lines = lines;
         this.timer = host.timer("nemcon-group-" + config.name());
-        this.nodes = new Nodes(lines, config.allEndpoints(), this::onPush, this::onLeaderFound);
+        this.nodes = new Nodes(host, lines, config.allEndpoints(), this::onPush, this::onLeaderFound);
         this.readers = new Readers(host, nodes, config.readFrom());
         this.watches = new RemoteWatches(nodes, config.attemptTimeout());
-        nodes.onDown(watches::down);
+        this.forwarders = new Forwarders(nodes, this::onLeaderFound);
+        nodes.onDown(this::onDown);
+    }
+
+    /** If the leader lives, it ends the session soon, unless a heartbeat reaches it through another node. */
+    private void onDown(NodeConnection line, boolean wasLeader) {
+        watches.down(line);
+        if (wasLeader || forwarders.isCurrent(line)) {
+            forwarders.failed(line);
+            timer.schedule(this::onLeaderFound, TimeUnit.MILLISECONDS.toNanos(Forwarders.DOWN_MS));
+        }
+    }
+
+    private void onGroupChanged(NodeConnection node, List<SessionId> lost) {
+        sawIndex.set(0);
+        nodes.prefer(node);
+        lost.forEach(groupListener::sessionEnded);
     }
 
     @Override
     public CompletableFuture<Result> propose(Command command) {
-        return ask(LedgerProtocol.PROPOSE, CommandCodec.encode(command), config.requestTimeout(), ResultCodec::decode);
+        if (command instanceof Command.OpenSession open && checksIdentity) {
+            return open(open);
+        }
+        SessionId session = command instanceof Command.FromSession from
+                ? from.header().session()
+                : command instanceof Command.EndSession end ? end.session() : null;
+        return session == null
+                ? ask(
+                        LedgerProtocol.PROPOSE,
+                        CommandCodec.encode(command),
+                        config.requestTimeout(),
+                        ResultCodec::decode)
+                : proposeFor(session, LedgerProtocol.PROPOSE, CommandCodec.encode(command));
+    }
+
+    /**
+     * A new session must not have the id of one that this client had in another group. Such a one is left to expire.
+     */
+    private CompletableFuture<Result> open(Command.OpenSession open) {
+        int changes = expected.changes();
+        return ask(LedgerProtocol.PROPOSE, CommandCodec.encode(open), config.requestTimeout(), ResultCodec::decode)
+                .thenCompose(result -> {
+                    if (!(result instanceof Result.SessionOpened opened)
+                            || (!expected.isForeign(opened.session()) && expected.opened(opened.session(), changes))) {
+                        return CompletableFuture.completedFuture(result);
+                    }
+                    return open(new Command.OpenSession(
+                            open.keyHigh(),
+                            open.keyLow() + 1,
+                            open.kind(),
+                            open.name(),
+                            open.ttlMs(),
+                            open.credential()));
+                });
+    }
+
+    private CompletableFuture<Result> proposeFor(SessionId session, int method, byte[] request) {
+        return askFor(
+                session,
+                method,
+                request,
+                config.requestTimeout(),
+                ResultCodec::decode,
+                new Result.SessionEnded(session));
+    }
+
+    /** @param ifForeign the answer for a session of an earlier group, whose id may be another process's now */
+    private <T> CompletableFuture<T> askFor(
+            SessionId session, int method, byte[] payload, Duration timeout, Function<byte[], T> decode, T ifForeign) {
+        int changes = expected.changes();
+        if (expected.isForeign(session)) {
+            return CompletableFuture.completedFuture(ifForeign);
+        }
+        return begin(new RemoteRequest<>(this, toLeader(method, decode), method, payload, timeout, changes));
     }
 
     @Override
     public CompletableFuture<Answer> query(Query query) {
-        return ask(LedgerProtocol.QUERY, QueryCodec.encode(query), config.requestTimeout(), AnswerCodec::decode);
+        byte[] request = QueryCodec.encode(query);
+        if (query instanceof LockQuery.Claims claims) {
+            Answer none = new LockAnswer.Claims(List.of());
+            return askFor(
+                    claims.session(),
+                    LedgerProtocol.QUERY,
+                    request,
+                    config.requestTimeout(),
+                    AnswerCodec::decode,
+                    none);
+        }
+        return ask(LedgerProtocol.QUERY, request, config.requestTimeout(), AnswerCodec::decode);
     }
 
     @Override
     public CompletableFuture<Boolean> heartbeat(SessionId session) {
-        return ask(
+        return askFor(
+                session,
                 LedgerProtocol.HEARTBEAT,
                 LedgerProtocol.encodeSession(session),
                 config.heartbeatTimeout(),
-                LedgerProtocol::decodeAlive);
+                LedgerProtocol::decodeAlive,
+                false);
     }
 
     @Override
@@ -115,7 +212,7 @@ public final class RemoteGroup implements GroupChannel {
     @Override
     public CompletableFuture<Result> commitJoined(Command.FromSession decide, long votesWithinMs) {
         byte[] request = LedgerProtocol.encodeCommitJoined(decide, votesWithinMs);
-        return ask(LedgerProtocol.COMMIT_JOINED, request, config.requestTimeout(), ResultCodec::decode);
+        return proposeFor(decide.header().session(), LedgerProtocol.COMMIT_JOINED, request);
     }
 
     @Override
@@ -177,8 +274,8 @@ public final class RemoteGroup implements GroupChannel {
 
     /** Sends any request to the leader. Fails with a {@link GroupException}. */
     public CompletableFuture<Answered> ask(int method, byte[] payload) {
-        Route<byte[]> toLeader = new ToLeader<>(nodes, method, answer -> answer);
-        RemoteRequest<byte[]> request = new RemoteRequest<>(this, toLeader, method, payload, config.requestTimeout());
+        RemoteRequest<byte[]> request = new RemoteRequest<>(
+                this, toLeader(method, answer -> answer), method, payload, config.requestTimeout(), expected.changes());
         return begin(request).thenApply(answer -> new Answered(answer, request.maybeDone()));
     }
 
@@ -188,11 +285,15 @@ public final class RemoteGroup implements GroupChannel {
     }
 
     private <T> CompletableFuture<T> ask(int method, byte[] payload, Duration timeout, Function<byte[], T> decode) {
-        return request(new ToLeader<>(nodes, method, decode), method, payload, timeout);
+        return request(toLeader(method, decode), method, payload, timeout);
+    }
+
+    private <T> Route<T> toLeader(int method, Function<byte[], T> decode) {
+        return new ToLeader<>(nodes, forwarders, method, decode);
     }
 
     private <T> CompletableFuture<T> request(Route<T> route, int method, byte[] payload, Duration timeout) {
-        return begin(new RemoteRequest<>(this, route, method, payload, timeout));
+        return begin(new RemoteRequest<>(this, route, method, payload, timeout, expected.changes()));
     }
 
     private <T> CompletableFuture<T> begin(RemoteRequest<T> request) {
@@ -255,6 +356,14 @@ public final class RemoteGroup implements GroupChannel {
 
     private static @Nullable Void nothing(byte[] answer) {
         return null;
+    }
+
+    boolean checksIdentity() {
+        return checksIdentity;
+    }
+
+    ExpectedGroup expected() {
+        return expected;
     }
 
     Nodes nodes() {

@@ -40,6 +40,7 @@ final class RemoteRequest<T> {
     private final long deadlineNanos;
     private final CompletableFuture<T> answer = new CompletableFuture<>();
     private final Backoff backoff;
+    private final int groupChanges;
 
     /** Attempts made so far. */
     private int attempts;
@@ -47,7 +48,9 @@ final class RemoteRequest<T> {
     /** Whether an attempt may have been carried out, or may yet be. */
     private boolean maybeDone;
 
-    RemoteRequest(RemoteGroup group, Route<T> route, int method, byte[] payload, Duration timeout) {
+    /** @param groupChanges {@link ExpectedGroup#changes} before the request's session was checked */
+    RemoteRequest(RemoteGroup group, Route<T> route, int method, byte[] payload, Duration timeout, int groupChanges) {
+        this.groupChanges = groupChanges;
         this.group = group;
         this.route = route;
         this.method = method;
@@ -81,6 +84,9 @@ final class RemoteRequest<T> {
             group.later(this::giveUp, TimeUnit.NANOSECONDS.toMillis(leftNanos) + 1);
             return;
         }
+        if (hasGroupChanged()) {
+            return;
+        }
         NodeConnection line = route.choose(avoid);
         if (line == null) {
             if (!maybeDone && group.nodes().refusedByAll()) {
@@ -96,21 +102,60 @@ final class RemoteRequest<T> {
         long patienceNanos = route.timeout(group.attemptTimeout(), attempts).toNanos();
         attempts++;
         Duration waitTimeout = Duration.ofNanos(Math.min(leftNanos, patienceNanos));
-        long askedNs = group.host().nanoTime();
-        line.call(LedgerProtocol.SERVICE, method, payload, waitTimeout).whenComplete((reply, failure) -> {
-            if (reply != null) {
-                onReply(line, reply, askedNs);
+        NodeConnection.Epoch epoch = line.epoch();
+        if (!group.checksIdentity() || group.expected().isVerified(epoch)) {
+            call(line, epoch, waitTimeout);
+            return;
+        }
+        group.expected().verify(line, epoch, waitTimeout).whenComplete((verified, failure) -> {
+            long left = deadlineNanos - group.host().nanoTime();
+            if (failure != null) {
+                onFailure(line, wireFailure(failure));
+            } else if (left <= 0) {
+                giveUp();
+            } else if (line.epoch() != epoch) {
+                later(null);
             } else {
-                onFailure(line, failure);
+                call(line, epoch, Duration.ofNanos(Math.min(left, patienceNanos)));
             }
         });
+    }
+
+    private void call(NodeConnection line, NodeConnection.Epoch epoch, Duration timeout) {
+        if (hasGroupChanged()) {
+            return;
+        }
+        long askedNs = group.host().nanoTime();
+        route.call(line, method, payload, timeout).whenComplete((reply, failure) -> {
+            if (reply == null) {
+                WireException known = wireFailure(failure);
+                maybeDone |= known.status() == WireStatus.UNKNOWN_OUTCOME;
+                onFailure(line, known);
+            } else if (group.checksIdentity() && line.epoch() != epoch) {
+                maybeDone = true; // the answer may have come over a new connection, whose group is not known
+                later(null);
+            } else {
+                onReply(line, reply, askedNs);
+            }
+        });
+    }
+
+    /** Fails the request if the client has changed to another group since it began. */
+    private boolean hasGroupChanged() {
+        if (group.expected().changes() == groupChanges) {
+            return false;
+        }
+        fail(GroupException.Knowledge.NOT_DONE, "the nodes now belong to another group than when the request began");
+        return true;
     }
 
     private void onReply(NodeConnection line, byte[] bytes, long askedNs) {
         try {
             Reply reply = Reply.fromBytes(bytes);
             T read = route.read(line, reply.body(), askedNs);
-            group.saw(reply.index());
+            if (group.expected().changes() == groupChanges) {
+                group.saw(reply.index());
+            }
             answer.complete(read);
         } catch (Route.NoUseException noUse) {
             line.said(String.valueOf(noUse.getMessage()));
@@ -124,15 +169,18 @@ final class RemoteRequest<T> {
         }
     }
 
-    private void onFailure(NodeConnection line, Throwable failure) {
+    static WireException wireFailure(Throwable failure) {
         Throwable bare =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        if (!(bare instanceof WireException known)) {
-            throw new IllegalStateException(
-                    "internal error: a request to the group failed with an unexpected exception", failure);
+        if (bare instanceof WireException known) {
+            return known;
         }
+        throw new IllegalStateException(
+                "internal error: a request to the group failed with an unexpected exception", failure);
+    }
+
+    private void onFailure(NodeConnection line, WireException known) {
         line.said(String.valueOf(known.getMessage()));
-        maybeDone |= known.status() == WireStatus.UNKNOWN_OUTCOME;
         boolean anotherAtOnce = route.failed(line, known);
         switch (known.status()) {
             case REFUSED -> {

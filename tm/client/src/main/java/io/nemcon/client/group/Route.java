@@ -1,7 +1,9 @@
 package io.nemcon.client.group;
 
+import io.nemcon.node.LedgerProtocol;
 import io.nemcon.wire.WireException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the nodes that a request goes to, one after another, and reads their answers. Thread-safe. */
@@ -22,6 +24,11 @@ interface Route<T> {
      */
     default Duration timeout(Duration attemptTimeout, int attempts) {
         return attemptTimeout;
+    }
+
+    /** Sends the request to the node that was chosen last. */
+    default CompletableFuture<byte[]> call(NodeConnection line, int method, byte[] payload, Duration timeout) {
+        return line.call(LedgerProtocol.SERVICE, method, payload, timeout);
     }
 
     /**

@@ -1,0 +1,181 @@
+package io.nemcon.client.group;
+
+import io.nemcon.core.codec.MalformedBytesException;
+import io.nemcon.core.id.GroupId;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Query;
+import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.ReadCodec;
+import io.nemcon.node.ReadLevel;
+import io.nemcon.node.Reply;
+import io.nemcon.wire.WireException;
+import io.nemcon.wire.WireStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a client's sessions from being mistaken for those of another group. Session ids are log indexes, so a group
+ * that was founded anew at the same addresses gives the same ids to other processes. Thread-safe.
+ *
+ * <p>Each connection is asked for its node's group id before its first request. Nodes of every release answer that. If
+ * a node belongs to another group that has a leader, the client's sessions are lost, and it goes on in that group. A
+ * group without a leader can grant no lock, so its nodes are only avoided.
+ */
+final class ExpectedGroup {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ExpectedGroup.class);
+
+    /** Limit of remembered sessions. Older ones have no requests left. */
+    private static final int SESSIONS_MAX = 1_000;
+
+    /** Is told that the client has changed to another group. Must not block. */
+    interface Listener {
+        void groupChanged(NodeConnection node, List<SessionId> lost);
+    }
+
+    private final Listener listener;
+
+    /** The sessions that were opened in the expected group. Guarded by this. */
+    private final List<SessionId> sessions = new ArrayList<>();
+
+    /** The sessions that were opened in earlier groups. Immutable. */
+    private volatile List<SessionId> foreign = List.of();
+
+    private volatile @Nullable GroupId expected;
+    private volatile int changes;
+
+    ExpectedGroup(Listener listener) {
+        this.listener = listener;
+    }
+
+    /** Counts the changes of the group. A request that began before a change is not sent after it. */
+    int changes() {
+        return changes;
+    }
+
+    boolean isForeign(SessionId session) {
+        return foreign.contains(session);
+    }
+
+    /** Remembers a new session. Returns false if the group has changed since its request began. */
+    synchronized boolean opened(SessionId session, int changesBefore) {
+        if (changes != changesBefore) {
+            return false;
+        }
+        if (!sessions.contains(session)) {
+            if (sessions.size() == SESSIONS_MAX) {
+                sessions.remove(0);
+            }
+            sessions.add(session);
+        }
+        return true;
+    }
+
+    boolean isVerified(NodeConnection.Epoch epoch) {
+        CompletableFuture<GroupId> group = epoch.group.get();
+        return group != null
+                && group.isDone()
+                && !group.isCompletedExceptionally()
+                && group.join().equals(expected);
+    }
+
+    /** Completes when the node belongs to the expected group, which may have changed. Fails with a WireException. */
+    CompletableFuture<Void> verify(NodeConnection node, NodeConnection.Epoch epoch, Duration timeout) {
+        return groupOf(node, epoch, timeout).thenCompose(group -> {
+            if (isExpectedOrFirst(group)) {
+                return CompletableFuture.completedFuture(null);
+            }
+            return ask(node, ReadLevel.linearizable(), timeout)
+                    .exceptionallyCompose(noLeader -> CompletableFuture.failedFuture(new WireException(
+                            WireStatus.UNAVAILABLE, "it belongs to group " + group + ", not to " + expected)))
+                    .thenAccept(confirmed -> changeTo(confirmed, node));
+        });
+    }
+
+    private synchronized boolean isExpectedOrFirst(GroupId group) {
+        if (expected == null) {
+            expected = group;
+        }
+        return group.equals(expected);
+    }
+
+    @SuppressWarnings("NonAtomicOperationOnVolatileField") // it is written only under the lock
+    private void changeTo(GroupId group, NodeConnection node) {
+        List<SessionId> lost;
+        GroupId before;
+        synchronized (this) {
+            before = expected;
+            if (group.equals(before)) {
+                return;
+            }
+            lost = List.copyOf(sessions);
+            sessions.clear();
+            foreign = Stream.concat(lost.stream(), foreign.stream())
+                    .limit(SESSIONS_MAX)
+                    .toList();
+            changes++;
+            expected = group;
+        }
+        if (!lost.isEmpty()) {
+            LOG.error(
+                    "node {} belongs to group {}, but this client's session was opened in group {}. The session and its"
+                            + " locks are lost, and the client goes on in the other group. That group does not know the"
+                            + " earlier transactions, and its fencing tokens may be lower; run 'nemcon status --check'",
+                    node.endpoint(),
+                    group,
+                    before);
+        }
+        listener.groupChanged(node, lost);
+    }
+
+    /** Concurrent requests share one question. After a failure it is asked again. */
+    private static CompletableFuture<GroupId> groupOf(
+            NodeConnection node, NodeConnection.Epoch epoch, Duration timeout) {
+        CompletableFuture<GroupId> mine = new CompletableFuture<>();
+        CompletableFuture<GroupId> known = epoch.group.compareAndExchange(null, mine);
+        if (known != null) {
+            return known;
+        }
+        ask(node, ReadLevel.any(), timeout).whenComplete((group, failure) -> {
+            if (group != null) {
+                mine.complete(group);
+            } else {
+                epoch.group.set(null);
+                mine.completeExceptionally(failure);
+            }
+        });
+        return mine;
+    }
+
+    /** Nodes of an older release tell the id only with their status. */
+    private static CompletableFuture<GroupId> ask(NodeConnection node, ReadLevel level, Duration timeout) {
+        return read(node, new Query.Group(), level, timeout)
+                .exceptionallyCompose(
+                        failure -> RemoteRequest.wireFailure(failure).status() == WireStatus.REFUSED
+                                ? read(node, new Query.Status(), level, timeout)
+                                : CompletableFuture.failedFuture(failure));
+    }
+
+    private static CompletableFuture<GroupId> read(
+            NodeConnection node, Query query, ReadLevel level, Duration timeout) {
+        return node.call(LedgerProtocol.SERVICE, LedgerProtocol.READ, ReadCodec.encode(query, level), timeout)
+                .thenApply(ExpectedGroup::groupIn);
+    }
+
+    private static GroupId groupIn(byte[] reply) {
+        try {
+            Answer answer =
+                    ReadCodec.decodeAnswer(Reply.fromBytes(reply).body(), 0).answer();
+            return answer instanceof Answer.Status status ? status.group() : ((Answer.Group) answer).group();
+        } catch (MalformedBytesException | IllegalArgumentException | ClassCastException bad) {
+            throw new WireException(WireStatus.UNAVAILABLE, "its group id cannot be read: " + bad.getMessage(), bad);
+        }
+    }
+}

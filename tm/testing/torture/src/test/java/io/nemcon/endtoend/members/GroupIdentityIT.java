@@ -1,0 +1,208 @@
+package io.nemcon.endtoend.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.client.lock.DistributedLock;
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.endtoend.EndToEnd;
+import io.nemcon.endtoend.NemconShell;
+import io.nemcon.fixtures.proxy.LinkState;
+import io.nemcon.harness.TransactionCalls;
+import io.nemcon.server.TmServer;
+import io.nemcon.server.config.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Nodes lose their disks. No second group may take the place of the first one unnoticed. */
+class GroupIdentityIT extends EndToEnd {
+
+    private static final String MANUAL = "group.founding=manual";
+    private static final String NO_WAIT = "group.foundingTimeout=1ms";
+
+    private ProxiedNodes nodes;
+
+    private void createNodes(int count) throws IOException {
+        nodes = teardown.add(new ProxiedNodes(folder, count));
+    }
+
+    private NemconShell operator() {
+        return new NemconShell("--nodes", nodes.addresses(), "--timeout", "60s");
+    }
+
+    private String status() {
+        NemconShell shell = new NemconShell("--nodes", nodes.addresses(), "--timeout", "3s");
+        shell.run("status");
+        return shell.said().replaceAll("\\s+", " ");
+    }
+
+    private static long nextToken(Nemcon client) {
+        DistributedLock lock = client.locks().lock("report");
+        lock.lock();
+        try {
+            return lock.token();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Test
+    void twoEmptyNodesFoundNoGroupAndTheSurvivorsFolderRebuildsIt() throws Exception {
+        createNodes(3);
+        nodes.startAll();
+        nodes.awaitLeader();
+        Nemcon shop = connect(nodes.addresses(), "shop");
+        long before = nextToken(shop);
+        long index = nodes.node(nodes.awaitLeader()).ledgerNode().appliedIndex();
+        eventually().until(() -> nodes.node(2).ledgerNode().appliedIndex() >= index);
+        nodes.loseDisk(0);
+        nodes.loseDisk(1);
+        nodes.start(0);
+        nodes.start(1);
+
+        eventually().untilAsserted(() -> assertThat(status())
+                .contains(
+                        nodes.address(0) + " has lost its data folder", nodes.address(1) + " has lost its data folder")
+                .contains("--restore-from"));
+
+        // They remember what the survivor has told them.
+        Path survivor = nodes.loseDisk(2);
+        for (int node : List.of(0, 1)) {
+            nodes.stop(node);
+            nodes.start(node, NO_WAIT);
+        }
+        assertThat(new NemconShell("--nodes", nodes.addresses(), "--timeout", "4s").expect(1, "group", "found"))
+                .contains("no answer from", nodes.address(2));
+        assertThat(List.of(nodes.node(0), nodes.node(1)))
+                .allMatch(node -> node.state().term() == 0 && node.ledgerNode().groupId() == 0);
+
+        nodes.loseDisk(0);
+        nodes.loseDisk(1);
+        String name = restore(survivor);
+        nodes.startAll(name);
+        nodes.awaitLeader();
+        eventually().untilAsserted(() -> assertThat(nextToken(shop)).isGreaterThan(before));
+    }
+
+    /** Returns the setting with the name of the restored group. */
+    private String restore(Path copy) throws Exception {
+        NodeConfig unnamed = nodes.config(0);
+        Matcher name = Pattern.compile("group\\.name=\\S+")
+                .matcher(catchThrowable(() -> TmServer.restore(unnamed, copy)).getMessage());
+        assertThat(name.find()).isTrue();
+        for (int node = 0; node < 3; node++) {
+            TmServer.restore(nodes.config(node, name.group()), copy);
+        }
+        return name.group();
+    }
+
+    @Test
+    void aNewGroupIsFoundedOnceAndALostDiskIsReplacedByOneCommand() throws Exception {
+        createNodes(3);
+        nodes.startAll(MANUAL, NO_WAIT);
+        eventually().untilAsserted(() -> assertThat(status()).contains("nemcon group found"));
+
+        assertThat(operator().expect(0, "group", "found")).doesNotContain("nothing was changed");
+        assertThat(operator().expect(0, "group", "found")).contains("exists already");
+
+        int leader = nodes.awaitLeader();
+        int emptied = (leader + 1) % 3;
+        String address = nodes.address(emptied);
+        Nemcon shop = connect(nodes.addresses(), "shop");
+        long before = nextToken(shop);
+        nodes.loseDisk(emptied);
+        eventually().untilAsserted(() -> assertThat(operator().expect(1, "member", "replace", address))
+                .contains("start it with an empty"));
+        nodes.start(emptied, MANUAL);
+        eventually().untilAsserted(() -> assertThat(status()).contains("nemcon member replace " + address));
+
+        assertThat(operator().expect(0, "member", "replace", address))
+                .contains("Voters that can fail without losing the majority: 1");
+        assertThat(operator().expect(0, "member", "replace", address)).contains("nothing was changed");
+        eventually().untilAsserted(() -> operator().expect(0, "status", "--check"));
+        nodes.stop(leader);
+        assertThat(nextToken(shop)).isGreaterThan(before);
+    }
+
+    @Test
+    void twoGroupsThatMeetAreACriticalProblemInBoth() throws Exception {
+        createNodes(3);
+        nodes.startAll();
+        nodes.awaitLeader();
+        Path identity = nodes.config(2).folder().resolve("identity");
+        eventually().until(() -> Files.readString(identity).contains("groupId="));
+        nodes.stop(2);
+        for (int node : List.of(0, 1)) {
+            nodes.loseDisk(node);
+        }
+        nodes.start(0, NO_WAIT);
+        nodes.start(1, NO_WAIT);
+        nodes.awaitLeader();
+
+        nodes.start(2);
+
+        for (int asked : List.of(0, 2)) {
+            NemconShell shell = new NemconShell("--nodes", nodes.address(asked), "--timeout", "3s");
+            eventually().untilAsserted(() -> {
+                assertThat(shell.run("status", "--check")).isNotZero();
+                assertThat(shell.said()).contains("The nodes belong to more than one group");
+            });
+        }
+        assertThat(operator().expect(1, "member", "replace", nodes.address(2))).contains("more than one group");
+        assertThat(nodes.node(2).state().leader()).isEmpty();
+    }
+
+    /** The two groups have the same history up to the lock, so the second client gets the first one's session id. */
+    @Test
+    void aClientThatMeetsAnotherGroupLosesItsLocksAndGoesOnThere() throws Exception {
+        createNodes(1);
+        nodes.start(0);
+        nodes.awaitLeader();
+        NemconConfig patient = NemconConfig.group(nodes.addresses()).sessionTtl(Duration.ofMinutes(10));
+        Nemcon first = teardown.add(Nemcon.open(patient.name("first")));
+        Gtrid before = TransactionCalls.newId(first);
+        DistributedLock ofFirst = first.locks().lock("report");
+        ofFirst.lock();
+        nodes.link("first", 0).become(LinkState.CUT);
+        nodes.loseDisk(0);
+        nodes.start(0);
+        nodes.awaitLeader();
+        Nemcon second = teardown.add(Nemcon.open(patient.name("second")));
+        assertThat(TransactionCalls.newId(second).session()).isEqualTo(before.session());
+        DistributedLock ofSecond = second.locks().lock("report");
+        ofSecond.lock();
+
+        nodes.link("first", 0).become(LinkState.CLEAR);
+
+        eventually().until(() -> !TransactionCalls.newId(first).group().equals(before.group()));
+        assertThatThrownBy(ofFirst::unlock).hasMessageContaining("lost");
+        assertThat(first.locks().lock("report").tryLock()).isFalse();
+        ofSecond.unlock();
+        assertThat(nextToken(first)).isPositive();
+    }
+
+    @Test
+    void aClientAloneInANewGroupDoesNotGetTheIdOfItsFormerSession() throws Exception {
+        createNodes(1);
+        nodes.start(0);
+        nodes.awaitLeader();
+        Nemcon shop = connect(nodes.addresses(), "shop");
+        Gtrid before = TransactionCalls.newId(shop);
+
+        nodes.loseDisk(0);
+        nodes.start(0);
+
+        eventually().until(() -> !TransactionCalls.newId(shop).group().equals(before.group()));
+        assertThat(TransactionCalls.newId(shop).session()).isNotEqualTo(before.session());
+        assertThat(nextToken(shop)).isPositive();
+    }
+}
