@@ -1,10 +1,10 @@
 # A group of three nodes on three machines, with a volume each.
 #
-# Build the image with deploy/container/Containerfile, push it to your registry, and write its name into this file. Make
-# keys as docs/install.md says, for the names nemcon-0.nemcon, nemcon-1.nemcon and nemcon-2.nemcon. Then:
+# Build the image with deploy/container/Containerfile, push it to your registry, and write its name into this file.
+# Then create the certificates and credentials, and the nodes:
 #
-#   kubectl create secret generic nemcon --from-file=node.pem --from-file=node.key --from-file=ca.pem \
-#       --from-file=group.secret
+#   nemcon init --kubernetes
+#   kubectl apply -f nemcon-setup/kubernetes
 #   kubectl apply -f nemcon.yaml
 #
 # To upgrade, change the StatefulSet and then restart the nodes. A change alone restarts none of them:
@@ -13,7 +13,7 @@
 #   sh restart-nodes.sh NAMESPACE
 #
 # Applications in the same namespace reach it at nemcon-0.nemcon:7650,nemcon-1.nemcon:7650,nemcon-2.nemcon:7650. For the
-# console run 'kubectl port-forward nemcon-0 7660', open https://localhost:7660, and log in with the group's secret.
+# console run 'kubectl port-forward nemcon-0 7660', open https://localhost:7660, and log in with an operator's secret.
 apiVersion: v1
 kind: Service
 metadata:
@@ -77,6 +77,10 @@ spec:
         - name: node
           image: nemcon:0.1.0
           args: [server]
+          envFrom:
+            - configMapRef: # further settings, which 'nemcon init --kubernetes' writes
+                name: nemcon
+                optional: true
           env:
             - name: POD
               valueFrom:

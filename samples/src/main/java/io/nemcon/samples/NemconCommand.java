@@ -25,6 +25,9 @@ import io.nemcon.cli.operator.TxCommand;
 import io.nemcon.cli.outbox.OutboxCommand;
 import io.nemcon.cli.redo.RedoCommand;
 import io.nemcon.cli.server.ServerCommand;
+import io.nemcon.cli.setup.CertificateCommand;
+import io.nemcon.cli.setup.CredentialCommand;
+import io.nemcon.cli.setup.InitCommand;
 import io.nemcon.cli.undo.UndoCommand;
 import io.nemcon.samples.demo.DemoCommand;
 import picocli.CommandLine;
@@ -65,6 +68,9 @@ import picocli.CommandLine.Command;
             RedoCommand.class,
             OutboxCommand.class,
             LogLevelCommand.class,
+            InitCommand.class,
+            CertificateCommand.class,
+            CredentialCommand.class,
             ConfigCommand.class,
             ContextCommand.class,
             CompletionCommand.class,

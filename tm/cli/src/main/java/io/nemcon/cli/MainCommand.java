@@ -24,6 +24,9 @@ import io.nemcon.cli.operator.TxCommand;
 import io.nemcon.cli.outbox.OutboxCommand;
 import io.nemcon.cli.redo.RedoCommand;
 import io.nemcon.cli.server.ServerCommand;
+import io.nemcon.cli.setup.CertificateCommand;
+import io.nemcon.cli.setup.CredentialCommand;
+import io.nemcon.cli.setup.InitCommand;
 import io.nemcon.cli.undo.UndoCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -61,6 +64,9 @@ import picocli.CommandLine.Command;
             RedoCommand.class,
             OutboxCommand.class,
             LogLevelCommand.class,
+            InitCommand.class,
+            CertificateCommand.class,
+            CredentialCommand.class,
             ConfigCommand.class,
             ContextCommand.class,
             CompletionCommand.class,

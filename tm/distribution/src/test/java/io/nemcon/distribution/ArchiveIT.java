@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.jar.JarFile;
 import java.util.regex.Matcher;
@@ -124,12 +125,13 @@ class ArchiveIT {
     @Test
     void itsConfigurationsAreAcceptedAsTheyAreAndWithEveryLineThatIsCommentedOut() throws Exception {
         Path conf = home.resolve("conf");
+        Path keys = home.resolve("nemcon-setup/nodes/tm1");
         for (String secret : List.of("node.pem", "node.key", "ca.pem", "group.secret")) {
-            Files.copy(home.resolve(secret), conf.resolve(secret));
+            Files.copy(keys.resolve(secret), conf.resolve(secret));
         }
         for (String port : List.of("http", "zookeeper", "eureka", "consul")) {
-            Files.copy(home.resolve("node.pem"), conf.resolve(port + ".pem"));
-            Files.copy(home.resolve("node.key"), conf.resolve(port + ".key"));
+            Files.copy(keys.resolve("node.pem"), conf.resolve(port + ".pem"));
+            Files.copy(keys.resolve("node.key"), conf.resolve(port + ".key"));
         }
         Files.writeString(conf.resolve("eureka.login"), "shop:wooden bridge\n");
         Files.writeString(conf.resolve("consul.token"), "silver-kettle\n");
@@ -152,36 +154,25 @@ class ArchiveIT {
 
     @Test
     void theGroupOfThePageIsAccepted() throws Exception {
-        accepts(
-                "server",
-                Files.writeString(
-                        home.resolve("tm1.properties"), blocks("properties").get(0)));
+        for (String node : List.of("tm1", "tm2", "tm3")) {
+            accepts("server", home.resolve("nemcon-setup/nodes/" + node + "/node.properties"));
+        }
     }
 
-    /** Uses this machine's name in place of the page's three. */
+    /** Uses one node on this machine in place of the page's three. */
     @Test
-    void aNodeWithThePagesKeysAnswersWhoeverHasTheSecret() throws Exception {
-        Path machine = Files.createDirectory(home.resolve("tls"));
-        new Installation(machine).output("sh", "-ec", blocks("bash").get(2).replace("DNS:tm1", "DNS:localhost"));
-        String node = FreePorts.address().replace("127.0.0.1", "localhost");
-        String group = "tm1:7650,tm2:7650,tm3:7650";
-        Path config = Files.writeString(
-                machine.resolve("node.properties"),
-                blocks("properties")
-                        .get(0)
-                        .replace(group, node)
-                        .replace("tm1:7650", node)
-                        .replace("/var/lib/nemcon", "data"));
-        String status = blocks("bash").get(3).strip().replace(group, node);
+    void aNodeThatIsSetUpAsThePageSaysAnswersTheOperator() throws Exception {
+        Installation machine = new Installation(Files.createDirectory(home.resolve("machine")));
+        Files.createSymbolicLink(machine.folder().resolve("bin"), home.resolve("bin"));
+        String node = FreePorts.address();
+        machine.output("sh", "-ec", blocks("bash").get(2).strip().replace("tm1,tm2,tm3", node) + " --data-folder data");
+        String config = "nemcon-setup/nodes/" + node.replace(':', '_') + "/node.properties";
+        Files.writeString(machine.folder().resolve(config), "http.listen=off\n", StandardOpenOption.APPEND);
+        String commands = blocks("bash").get(3).replace("node.properties", config);
+        List<String> start = commands.lines().map(line -> "bin/" + line).toList();
 
-        new Installation(home)
-                .servesAndStops(
-                        words("bin/nemcon server --config " + config),
-                        words(status.replace("ca.pem", "tls/ca.pem").replace("group.secret", "tls/group.secret")));
-        assertThat(new Installation(home)
-                        .run("bin/nemcon", "status", "--nodes", node)
-                        .code())
-                .isEqualTo(3);
+        machine.output("sh", "-ec", start.get(0));
+        machine.servesAndStops(words(start.get(1)), words(blocks("bash").get(4).strip()));
     }
 
     private static List<String> words(String command) {

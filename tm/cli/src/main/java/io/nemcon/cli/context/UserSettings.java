@@ -33,7 +33,12 @@ public final class UserSettings {
 
     /** Returns the settings of the user who runs this process. */
     public static UserSettings ofProcess() {
-        return new UserSettings(System.getenv(), ContextFile.ofUser(System.getenv()));
+        return of(System.getenv());
+    }
+
+    /** Returns the settings of a user who has these environment variables. */
+    public static UserSettings of(Map<String, String> environment) {
+        return new UserSettings(environment, ContextFile.ofUser(environment));
     }
 
     public static UserSettings none() {

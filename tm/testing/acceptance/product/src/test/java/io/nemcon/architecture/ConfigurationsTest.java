@@ -59,7 +59,7 @@ class ConfigurationsTest {
                 .matcher(Files.readString(Path.of("../../../../docs/agents.md")));
         assertThat(example.find()).isTrue();
         Path file = Files.writeString(folder.resolve("agent.properties"), example.group(1));
-        Files.writeString(folder.resolve("group.secret"), "correct-horse-battery\n");
+        Files.writeString(folder.resolve("agent.secret"), "correct-horse-battery\n");
         Files.writeString(folder.resolve("recovery.password"), "secret\n");
         Files.writeString(folder.resolve("ca.pem"), CERTIFICATE);
 

@@ -1,0 +1,137 @@
+package io.nemcon.cli.setup;
+
+import io.nemcon.wire.access.AccessRole;
+import io.nemcon.wire.access.Credential;
+import io.nemcon.wire.config.ConfigException;
+import io.nemcon.wire.credentials.CredentialsFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** A credential with a new secret: its lines in the nodes' credentials file, and its client's folder. Immutable. */
+final class NewCredential {
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.@-]{0,63}");
+
+    private final Setup setup;
+    private final String name;
+    private final AccessRole role;
+    private final Map<String, String> limits;
+    private final String secret = Secrets.next();
+
+    /** @throws IllegalArgumentException if a node would refuse it */
+    NewCredential(Setup setup, String name, AccessRole role, Map<String, String> limits) throws IOException {
+        if (!NAME.matcher(name).matches() || name.equals(Credential.SHARED.name())) {
+            throw new IllegalArgumentException("'" + name + "' can't be the name of a credential: use up to 64 letters,"
+                    + " digits and . _ - @, and not '" + Credential.SHARED.name()
+                    + "', which stands for the nodes' own secret");
+        }
+        if (setup.kubernetes()) {
+            KubernetesObjects.secretName(name);
+        }
+        this.setup = setup;
+        this.name = name;
+        this.role = role;
+        this.limits = limits;
+        requireAccepted(lines("not-the-secret"));
+    }
+
+    /** Asks the parser of the nodes, so that there is one set of rules. */
+    private static void requireAccepted(String lines) throws IOException {
+        Path trial = Files.createTempFile("nemcon-credential-", ".properties");
+        try {
+            CredentialsFile.read(Files.writeString(trial, lines));
+        } catch (ConfigException refused) {
+            throw new IllegalArgumentException(
+                    String.valueOf(refused.getMessage()).replace(trial + ": ", ""), refused);
+        } finally {
+            Files.delete(trial);
+        }
+    }
+
+    /** Returns its lines for the credentials file, after an empty one. */
+    String lines() {
+        return lines(secret);
+    }
+
+    private String lines(String withSecret) {
+        StringBuilder lines = new StringBuilder("\n")
+                .append(Quoting.property(name + ".role", role.toString()))
+                .append(Quoting.property(name + ".secret", withSecret));
+        limits.forEach((field, names) -> lines.append(Quoting.property(name + "." + field, names)));
+        return lines.toString();
+    }
+
+    Path folder() {
+        return Path.of("clients", name);
+    }
+
+    Path secretFile() {
+        return folder().resolve(name + ".secret");
+    }
+
+    Path trustFile() {
+        return folder().resolve(NodeFolder.TRUST);
+    }
+
+    /** Adds the files for its client. */
+    void create(FileChanges changes, String trust) throws IOException {
+        boolean application = role == AccessRole.APPLICATION;
+        Path settings = folder().resolve(application ? "application.properties" : "contexts.properties");
+        changes.create(secretFile(), secret + "\n");
+        changes.create(trustFile(), trust);
+        changes.create(settings, application ? springProperties() : context());
+        if (setup.kubernetes()) {
+            KubernetesObjects.createForClient(changes, name, List.of(secretFile(), trustFile(), settings));
+        }
+    }
+
+    private String springProperties() {
+        String folder = setup.kubernetes() ? KubernetesObjects.MOUNT : "";
+        return Quoting.property("nemcon.group", setup.addresses())
+                + Quoting.property("nemcon.trust", folder + NodeFolder.TRUST)
+                + Quoting.property("nemcon.secret-file", folder + name + ".secret");
+    }
+
+    /** Its paths are relative, so the folder can be used as {@code ~/.config/nemcon} on any machine. */
+    private String context() {
+        return Quoting.property("current", setup.name())
+                + Quoting.property(setup.name() + ".nodes", setup.addresses())
+                + Quoting.property(setup.name() + ".trust", NodeFolder.TRUST)
+                + Quoting.property(setup.name() + ".secretFile", name + ".secret");
+    }
+
+    /** Returns the command that saves it as a context. */
+    String contextCommand(FileChanges changes) {
+        return "nemcon context set " + setup.name() + " --nodes " + setup.addresses() + " --trust "
+                + Quoting.shell(changes.resolve(trustFile())) + " --secret-file "
+                + Quoting.shell(changes.resolve(secretFile()));
+    }
+
+    /** Returns the step that gives it to its client. */
+    String step(FileChanges changes) {
+        if (role == AccessRole.APPLICATION) {
+            String files = setup.kubernetes()
+                    ? "Mount the Secret " + KubernetesObjects.secretName(name) + " at " + KubernetesObjects.MOUNT
+                            + " in the application's pods"
+                    : "Copy the files in " + changes.resolve(folder()) + " to the application's working folder";
+            return files + ", and add these Spring Boot properties:\n" + springProperties();
+        }
+        return setup.kubernetes()
+                ? "The Secret " + KubernetesObjects.secretName(name) + " has the secret and a context. Mount it at"
+                        + " ~/.config/nemcon in a pod that runs commands."
+                : "Give the files in " + changes.resolve(folder()) + " to their user, who can save them as a context:\n"
+                        + contextCommand(changes);
+    }
+
+    /** Returns a warning if it allows more than is usually intended; otherwise an empty text. */
+    String warning() {
+        return role == AccessRole.APPLICATION && !limits.containsKey("resources")
+                ? name + " may use and recover every database; before a second application uses the group, list its"
+                        + " databases as " + name + ".resources in each node's " + NodeFolder.CREDENTIALS
+                : "";
+    }
+}

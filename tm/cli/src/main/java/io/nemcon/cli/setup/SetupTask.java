@@ -1,0 +1,92 @@
+package io.nemcon.cli.setup;
+
+import io.nemcon.cli.login.CommandAnswer;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Base of the commands that write into the setup folder. */
+@Command(
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {"0:done", "1:refused, or a file can't be read or written", "2:wrong usage"})
+abstract class SetupTask implements Callable<Integer> {
+
+    @Option(names = "--folder", paramLabel = "FOLDER", description = "The setup folder. Default: nemcon-setup.")
+    private Path folder = Path.of("nemcon-setup");
+
+    @Spec
+    private @Nullable CommandSpec command;
+
+    /**
+     * @throws IllegalArgumentException if an argument can't be used
+     * @throws IOException with the cause and the remedy
+     */
+    abstract void run(Path setupFolder) throws IOException;
+
+    @Override
+    public final Integer call() {
+        try {
+            Quoting.requireOneLine("--folder", folder.toString());
+            run(folder);
+            return CommandAnswer.DONE;
+        } catch (IllegalArgumentException bad) {
+            throw new ParameterException(command().commandLine(), String.valueOf(bad.getMessage()));
+        } catch (IOException failed) {
+            CommandAnswer.say(command, describe(failed));
+            return CommandAnswer.FAILED;
+        }
+    }
+
+    /** The message of some exceptions is only the name of the file. */
+    private static String describe(IOException failed) {
+        if (failed instanceof FileAlreadyExistsException) {
+            return failed.getMessage() + " exists already, and is not overwritten; move it away if it is not in use";
+        }
+        if (failed instanceof AccessDeniedException) {
+            return "permission denied: " + failed.getMessage() + "; run the command as the owner of the folder";
+        }
+        return failed instanceof FileSystemException file && file.getReason() == null
+                ? failed.toString()
+                : String.valueOf(failed.getMessage());
+    }
+
+    final CommandSpec command() {
+        return Objects.requireNonNull(command);
+    }
+
+    final void warnIfAny(String warning) {
+        if (!warning.isEmpty()) {
+            CommandAnswer.say(command, "warning: " + warning);
+        }
+    }
+
+    /** Prints what was done, and numbers the next steps. The further lines of a step are meant to be pasted. */
+    final void report(String done, List<String> steps) {
+        PrintWriter out = command().commandLine().getOut();
+        done.lines().forEach(out::println);
+        out.println();
+        out.println("Next steps:");
+        for (int i = 0; i < steps.size(); i++) {
+            List<String> lines = steps.get(i).lines().toList();
+            out.println((i + 1) + ". " + lines.get(0));
+            lines.stream().skip(1).forEach(line -> out.println("     " + line));
+        }
+        out.flush();
+    }
+
+    static String kubectlApply(FileChanges changes) {
+        return "kubectl apply -f " + Quoting.shell(changes.resolve(KubernetesObjects.FOLDER));
+    }
+}
