@@ -6,6 +6,7 @@
 #   nemcon init --kubernetes
 #   kubectl apply -f nemcon-setup/kubernetes
 #   kubectl apply -f nemcon.yaml
+#   kubectl exec nemcon-0 -- nemcon group found    # once, when all three pods are running
 #
 # To upgrade, change the StatefulSet and then restart the nodes. A change alone restarts none of them:
 #

@@ -172,7 +172,8 @@ class ArchiveIT {
         List<String> start = commands.lines().map(line -> "bin/" + line).toList();
 
         machine.output("sh", "-ec", start.get(0));
-        machine.servesAndStops(words(start.get(1)), words(blocks("bash").get(4).strip()));
+        machine.servesAndStops(
+                words(start.get(1)), List.of("sh", "-ec", blocks("bash").get(4)));
     }
 
     private static List<String> words(String command) {

@@ -44,6 +44,7 @@ class KubernetesSecretsIT {
 
         NodeConfig first = pod("nemcon-0");
         assertThat(first.group()).isEqualTo("shop");
+        assertThat(first.described()).contains("group.founding=manual");
         assertThat(credentialOf(first, "app").role()).hasToString("application");
         assertThat(credentialOf(first, "operator").role()).hasToString("operator");
         assertThat(TextFile.properties(

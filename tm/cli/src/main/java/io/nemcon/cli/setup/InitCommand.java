@@ -200,9 +200,9 @@ public final class InitCommand extends SetupTask {
                 copy.toString(),
                 "In that folder, check the configuration and start the node:\nnemcon config check node.properties\n"
                         + "nemcon server --config node.properties",
-                "When all nodes are running, check the group:\n"
+                "When all nodes are running, found the group, and check it:\n"
                         + (withoutContext == null ? "" : withoutContext.contextCommand(changes) + "\n")
-                        + "nemcon status --context " + name,
+                        + "nemcon group found --context " + name + "\nnemcon status --context " + name,
                 application.step(changes));
     }
 
@@ -211,7 +211,8 @@ public final class InitCommand extends SetupTask {
         return List.of(
                 "Create the Secrets, and then the nodes, in the same namespace:\n" + kubectlApply(changes)
                         + "\nkubectl apply -f deploy/kubernetes/nemcon.yaml",
-                "When all pods are running, check the group:\nkubectl exec nemcon-0 -- nemcon status",
+                "When all pods are running, found the group, and check it. They are not ready before that:\n"
+                        + "kubectl exec nemcon-0 -- nemcon group found\nkubectl exec nemcon-0 -- nemcon status",
                 application.step(changes),
                 operator.step(changes));
     }

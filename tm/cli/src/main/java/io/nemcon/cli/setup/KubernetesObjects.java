@@ -32,6 +32,7 @@ final class KubernetesObjects {
                 FOLDER.resolve("configmap.yaml"),
                 head("ConfigMap", NAME)
                         + entry("NEMCON_GROUP_NAME", setup.name())
+                        + entry("NEMCON_GROUP_FOUNDING", "manual")
                         + entry("NEMCON_SECURITY_CREDENTIALS_FILE", MOUNT + NodeFolder.CREDENTIALS));
     }
 

@@ -30,6 +30,7 @@ final class NodeConfiguration {
                 + "\n"
                 + Quoting.property("group.name", setup.name())
                 + Quoting.property("group.nodes", setup.addresses())
+                + Quoting.property("group.founding", "manual")
                 + (setup.nodes().contains(node) ? "" : Quoting.property("group.join", "true"))
                 + "\n"
                 + Quoting.property("security.certificate", NodeFolder.CERTIFICATE)

@@ -101,6 +101,7 @@ class InitCommandTest {
                 .containsEntry("node.address", "tm2:7000")
                 .containsEntry("node.listen", "0.0.0.0:7000")
                 .containsEntry("group.nodes", "tm1:7650,tm2:7000,10.0.0.3:7650")
+                .containsEntry("group.founding", "manual")
                 .containsEntry("data.folder", data)
                 .doesNotContainKey("group.join");
     }

@@ -58,6 +58,7 @@ class InitializedGroupIT {
             NODES.add(node);
             node.start();
         }
+        awaitSuccess(operator, "group", "found", "--context", "nemcon");
         awaitSuccess(operator, "status", "--check");
     }
 

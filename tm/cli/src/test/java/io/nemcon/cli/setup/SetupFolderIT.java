@@ -72,7 +72,9 @@ class SetupFolderIT {
                     .allSatisfy(path -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
                             .isEqualTo(Files.isDirectory(path) ? "rwx------" : "rw-------"));
         }
-        assertThat(printed).contains("nemcon.group=tm1:7650").doesNotContainPattern("[\\w+]{40}|PRIVATE KEY");
+        assertThat(printed)
+                .contains("nemcon group found --context nemcon", "nemcon.group=tm1:7650")
+                .doesNotContainPattern("[\\w+]{40}|PRIVATE KEY");
         String authorityKey = Files.readString(file("authority/ca.key"));
         assertThat(operator.files().values()).containsOnlyOnce(authorityKey);
         String nodesSecret = Files.readString(file("nodes/tm1/group.secret")).strip();
