@@ -1,6 +1,5 @@
 package io.nemcon.torture;
 
-import io.nemcon.torture.plan.FaultAction;
 import io.nemcon.torture.plan.FaultPlan;
 import io.nemcon.torture.plan.PlannedFault;
 import io.nemcon.torture.plan.PlannedFaultKind;
@@ -8,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Decides whether a round with switchovers, failovers or restores did enough for its checks to mean something. */
+/** Decides whether a round with the faults of a set-up did enough for its checks to mean something. */
 final class Coverage {
 
     /** Lowest average number of commits for each second of faults. */
@@ -24,7 +23,7 @@ final class Coverage {
     static List<String> gaps(FaultPlan plan, Set<PlannedFaultKind> begun, int seconds, long committed) {
         List<PlannedFaultKind> ofSetup = plan.faults().stream()
                 .map(PlannedFault::kind)
-                .filter(kind -> kind.deed() == FaultAction.FAIL_OVER)
+                .filter(PlannedFaultKind::isOfSetup)
                 .toList();
         if (ofSetup.isEmpty()) {
             return List.of();

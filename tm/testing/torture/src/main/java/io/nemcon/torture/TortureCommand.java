@@ -124,7 +124,7 @@ public final class TortureCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "100",
             description = "Inject only about N percent of the faults, so that a slow machine has time for commits."
-                    + " Switchovers, failovers and restores are all kept (default ${DEFAULT-VALUE}).")
+                    + " The faults that a set-up is about are all kept (default ${DEFAULT-VALUE}).")
     private int faultPercent;
 
     @Mixin

@@ -37,6 +37,12 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
     /** A switchover lasts for as long as the bank has no writable server. */
     private static final Rhythm SWITCHOVERS = new Rhythm(300, 2_500, 6_000, 14_000);
 
+    /** The gaps leave time for the node's start and its replacement. */
+    private static final Rhythm LOST_DISKS = new Rhythm(500, 3_000, 20_000, 35_000);
+
+    /** Some last longer than a session. */
+    private static final Rhythm PARTITIONS = new Rhythm(3_000, 14_000, 6_000, 15_000);
+
     private static final Rhythm DATABASES = new Rhythm(300, 2_500, 5_000, 15_000);
     private static final Rhythm CLOCKS = new Rhythm(500, 6_000, 1_000, 8_000);
 
@@ -60,14 +66,14 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
         return new FaultPlan(seed, drawing.faults);
     }
 
-    /** Returns a plan with about this share of the faults. Those that replace a server are all kept. */
+    /** Returns a plan with about this share of the faults. Those that a set-up is about are all kept. */
     public FaultPlan reducedTo(int percent) {
         Random random = new Random(~seed);
         return new FaultPlan(
                 seed,
                 faults.stream()
                         .filter(fault -> random.nextInt(ALL_PERCENT) < percent
-                                || fault.kind().deed() == FaultAction.FAIL_OVER)
+                                || fault.kind().isOfSetup())
                         .toList());
     }
 
@@ -136,6 +142,8 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
                 case RESTORE -> insert(PlannedFaultKind.BACKUP_RESTORED, subject, earlyMs());
                 case PGBOUNCER_SESSION, PGBOUNCER_TRANSACTION ->
                     repeat(() -> PlannedFaultKind.POOLER_KILL, ProcessNames.POOLER);
+                case LOST_DISKS -> repeatOnNodes(PlannedFaultKind.NODE_DISK_LOST, LOST_DISKS);
+                case PARTIAL_PARTITIONS -> repeatOnNodes(PlannedFaultKind.NODE_PARTLY_ISOLATE, PARTITIONS);
                 case SWITCHOVER -> switchovers(subject);
                 case EMBEDDED -> insert(PlannedFaultKind.APP_KILL, one(cast.apps()), earlyMs());
                 case PLAIN, THREE_DATABASES, OWN_DATA_SOURCE -> {}
@@ -152,6 +160,15 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
                 insert(kinds.get(), victim, atMs);
                 atMs += SETUP.mostMs() + between(SETUP.gapLeastMs(), SETUP.gapMostMs());
             } while (atMs + SETUP.mostMs() <= lengthMs);
+        }
+
+        private void repeatOnNodes(PlannedFaultKind kind, Rhythm rhythm) {
+            long atMs = Math.min(earlyMs(), rhythm.gapLeastMs());
+            do {
+                long lastsMs = Math.min(between(rhythm.leastMs(), rhythm.mostMs()), lengthMs - atMs);
+                replaceOverlapping(new PlannedFault(atMs, kind, victim(kind), lastsMs));
+                atMs += lastsMs + between(rhythm.gapLeastMs(), rhythm.gapMostMs());
+            } while (atMs + rhythm.mostMs() <= lengthMs);
         }
 
         private void switchovers(String first) {
@@ -200,7 +217,8 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
         /** Chooses the victim. Half of the faults of single nodes strike the leader. */
         private String victim(PlannedFaultKind kind) {
             return switch (kind) {
-                case NODE_KILL, NODE_PAUSE, NODE_ISOLATE -> leaderOrAnyNode();
+                case NODE_KILL, NODE_PAUSE, NODE_ISOLATE, NODE_DISK_LOST -> leaderOrAnyNode();
+                case NODE_PARTLY_ISOLATE -> PlannedFault.LEADER;
                 case MAJORITY_KILL, MAJORITY_PAUSE -> majority();
                 case GROUP_KILL -> PlannedFault.several(cast.nodes());
                 case APP_KILL, APP_PAUSE -> one(cast.apps());

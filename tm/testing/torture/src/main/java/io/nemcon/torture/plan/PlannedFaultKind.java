@@ -13,6 +13,10 @@ public enum PlannedFaultKind {
      * that it still leads.
      */
     NODE_ISOLATE(Lane.NODES, FaultAction.ISOLATE),
+    /** The node is killed, and its folder is deleted. At the end it starts empty, and an operator replaces it. */
+    NODE_DISK_LOST(Lane.NODES, FaultAction.KILL),
+    /** No client reaches the node, and one of its peers cannot connect to it. Its own connections to the peers work. */
+    NODE_PARTLY_ISOLATE(Lane.NODES, FaultAction.ISOLATE),
     /** Two of three nodes at once: nothing can be decided until one is back. */
     MAJORITY_KILL(Lane.NODES, FaultAction.KILL),
     MAJORITY_PAUSE(Lane.NODES, FaultAction.PAUSE),
@@ -136,6 +140,11 @@ public enum PlannedFaultKind {
     /** Whether a standby takes over from a primary that was killed. */
     public boolean isFailover() {
         return this == STANDBY_AWAY_PROMOTED || this == STANDBY_AWAY_CRASH_PROMOTED || this == LAGGING_STANDBY_PROMOTED;
+    }
+
+    /** Whether it is what a {@link Setup} is about, so that a round without it would test nothing new. */
+    public boolean isOfSetup() {
+        return deed == FaultAction.FAIL_OVER || this == NODE_DISK_LOST || this == NODE_PARTLY_ISOLATE;
     }
 
     /** Whether its victim is a link. */

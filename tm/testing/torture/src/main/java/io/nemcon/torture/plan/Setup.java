@@ -20,7 +20,11 @@ public enum Setup {
     /** One app with an embedded ledger, and no node or agent. After a kill, the app restarts on its ledger folder. */
     EMBEDDED,
     /** Both databases have a replica, and take turns in planned switchovers. No commit is lost. */
-    SWITCHOVER;
+    SWITCHOVER,
+    /** One node after another loses its disk, and an operator replaces it. */
+    LOST_DISKS,
+    /** The network is partitioned in part, so that clients reach the leader only through other nodes. */
+    PARTIAL_PARTITIONS;
 
     public boolean hasPooler() {
         return this == PGBOUNCER_SESSION || this == PGBOUNCER_TRANSACTION;

@@ -78,12 +78,40 @@ final class Blows {
         String note = leads.isEmpty()
                 ? ""
                 : victims.size() == 1 ? LEADS : ", of which " + leads.get().name() + LEADS;
-        return fault.kind() == PlannedFaultKind.NODE_ISOLATE
-                ? blowOnLinks(
-                        victims.get(0).name() + note,
-                        linksAmongNodes(victims.get(0).name()),
-                        LinkState.HALF_OPEN)
-                : SeatBlow.on(victims, fault.kind().deed(), note);
+        NodeSeat first = victims.get(0);
+        return switch (fault.kind()) {
+            case NODE_ISOLATE -> blowOnLinks(first.name() + note, linksAmongNodes(first.name()), LinkState.HALF_OPEN);
+            case NODE_PARTLY_ISOLATE ->
+                blowOnLinks(
+                        first.name() + note,
+                        someLinksTo(first.name()),
+                        fault.atMs() % 2 == 0 ? LinkState.CUT : LinkState.HALF_OPEN);
+            case NODE_DISK_LOST -> lostDisk(first, SeatBlow.on(victims, FaultAction.KILL, note));
+            default -> SeatBlow.on(victims, fault.kind().deed(), note);
+        };
+    }
+
+    private Blow lostDisk(NodeSeat node, Blow kill) {
+        return new Blow(
+                kill.victim(),
+                () -> {
+                    kill.striking().run();
+                    node.deleteDataFolder();
+                },
+                () -> {
+                    kill.undoing().run();
+                    NodeReplacement.run(world.endpoints(), world.proxyOfNode(node.name()));
+                });
+    }
+
+    /** Returns the links to a node from all clients, and from one other node. */
+    private List<ProxyLink> someLinksTo(String node) {
+        Stream<String> peer = world.cast().nodes().stream()
+                .filter(other -> !other.equals(node))
+                .limit(1);
+        return Stream.concat(world.cast().clients().stream(), peer)
+                .map(caller -> world.link(caller, node))
+                .toList();
     }
 
     /** Returns the links from a node to all others, and back. */

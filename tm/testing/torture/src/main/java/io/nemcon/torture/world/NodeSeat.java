@@ -1,6 +1,7 @@
 package io.nemcon.torture.world;
 
 import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.RunFolder;
 import io.nemcon.harness.group.NodeFile;
 import io.nemcon.torture.node.TortureNode;
 import io.nemcon.wire.WireEndpoint;
@@ -80,6 +81,11 @@ final class NodeSeat extends ProcessSeat {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /** Called while the node does not run. */
+    void deleteDataFolder() throws IOException {
+        RunFolder.delete(config.resolveSibling(name()));
     }
 
     /** Returns the address on which it listens itself, without the proxy. */

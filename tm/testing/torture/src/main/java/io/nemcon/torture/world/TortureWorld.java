@@ -123,11 +123,11 @@ public final class TortureWorld {
                         app.incarnation().equals(incarnation) && app.process().isAlive());
     }
 
-    private String endpoints() {
+    String endpoints() {
         return WireEndpoints.join(cast.nodes().stream().map(this::proxyOfNode).toList());
     }
 
-    private WireEndpoint proxyOfNode(String name) {
+    WireEndpoint proxyOfNode(String name) {
         return new WireEndpoint("127.0.0.1", proxy(name).port());
     }
 

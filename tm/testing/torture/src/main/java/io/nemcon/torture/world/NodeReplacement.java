@@ -1,0 +1,42 @@
+package io.nemcon.torture.world;
+
+import io.nemcon.cli.group.AskFailedException;
+import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.Operator;
+import io.nemcon.cli.group.ReplaceAction;
+import io.nemcon.wire.WireEndpoint;
+import io.nemcon.wire.WireSecurity;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Runs {@code nemcon member replace} until it succeeds, because other faults may interrupt it. */
+final class NodeReplacement {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+
+    private NodeReplacement() {}
+
+    /** @param endpoints of the nodes, comma-separated */
+    static void run(String endpoints, WireEndpoint node) throws IOException, InterruptedException {
+        List<WireEndpoint> nodes =
+                Stream.of(endpoints.split(",")).map(WireEndpoint::parse).toList();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        try (GroupClient client = new GroupClient(nodes, WireSecurity.none(), REQUEST_TIMEOUT)) {
+            while (true) {
+                try {
+                    ReplaceAction.run(client, new Operator("operator", "torture"), node, false, step -> {});
+                    return;
+                } catch (AskFailedException failed) {
+                    if (System.nanoTime() - deadline > 0) {
+                        throw new IOException(node + " could not be replaced: " + failed.getMessage(), failed);
+                    }
+                    Thread.sleep(RETRY_DELAY.toMillis());
+                }
+            }
+        }
+    }
+}
