@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** The real wire on loopback, and what may happen to it. */
@@ -28,6 +29,12 @@ final class Network implements AutoCloseable {
     private final Map<WireEndpoint, WireClient> clients = new ConcurrentHashMap<>();
     private final Map<WireEndpoint, Links> links = new ConcurrentHashMap<>();
     private final Map<List<WireEndpoint>, Set<Thread>> receivers = new ConcurrentHashMap<>();
+    private final Map<WireEndpoint, AtomicLong> sent = new ConcurrentHashMap<>();
+
+    /** Returns the count of bytes in the requests that were handed to the wire for this node. */
+    AtomicLong bytesSentTo(WireEndpoint node) {
+        return sent.computeIfAbsent(node, first -> new AtomicLong());
+    }
 
     /** Returns the threads on which the peer's answers have arrived at the caller. */
     Set<Thread> receivers(WireEndpoint caller, WireEndpoint peer) {
@@ -110,6 +117,7 @@ final class Network implements AutoCloseable {
             Thread caller = Thread.currentThread();
             CompletableFuture<byte[]> outcome = new CompletableFuture<>();
             if (reaches(peer)) {
+                bytesSentTo(peer).addAndGet(payload.length);
                 real.call(peer, method, payload, deadline).whenComplete((answer, failure) -> {
                     if (answer != null && Thread.currentThread() != caller) {
                         receivers(self, peer).add(Thread.currentThread());

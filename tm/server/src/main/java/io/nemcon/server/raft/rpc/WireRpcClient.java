@@ -16,6 +16,8 @@ import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireStatus;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ final class WireRpcClient implements RpcClient {
 
     private static final Logger LOG = LoggerFactory.getLogger(WireRpcClient.class);
 
+    private final Map<WireEndpoint, AppendWindow> windows = new ConcurrentHashMap<>();
     private @Nullable GreetedPeers peers;
     private @Nullable AppendPace pace;
 
@@ -100,13 +103,16 @@ final class WireRpcClient implements RpcClient {
         WireEndpoint peer = PeerAddresses.wire(endpoint);
         Duration deadline = Duration.ofMillis(timeoutMs);
         if (pace != null && request instanceof AppendEntriesRequest append && append.getEntriesCount() > 0) {
-            pace.send(
-                    peer,
-                    new AppendCall(append, callback, deadline),
-                    call -> send(peer, method, call.request(), call.callback(), call.deadline()));
+            AppendWindow window = windows.computeIfAbsent(peer, this::newWindow);
+            pace.send(peer, new AppendCall(append, callback, deadline), window::send);
         } else {
             send(peer, method, (Message) request, callback, deadline);
         }
+    }
+
+    private AppendWindow newWindow(WireEndpoint peer) {
+        return new AppendWindow(
+                call -> send(peer, RaftMethod.APPEND_ENTRIES, call.request(), call.callback(), call.deadline()));
     }
 
     private void send(
