@@ -5,6 +5,7 @@ import io.nemcon.cli.http.TakenPort;
 import io.nemcon.cli.loglevel.LogLevelService;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;
+import io.nemcon.node.log.RestartNeededException;
 import io.nemcon.protocols.discovery.DiscoveryPorts;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.ConfigKey;
@@ -37,15 +38,19 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:stopped by SIGTERM",
-            "1:the node could not start, its Raft log failed, or it was stuck",
+            "1:the node could not start, or its Raft log failed",
             "2:wrong usage or configuration",
-            TakenPort.HELP
+            TakenPort.HELP,
+            "4:the node was stuck, or could not read its log; start it again"
         })
 public class ServerCommand implements Callable<Integer> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
     private static final int FAILED = 1;
     private static final int USAGE = 2;
+
+    /** Apart from {@link #FAILED}, after which the systemd unit does not restart the node. */
+    private static final int RESTART_NEEDED = 4;
 
     @Option(names = "--config", paramLabel = "FILE", description = "Properties file with the keys below.")
     private @Nullable Path config;
@@ -134,8 +139,18 @@ public class ServerCommand implements Callable<Integer> {
             return TakenPort.exitCodeOr(FAILED, cantStart);
         } catch (ExecutionException failed) {
             err.println("nemcon server: the node stopped itself: " + failed.getCause());
-            return FAILED;
+            return exitCodeAfter(failed);
         }
+    }
+
+    /** Returns the exit code of a node that has stopped itself because of this failure. */
+    static int exitCodeAfter(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof RestartNeededException) {
+                return RESTART_NEEDED;
+            }
+        }
+        return FAILED;
     }
 
     private static void serve(ServedNode server) throws LogException, ExecutionException, InterruptedException {

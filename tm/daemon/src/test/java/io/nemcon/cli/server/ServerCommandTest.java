@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.agent.cli.AgentCommand;
 import io.nemcon.fixtures.process.FreePorts;
+import io.nemcon.node.log.LogException;
+import io.nemcon.node.log.RestartNeededException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -11,6 +13,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,6 +96,24 @@ class ServerCommandTest {
                     "nemcon-agent.service",
                     agent.execute("--set", http, "--set", group, "--set", "resource.orders.url=jdbc:h2:mem:orders"));
         }
+    }
+
+    @Test
+    void systemdRestartsANodeThatWasStuckButNotOneWhoseDiskFailed() throws IOException {
+        String key = "RestartPreventExitStatus=";
+        List<Integer> notRestarted =
+                Files.readAllLines(Path.of("../distribution/src/deploy/systemd/nemcon-node.service")).stream()
+                        .filter(line -> line.startsWith(key))
+                        .flatMap(line -> Stream.of(line.substring(key.length()).split(" ")))
+                        .map(Integer::valueOf)
+                        .toList();
+
+        assertThat(ServerCommand.exitCodeAfter(new ExecutionException(new RestartNeededException("stuck"))))
+                .isEqualTo(4)
+                .isNotIn(notRestarted);
+        assertThat(ServerCommand.exitCodeAfter(new ExecutionException(new LogException("the disk failed"))))
+                .isEqualTo(1)
+                .isIn(notRestarted);
     }
 
     private void assertRestarted(String unit, int exitCode) throws IOException {

@@ -1,7 +1,7 @@
 package io.nemcon.server.raft;
 
 import io.nemcon.core.text.Durations;
-import io.nemcon.node.log.LogException;
+import io.nemcon.node.log.RestartNeededException;
 import io.nemcon.server.raft.rpc.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ final class Watchdog implements AutoCloseable {
                 one.seen = operation;
                 one.checks = 0;
             } else if (!late && ++one.checks == CHECKS_MAX) {
-                onFailure.accept(new LogException(one.what + " has not finished for "
+                onFailure.accept(new RestartNeededException(one.what + " has not finished for "
                         + Durations.rounded(TimeUnit.NANOSECONDS.toMillis(CHECKS_MAX * intervalNs))
                         + ", so this node cannot make progress: check its disk, then restart it"));
             }

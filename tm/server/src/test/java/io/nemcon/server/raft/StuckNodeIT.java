@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import io.nemcon.node.log.RestartNeededException;
 import io.nemcon.server.raft.disk.NodeStorages;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -91,6 +92,7 @@ final class StuckNodeIT {
             });
 
             assertThat(damaged.recorder().failure()).hasMessageContaining("cannot be read");
+            assertThat(get(damaged.log().failure())).hasCauseInstanceOf(RestartNeededException.class);
             follower.start();
             TestNode next = group.awaitLeaderAmong(group.others(damaged));
             await().atMost(TIMEOUT).until(() -> get(next.propose("after")).committed());
@@ -125,7 +127,9 @@ final class StuckNodeIT {
 
             assertThat(get(node.propose("never written")).committed()).isFalse();
 
-            assertThat(get(node.log().failure())).hasMessageContaining("a write to the log");
+            assertThat(get(node.log().failure()))
+                    .isInstanceOf(RestartNeededException.class)
+                    .hasMessageContaining("a write to the log");
             get(CompletableFuture.runAsync(node::stop));
         }
     }

@@ -3,6 +3,7 @@ package io.nemcon.server.raft.disk;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import io.nemcon.node.log.RestartNeededException;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -86,13 +87,13 @@ final class WatchedLog implements LogStorage {
 
     @Override
     public LogEntry getEntry(long index) {
-        return reported(() -> log.getEntry(index));
+        return read(() -> log.getEntry(index));
     }
 
     @Override
     @Deprecated
     public long getTerm(long index) {
-        return reported(() -> log.getTerm(index));
+        return read(() -> log.getTerm(index));
     }
 
     @Override
@@ -133,17 +134,21 @@ final class WatchedLog implements LogStorage {
     private <T> T write(Supplier<T> call) {
         writes.begin();
         try {
-            return reported(call);
+            return call.get();
+        } catch (RuntimeException | Error e) {
+            onFailure.accept(e);
+            throw e;
         } finally {
             writes.end();
         }
     }
 
-    private <T> T reported(Supplier<T> call) {
+    /** A process that lacks file descriptors reads again after a restart, and the start refuses a damaged log. */
+    private <T> T read(Supplier<T> call) {
         try {
             return call.get();
         } catch (RuntimeException | Error e) {
-            onFailure.accept(e);
+            onFailure.accept(new RestartNeededException(String.valueOf(e.getMessage()), e));
             throw e;
         }
     }
