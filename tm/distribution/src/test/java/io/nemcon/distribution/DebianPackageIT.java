@@ -26,6 +26,9 @@ class DebianPackageIT {
         archive = Files.copy(archive, folder.resolve(archive.getFileName()));
         Installation here = new Installation(folder);
         here.output(Path.of("deb").toAbsolutePath().toString(), archive.toString());
+        assertThat(here.output("sh", "-c", "dpkg-deb --contents nemcon_*_all.deb | grep ^d | cut -c1-10 | sort -u"))
+                .as("the modes of all folders, the root folder too")
+                .isEqualToIgnoringWhitespace("drwxr-xr-x");
         Path root = folder.resolve("root");
         Files.createDirectories(root.resolve("var/lib/dpkg/updates"));
         Files.createDirectories(root.resolve("var/lib/dpkg/info"));
