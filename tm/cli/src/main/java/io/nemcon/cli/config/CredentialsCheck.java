@@ -3,6 +3,7 @@ package io.nemcon.cli.config;
 import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.access.AccessRole;
 import io.nemcon.wire.access.Credential;
+import io.nemcon.wire.access.NamePatterns;
 import io.nemcon.wire.config.ConfigException;
 import io.nemcon.wire.server.Credentials;
 
@@ -47,9 +48,20 @@ record CredentialsCheck(WireSecurity security, ConfigFindings findings) {
         findings.note("the credential " + credential.name() + " has the role application (resources: "
                 + credential.resources() + "; locks: " + credential.locks() + "; services: " + credential.services()
                 + "; joins: " + credential.joins() + ")");
+        checkSeparators(credential.name() + ".locks", credential.locks());
+        checkSeparators(credential.name() + ".services", credential.services());
         if (credential.resources().matchesAll()) {
             findings.warning(credential.name() + " may take part in the recovery of every database, and so affect other"
                     + " applications' transactions: list its databases in " + credential.name() + ".resources");
+        }
+    }
+
+    /** Only a warning, because the name of a lock or a service may have a semicolon. */
+    private void checkSeparators(String key, NamePatterns limit) {
+        for (String pattern : limit.patterns()) {
+            if (pattern.contains(";")) {
+                findings.warning(key + " has the single name '" + pattern + "': separate several names with commas");
+            }
         }
     }
 }

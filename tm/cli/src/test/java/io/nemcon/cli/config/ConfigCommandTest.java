@@ -80,6 +80,15 @@ class ConfigCommandTest {
                 .contains("shop has the role application (resources: *; locks: shop/*; services: *; joins: none)")
                 .contains("list its databases in shop.resources", "shop.oldSecret is still accepted")
                 .doesNotContain("staple");
+
+        List<String> shop = List.of("shop.role=application", "shop.secret=battery staple");
+        Files.writeString(folder.resolve("credentials"), String.join("\n", shop) + "\nshop.services=shop;billing");
+        assertThat(run("check", file.toString())).as("%s", out).isZero();
+        assertThat(out.toString()).contains("shop.services has the single name 'shop;billing'");
+
+        Files.writeString(folder.resolve("credentials"), String.join("\n", shop) + "\nshop.resources=orders;stock");
+        assertThat(run("check", file.toString())).as("%s", out).isEqualTo(5);
+        assertThat(out.toString()).contains("shop.resources: 'orders;stock' is not a valid name");
     }
 
     @Test
