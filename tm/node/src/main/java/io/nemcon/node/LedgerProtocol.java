@@ -99,6 +99,12 @@ public final class LedgerProtocol {
     /** An empty request; answered by the leader with the current problems, as {@code OutboxProblem} encodes them. */
     public static final int OUTBOX_PROBLEMS = 29;
 
+    /** The version of the client's library, once for each connection; answered by any node with nothing. */
+    public static final int CLIENT_VERSION = 40;
+
+    /** Sessions; answered by the leader with their processes, as {@code SessionClient} encodes them. */
+    public static final int SESSION_CLIENTS = 41;
+
     /** Notification: a {@link WatchCodec.Told}. */
     public static final int WATCH_TOLD = 20;
 

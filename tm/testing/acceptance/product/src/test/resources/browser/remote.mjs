@@ -86,6 +86,15 @@ const does = {
     /** Returns by how many pixels the page, a table or a dialog can be scrolled sideways. */
     overflow: async () => page.evaluate(() => Math.max(...[document.documentElement, ...document.querySelectorAll(".scroll, nav, dialog")]
         .map((part) => part.scrollWidth - part.clientWidth))),
+    /** Returns the words in tables that begin on one line and end on another. */
+    brokenWords: async () => page.evaluate(() => [...document.querySelectorAll("table, table *")]
+        .flatMap((part) => [...part.childNodes].filter((child) => child.nodeType === Node.TEXT_NODE))
+        .flatMap((text) => [...text.data.matchAll(/[\w.:]+/g)].filter(({ 0: word, index }) => {
+            const range = new Range();
+            range.setStart(text, index);
+            range.setEnd(text, index + word.length);
+            return new Set([...range.getClientRects()].map(({ top }) => top)).size > 1;
+        }).map(([word]) => word))),
     texts: async ({ selector }) => page.locator(selector).allTextContents(),
     picture: async ({ file }) => void await page.screenshot({ path: file }),
     /** Returns what keeps people with a screen reader, a keyboard or weak eyes from using the page. */

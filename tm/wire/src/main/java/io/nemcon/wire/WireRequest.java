@@ -25,6 +25,8 @@ public final class WireRequest {
             Map.entry(27, "ROW_WAITS"),
             Map.entry(28, "REPORT_OUTBOX"),
             Map.entry(29, "OUTBOX_PROBLEMS"),
+            Map.entry(40, "CLIENT_VERSION"),
+            Map.entry(41, "SESSION_CLIENTS"),
             Map.entry(20, "WATCH"),
             Map.entry(21, "UNWATCH"));
 

@@ -5,8 +5,10 @@ import io.nemcon.cli.group.JsonSchemas.Inline;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.recent.DecisionCounts;
+import io.nemcon.node.recent.SessionClient;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The processes that use a group, and how many transactions they end, as {@link JsonText} writes them. */
 public final class ActivityJson {
@@ -26,15 +28,27 @@ public final class ActivityJson {
             @Doc("When its session was opened.") Instant since,
 
             @Doc("How long the session survives without a heartbeat.")
-            int leaseMs) {
+            int leaseMs,
 
-        static Application of(Answer.SessionInfo info) {
+            @Doc("The IP address from which it is connected; null until the leader has heard from it.") @Nullable
+            String host,
+
+            @Doc("The name of its credential; null until the leader has heard from it.") @Nullable
+            String credential,
+
+            @Doc("The version of its Nemcon library; null if it has not reported one.") @Nullable
+            String version) {
+
+        static Application of(Answer.SessionInfo info, @Nullable SessionClient client) {
             return new Application(
                     info.session().toString(),
                     info.name(),
                     info.kind(),
                     Instant.ofEpochMilli(info.openedMs()),
-                    info.ttlMs());
+                    info.ttlMs(),
+                    client == null ? null : client.host(),
+                    client == null ? null : client.credential(),
+                    client == null ? null : JsonText.nullIfEmpty(client.version()));
         }
     }
 

@@ -8,6 +8,7 @@ import io.nemcon.core.deadlock.BlockedTransaction;
 import io.nemcon.core.deadlock.WaitCodec;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.AnswerCodec;
 import io.nemcon.core.protocol.Command;
@@ -23,6 +24,7 @@ import io.nemcon.node.host.Host;
 import io.nemcon.node.recent.AgentReport;
 import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.node.recent.ReportHistory;
+import io.nemcon.node.recent.SessionClient;
 import io.nemcon.node.recent.TransactionEvent;
 import io.nemcon.server.members.MemberList;
 import io.nemcon.server.members.MemberRequest;
@@ -214,6 +216,15 @@ public final class GroupClient implements AutoCloseable {
     public List<BlockedTransaction> rowWaits() throws AskFailedException, InterruptedException {
         return askIfKnown(LedgerProtocol.ROW_WAITS, new byte[0], WaitCodec::decodeBlocked)
                 .orElse(List.of());
+    }
+
+    /** Returns the processes of these sessions, as far as the leader knows them. */
+    Map<SessionId, SessionClient> clientsOf(List<SessionId> sessions) throws AskFailedException, InterruptedException {
+        return askIfKnown(
+                        LedgerProtocol.SESSION_CLIENTS, LedgerProtocol.encodeSessions(sessions), SessionClient::decode)
+                .orElse(List.of())
+                .stream()
+                .collect(Collectors.toMap(SessionClient::session, client -> client));
     }
 
     /** Returns the current problems of outboxes; none if the leader's release does not know them. */

@@ -2,6 +2,7 @@ package io.nemcon.cli.group;
 
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.ServiceName;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.Answer.ResourceRow;
@@ -15,9 +16,11 @@ import io.nemcon.core.protocol.RegistryAnswer;
 import io.nemcon.core.protocol.RegistryAnswer.ServiceInfo;
 import io.nemcon.core.protocol.RegistryQuery;
 import io.nemcon.core.protocol.Topics;
+import io.nemcon.node.recent.SessionClient;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +98,13 @@ public final class Listings {
                 .toList();
         List<Answer.SessionInfo> rows = rest.stream().limit(limit).toList();
         String next = next(rows, rest.size() > limit, one -> one.session().index());
-        return Page.of(rows, next, ActivityJson.Application::of, ActivityJson.Applications::new);
+        Map<SessionId, SessionClient> clients =
+                client.clientsOf(rows.stream().map(Answer.SessionInfo::session).toList());
+        return Page.of(
+                rows,
+                next,
+                one -> ActivityJson.Application.of(one, clients.get(one.session())),
+                ActivityJson.Applications::new);
     }
 
     /** Resources, by name. */

@@ -68,6 +68,8 @@ class WireRolesTest {
             ledger(LedgerProtocol.UNWATCH, "operator application reader"),
             ledger(LedgerProtocol.NODE_STATUS, "operator reader"),
             ledger(LedgerProtocol.MEMBERS, "operator reader"),
+            ledger(LedgerProtocol.CLIENT_VERSION, "operator application"),
+            ledger(LedgerProtocol.SESSION_CLIENTS, "operator reader"),
             ledger(LedgerProtocol.EVENTS, "operator reader"),
             ledger(LedgerProtocol.REPORTS, "operator reader"),
             ledger(LedgerProtocol.REPORT_HISTORY, "operator reader"),

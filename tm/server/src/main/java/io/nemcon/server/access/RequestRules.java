@@ -46,6 +46,8 @@ public final class RequestRules {
             Map.entry(LedgerProtocol.NODE_STATUS, READERS),
             Map.entry(LedgerProtocol.MEMBERS, READERS),
             Map.entry(LedgerProtocol.MEMBERS_BY, OPERATORS),
+            Map.entry(LedgerProtocol.CLIENT_VERSION, APPLICATIONS),
+            Map.entry(LedgerProtocol.SESSION_CLIENTS, READERS),
             Map.entry(LedgerProtocol.EVENTS, READERS),
             Map.entry(LedgerProtocol.REPORTS, READERS),
             Map.entry(LedgerProtocol.REPORT_HISTORY, READERS),

@@ -3,9 +3,11 @@ package io.nemcon.server.ledger;
 import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.deadlock.WaitCodec;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.AnswerCodec;
 import io.nemcon.core.protocol.JoinedVote;
 import io.nemcon.core.protocol.QueryCodec;
+import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.ResultCodec;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.GroupException;
@@ -21,6 +23,7 @@ import io.nemcon.node.log.Role;
 import io.nemcon.node.recent.AgentReport;
 import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.node.recent.ReportHistory;
+import io.nemcon.node.recent.SessionClient;
 import io.nemcon.node.recent.TransactionEvent;
 import io.nemcon.node.watch.WatchCodec;
 import io.nemcon.server.access.SessionOwners;
@@ -50,6 +53,7 @@ public final class LedgerService implements WireService {
     private final StateCopies copies;
     private final AgentReports reports;
     private final OutboxProblems outboxes;
+    private final SessionClients clients;
     private final Function<NodeStatus, CompletableFuture<NodeStatus>> machine;
     private volatile boolean open;
 
@@ -91,6 +95,7 @@ public final class LedgerService implements WireService {
         this.copies = new StateCopies(host, state);
         this.reports = new AgentReports(host);
         this.outboxes = new OutboxProblems(host);
+        this.clients = new SessionClients(host);
         this.machine = machine;
     }
 
@@ -161,14 +166,33 @@ public final class LedgerService implements WireService {
     private void answer(WireCall call, GroupChannel channel) {
         long receivedNs = host.nanoTime();
         switch (call.method()) {
-            case LedgerProtocol.PROPOSE -> reply(call, channel.propose(call.payload()), ResultCodec::encode);
+            case LedgerProtocol.PROPOSE ->
+                reply(call, channel.propose(call.payload()), result -> {
+                    if (result instanceof Result.SessionOpened opened) {
+                        clients.seen(opened.session(), call.peer());
+                    }
+                    return ResultCodec.encode(result);
+                });
             case LedgerProtocol.QUERY ->
                 reply(call, channel.query(QueryCodec.decode(call.payload())), AnswerCodec::encode);
-            case LedgerProtocol.HEARTBEAT ->
-                reply(
-                        call,
-                        channel.heartbeat(LedgerProtocol.decodeSession(call.payload())),
-                        LedgerProtocol::encodeAlive);
+            case LedgerProtocol.HEARTBEAT -> {
+                SessionId session = LedgerProtocol.decodeSession(call.payload());
+                reply(call, channel.heartbeat(session), alive -> {
+                    if (alive) {
+                        clients.seen(session, call.peer());
+                    }
+                    return LedgerProtocol.encodeAlive(alive);
+                });
+            }
+            case LedgerProtocol.CLIENT_VERSION -> {
+                SessionClients.announced(call.peer(), SessionClient.decodeVersion(call.payload()));
+                reply(call, CompletableFuture.completedFuture(new byte[0]), done -> done);
+            }
+            case LedgerProtocol.SESSION_CLIENTS -> {
+                requireLeader();
+                List<SessionClient> known = clients.of(LedgerProtocol.decodeSessions(call.payload()));
+                reply(call, CompletableFuture.completedFuture(known), SessionClient::encode);
+            }
             case LedgerProtocol.INQUIRE ->
                 reply(call, channel.inquire(LedgerProtocol.decodeGtrids(call.payload())), passedOn -> new byte[0]);
             case LedgerProtocol.COMMIT_JOINED -> {

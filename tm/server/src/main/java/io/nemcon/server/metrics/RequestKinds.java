@@ -28,6 +28,8 @@ final class RequestKinds {
             case LedgerProtocol.EVENTS -> "events";
             case LedgerProtocol.BACKUP -> "backup";
             case LedgerProtocol.REPORT,
+                    LedgerProtocol.CLIENT_VERSION,
+                    LedgerProtocol.SESSION_CLIENTS,
                     LedgerProtocol.REPORTS,
                     LedgerProtocol.REPORT_HISTORY,
                     LedgerProtocol.REPORT_OUTBOX,

@@ -45,6 +45,7 @@ import io.nemcon.node.ReadCodec;
 import io.nemcon.node.ReadLevel;
 import io.nemcon.node.recent.AgentReport;
 import io.nemcon.node.recent.OutboxProblem;
+import io.nemcon.node.recent.SessionClient;
 import io.nemcon.node.watch.WatchCodec;
 import io.nemcon.node.watch.WatchPoint;
 import io.nemcon.server.backup.BackupPiece;
@@ -145,6 +146,8 @@ final class DamagedRequests {
                 LedgerProtocol.ROW_WAITS,
                 LedgerProtocol.REPORT_OUTBOX,
                 LedgerProtocol.OUTBOX_PROBLEMS,
+                LedgerProtocol.CLIENT_VERSION,
+                LedgerProtocol.SESSION_CLIENTS,
                 LedgerProtocol.WATCH,
                 LedgerProtocol.UNWATCH));
         return new Request(LedgerProtocol.SERVICE, method, payload(method));
@@ -171,6 +174,8 @@ final class DamagedRequests {
             case LedgerProtocol.REPORT_OUTBOX ->
                 new OutboxProblem(report().resource(), "", true, random.nextInt(9), any(TEXTS)).toBytes();
             case LedgerProtocol.REPORT_WAITS -> WaitCodec.encode(waits());
+            case LedgerProtocol.CLIENT_VERSION -> SessionClient.encodeVersion(any(TEXTS));
+            case LedgerProtocol.SESSION_CLIENTS -> LedgerProtocol.encodeSessions(List.of(any(sessions)));
             case LedgerProtocol.BACKUP -> BackupPiece.request(random.nextInt(3) * 5L);
             default -> new byte[0];
         };

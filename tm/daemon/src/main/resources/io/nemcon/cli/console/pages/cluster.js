@@ -25,8 +25,9 @@ function nodes(status, act) {
     return [
         heading("Cluster", act && button("Transfer leadership…", () => act(lead())),
             h("p", { class: "none" }, bears(status))),
-        table(["Node", "Role", "Behind", "Version", "Disk", "Uptime", ...(act ? ["Actions"] : [])],
-            status.nodes.map((node) => row(node, status, act)), "Nodes"),
+        h("div", { class: "nodes" },
+            table(["Node", "Role", "Behind", "Version", "Disk", "Uptime", ...(act ? ["Actions"] : [])],
+                status.nodes.map((node) => row(node, status, act)), "Nodes")),
         act && h("form", { class: "filters", onsubmit: (event) => {
             event.preventDefault();
             act(member("add", event.target.elements.node.value.trim()));

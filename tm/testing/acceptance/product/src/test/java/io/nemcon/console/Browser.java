@@ -176,6 +176,11 @@ final class Browser implements AutoCloseable {
         return Integer.parseInt(order("overflow").get(0));
     }
 
+    /** Returns the words in tables that are broken across lines. */
+    List<String> brokenWords() throws Exception {
+        return order("brokenWords");
+    }
+
     void picture(Path file) throws Exception {
         order("picture", "file", file.toAbsolutePath().toString());
     }

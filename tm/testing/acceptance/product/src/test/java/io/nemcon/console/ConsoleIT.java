@@ -152,6 +152,28 @@ class ConsoleIT {
     }
 
     @Test
+    void theTableOfNodesBreaksNoWordOnALaptop() throws Exception {
+        browser.open(console() + "#/cluster");
+        browser.see("Healthy", "Follower", "Make leader");
+        for (int width : List.of(1150, 1300)) {
+            browser.size(width, 800, "light");
+            assertThat(browser.brokenWords()).as("at %d px", width).isEmpty();
+            assertThat(browser.overflow()).as("at %d px", width).isZero();
+        }
+    }
+
+    @Test
+    void anApplicationIsShownWithItsHostCredentialAndVersion() throws Exception {
+        browser.size(1300, 800, "light");
+        browser.open(console() + "#/applications?name=shop");
+        browser.see("Credential");
+
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(browser.texts("[role=cell]"))
+                .contains("shop", "127.0.0.1", "shared")
+                .anyMatch(cell -> cell.matches("\\d+\\.\\d+\\.\\d+(-\\w+)?")));
+    }
+
+    @Test
     void namesWithMarkupAreText() throws Exception {
         browser.size(1280, 800, "light");
         browser.open(console() + "#/locks");

@@ -1,0 +1,102 @@
+package io.nemcon.cli.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
+import io.nemcon.cli.group.ActivityJson.Application;
+import io.nemcon.cli.group.ActivityJson.Applications;
+import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.Listings;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.Result;
+import io.nemcon.core.protocol.SessionKind;
+import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.recent.SessionClient;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ApplicationsListTest {
+
+    @TempDir
+    static Path folder;
+
+    @AutoClose
+    private static SharedNode node;
+
+    @AutoClose
+    private static GroupClient operator;
+
+    @BeforeAll
+    static void start() throws Exception {
+        node = new SharedNode(folder, "shop.role=application", "billing.role=application");
+        operator =
+                new GroupClient(List.of(node.config().address()), node.config().security(), SharedNode.TIMEOUT);
+    }
+
+    private static List<Application> named(String name) throws Exception {
+        return ((Applications) Listings.applications(operator, name, 0, 10).json()).applications();
+    }
+
+    @Test
+    void anApplicationHasItsHostItsCredentialAndTheVersionOfItsLibrary() throws Exception {
+        NemconConfig config = NemconConfig.group(node.config().address().toString())
+                .name("web shop")
+                .secret(SharedNode.secretOf("shop"));
+        Nemcon shop = Nemcon.open(config);
+        try (shop) {
+            await().atMost(SharedNode.TIMEOUT)
+                    .untilAsserted(
+                            () -> assertThat(named("web shop")).singleElement().satisfies(row -> {
+                                assertThat(row.host()).isEqualTo("127.0.0.1");
+                                assertThat(row.credential()).isEqualTo("shop");
+                                assertThat(row.version()).matches("\\d+\\.\\d+\\.\\d+(-\\w+)?");
+                            }));
+        }
+    }
+
+    @Test
+    void anOlderClientHasNoVersionAndAnotherCredentialCannotPoseAsIt() throws Exception {
+        SessionId session = node.openSession("billing");
+
+        assertThat(heartbeat("shop", session)).isNotEmpty();
+
+        assertThat(named("billing"))
+                .extracting(Application::host, Application::credential, Application::version)
+                .containsExactly(tuple("127.0.0.1", "billing", null));
+    }
+
+    @Test
+    void aLeaderThatDidNotSeeASessionOpenLearnsItsProcessFromAHeartbeat() throws Exception {
+        Result opened = node.server()
+                .ledgerNode()
+                .channel("an earlier leader")
+                .propose(new Command.OpenSession(7, 7, SessionKind.CLIENT, "early", 600_000))
+                .join();
+        assertThat(named("early")).extracting(Application::host).containsOnlyNulls();
+
+        assertThat(heartbeat("node", ((Result.SessionOpened) opened).session())).isEmpty();
+
+        assertThat(named("early")).extracting(Application::credential).containsExactly("shared");
+    }
+
+    @Test
+    void aVersionThatIsTooLongIsRefused() throws Exception {
+        byte[] version = SessionClient.encodeVersion("1".repeat(65));
+
+        assertThat(node.failureOf("shop", LedgerProtocol.SERVICE, LedgerProtocol.CLIENT_VERSION, version))
+                .contains("at most 64");
+    }
+
+    private static String heartbeat(String credential, SessionId session) throws InterruptedException {
+        return node.failureOf(
+                credential, LedgerProtocol.SERVICE, LedgerProtocol.HEARTBEAT, LedgerProtocol.encodeSession(session));
+    }
+}

@@ -1,0 +1,56 @@
+package io.nemcon.node.recent;
+
+import io.nemcon.core.codec.ByteReader;
+import io.nemcon.core.codec.ByteWriter;
+import io.nemcon.core.codec.MalformedBytesException;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Query;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The process behind a session, as the leader sees it. It is shown to operators, and nothing else depends on it.
+ *
+ * @param host the IP address from which it is connected
+ * @param credential the name of the credential that its connection has proved
+ * @param version of its Nemcon library, as it says itself; empty if it has not said
+ */
+public record SessionClient(SessionId session, String host, String credential, String version) {
+
+    private static final int VERSION_LENGTH_MAX = 64;
+    private static final Pattern VERSION = Pattern.compile("[!-~]{0," + VERSION_LENGTH_MAX + "}");
+
+    public static byte[] encodeVersion(String version) {
+        return new ByteWriter().writeString(version).toByteArray();
+    }
+
+    /** Ignores what a later release adds after the version. */
+    public static String decodeVersion(byte[] bytes) {
+        String version = new ByteReader(bytes).readString();
+        if (!VERSION.matcher(version).matches()) {
+            throw new MalformedBytesException(
+                    "a client's version has at most " + VERSION_LENGTH_MAX + " visible ASCII characters");
+        }
+        return version;
+    }
+
+    public static byte[] encode(List<SessionClient> clients) {
+        ByteWriter out = new ByteWriter().writeVar(clients.size());
+        for (SessionClient client : clients) {
+            out.writeVar(client.session.index());
+            out.writeString(client.host).writeString(client.credential).writeString(client.version);
+        }
+        return out.toByteArray();
+    }
+
+    public static List<SessionClient> decode(byte[] bytes) {
+        ByteReader in = new ByteReader(bytes);
+        List<SessionClient> clients = new ArrayList<>();
+        for (int left = in.readCount(Query.PAGE_ROWS_MAX); left > 0; left--) {
+            clients.add(
+                    new SessionClient(new SessionId(in.readVar()), in.readString(), in.readString(), in.readString()));
+        }
+        return clients;
+    }
+}
