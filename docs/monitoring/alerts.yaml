@@ -2,24 +2,42 @@
 # Metrics of nodes have the label "group", those of applications and agents have none.
 groups:
   # The nodes apply the rules, as they do for the console and for --check. Only the leader has a value while there is
-  # one; min lets it overrule a node that is cut off.
+  # one; min lets it overrule a node that is cut off. A problem of a database has the label "resource".
   - name: nemcon-problems
     rules:
       - alert: NemconCritical
-        expr: min by (group, rule) (nemcon_problems{severity="critical"}) > 0
+        expr: >
+          min by (group, rule, resource) (nemcon_resource_problems{severity="critical"}) > 0
+          or on (group, rule) min by (group, rule) (nemcon_problems{severity="critical"}) > 0
         for: 15s
         labels: {severity: critical}
         annotations:
-          summary: Group {{ $labels.group }} has the problem {{ $labels.rule }}; nemcon status describes it
+          summary: >-
+            Group {{ $labels.group }} has the problem {{ $labels.rule }}{{ with $labels.resource }} in
+            database {{ . }}{{ end }}; nemcon status describes it
       - alert: NemconWarning
-        expr: min by (group, rule) (nemcon_problems{severity="warning"}) > 0
+        expr: >
+          min by (group, rule, resource) (nemcon_resource_problems{severity="warning"}) > 0
+          or on (group, rule) min by (group, rule) (nemcon_problems{severity="warning"}) > 0
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: Group {{ $labels.group }} has the problem {{ $labels.rule }}; nemcon status describes it
+          summary: >-
+            Group {{ $labels.group }} has the problem {{ $labels.rule }}{{ with $labels.resource }} in
+            database {{ . }}{{ end }}; nemcon status describes it
 
   - name: nemcon-group
     rules:
+      # Dead nodes report no problem. The first part finds a group whose metrics have ended, even if other groups
+      # answer or its targets are gone. The second part lasts beyond the hour for which the first one looks back.
+      - alert: NemconGroupDown
+        expr: >
+          (count by (group) (count_over_time(nemcon_raft_term[1h])) unless count by (group) (nemcon_raft_term))
+          or on () max by (job) (up{job="nemcon"}) == 0
+        for: 30s
+        labels: {severity: critical, rule: no_leader}
+        annotations:
+          summary: No node {{ with $labels.group }}of group {{ . }} {{ end }}gives metrics, so all of them may be down
       - alert: NemconNodeNotScraped
         expr: up{job="nemcon"} == 0
         for: 1m
@@ -96,6 +114,12 @@ groups:
         labels: {severity: critical, rule: outbox_not_delivered}
         annotations:
           summary: No process delivers the messages of outbox {{ $labels.resource }}
+      - alert: NemconCertificateExpiring
+        expr: nemcon_certificate_expiring{group=""} == 1
+        for: 2m
+        labels: {severity: warning, rule: certificate_expiring}
+        annotations:
+          summary: The certificate {{ $labels.file }} of agent {{ $labels.instance }} expires soon, or has expired
       - alert: NemconNoSession
         expr: nemcon_session == 0
         for: 30s

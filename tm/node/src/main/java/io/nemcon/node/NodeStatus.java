@@ -52,11 +52,25 @@ public record NodeStatus(
      * @param dataBytes size of its data folder
      * @param http address of its HTTP port; empty if it has none
      * @param faults what is wrong with parts of the node, which goes on working without them
+     * @param certificates its certificates that are not valid, or not for long
      */
-    public record Machine(long upMs, long diskFree, long diskTotal, long dataBytes, String http, Set<Fault> faults) {
+    public record Machine(
+            long upMs,
+            long diskFree,
+            long diskTotal,
+            long dataBytes,
+            String http,
+            Set<Fault> faults,
+            List<CertificateWarning> certificates) {
 
         public Machine {
             faults = Set.copyOf(faults);
+            certificates = List.copyOf(certificates);
+        }
+
+        /** Creates one without warnings about certificates. */
+        public Machine(long upMs, long diskFree, long diskTotal, long dataBytes, String http, Set<Fault> faults) {
+            this(upMs, diskFree, diskTotal, dataBytes, http, faults, List.of());
         }
 
         /** Creates one without faults. */
@@ -159,6 +173,7 @@ public record NodeStatus(
             out.writeVar(machine.faults.stream()
                     .mapToLong(fault -> 1L << fault.ordinal())
                     .sum());
+            CertificateWarning.write(out, machine.certificates);
         }
         return out.toByteArray();
     }
@@ -195,7 +210,14 @@ public record NodeStatus(
 
     private static @Nullable Machine readMachine(ByteReader in) {
         return in.readBoolean()
-                ? new Machine(in.readVar(), in.readVar(), in.readVar(), in.readVar(), in.readString(), readFaults(in))
+                ? new Machine(
+                        in.readVar(),
+                        in.readVar(),
+                        in.readVar(),
+                        in.readVar(),
+                        in.readString(),
+                        readFaults(in),
+                        CertificateWarning.read(in))
                 : null;
     }
 

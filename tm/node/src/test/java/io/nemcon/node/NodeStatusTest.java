@@ -29,7 +29,13 @@ class NodeStatusTest {
                     List.of(new ElectionSeen(1_700_000_000_000L, 7, "tm1:7650")),
                     null)
             .on(new NodeStatus.Machine(
-                    60_000, 5L << 30, 9L << 30, 1 << 20, "http://tm1:7660", Set.of(NodeStatus.Fault.TREE_FAILED)));
+                    60_000,
+                    5L << 30,
+                    9L << 30,
+                    1 << 20,
+                    "http://tm1:7660",
+                    Set.of(NodeStatus.Fault.TREE_FAILED),
+                    List.of(new CertificateWarning(true, "node.pem expires tomorrow"))));
 
     /** All that the first release writes, and all that it reads. */
     private static byte[] ofTheFirstRelease() {
@@ -49,6 +55,14 @@ class NodeStatusTest {
     @Test
     void itIsReadBack() {
         assertThat(NodeStatus.fromBytes(STATUS.toBytes())).isEqualTo(STATUS);
+    }
+
+    @Test
+    void aStatusThatEndsBeforeTheCertificatesHasNoWarnings() {
+        NodeStatus status = STATUS.on(new NodeStatus.Machine(1, 2, 3, 4, "", Set.of(NodeStatus.Fault.TREE_FAILED)));
+        byte[] bytes = status.toBytes();
+
+        assertThat(NodeStatus.fromBytes(Arrays.copyOf(bytes, bytes.length - 1))).isEqualTo(status);
     }
 
     @Test

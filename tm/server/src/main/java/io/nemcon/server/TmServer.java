@@ -2,6 +2,7 @@ package io.nemcon.server;
 
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.node.CertificateWarning;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.LedgerNode;
 import io.nemcon.node.LedgerNodeConfig;
@@ -44,6 +45,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -204,6 +206,16 @@ public final class TmServer implements AutoCloseable {
     /** Sets what tells whether this node keeps silent instances of other protocols' clients. Not part of the API. */
     public void watchSilentInstances(BooleanSupplier anySilent) {
         instancesSilent = anySilent;
+    }
+
+    /** Sets the source of the warnings about this node's certificates. Not part of the API. */
+    public void watchCertificates(Supplier<List<CertificateWarning>> warnings) {
+        machine.certificates(warnings);
+    }
+
+    /** Returns the warnings about this node's certificates. Not part of the API. */
+    public List<CertificateWarning> certificateWarnings() {
+        return machine.certificates();
     }
 
     /** Returns the credentials that this node accepts, for its HTTP port. Not part of the API. */

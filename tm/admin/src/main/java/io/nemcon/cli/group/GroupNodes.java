@@ -169,6 +169,16 @@ public record GroupNodes(List<Row> rows, @Nullable MemberList members, Map<WireE
         return nodes;
     }
 
+    /** Returns the addresses of the voters; none if no leader answers. */
+    List<String> voters() {
+        return members == null
+                ? List.of()
+                : members.members().stream()
+                        .filter(Member::voter)
+                        .map(member -> member.node().toString())
+                        .toList();
+    }
+
     /** Says how many members answer. */
     String summary() {
         List<Row> counted = rows.stream()

@@ -58,6 +58,7 @@ public final class HealthCheck {
     /** Checks everything. It also works without a leader, and reports what it could not read as a problem. */
     public HealthReport ofGroup(GroupNodes nodes) throws InterruptedException {
         found.addAll(nodes.problems());
+        found.addAll(NodeRules.ofVoters(nodes.voters()));
         areas.put(Area.CLUSTER, nodes.summary());
         if (nodes.hasLeader()) {
             try {

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The result of a {@link HealthCheck}. Immutable.
@@ -27,6 +28,14 @@ public record HealthReport(List<Problem> problems, Map<Area, String> areas) {
     public static HealthReport ofStartingNode(WireEndpoint node) {
         return new HealthReport(
                 List.of(NodeRules.starting(node.toString())), Map.of(Area.CLUSTER, "this node is starting"));
+    }
+
+    /** Returns this report with those of these problems that it does not have yet. */
+    public HealthReport with(List<Problem> more) {
+        return new HealthReport(
+                Stream.concat(problems.stream(), more.stream().filter(one -> !problems.contains(one)))
+                        .toList(),
+                areas);
     }
 
     public boolean isHealthy() {

@@ -7,6 +7,8 @@ import io.nemcon.cli.http.HealthRoute.Check;
 import io.nemcon.cli.http.HttpRoute;
 import io.nemcon.cli.loglevel.LogLevelRoute;
 import io.nemcon.cli.metrics.AgentMeters;
+import io.nemcon.wire.WireSecurity;
+import io.nemcon.wire.handshake.CertificateWatch;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +35,11 @@ final class AgentRoutes {
         routes.put(AgentApi.PREFIX, new AgentApi(config.client().name(), vitals));
         AgentMeters meters = new AgentMeters(vitals, outboxes);
         meters.version(version);
+        WireSecurity security = config.security();
+        meters.measure(new CertificateWatch(List.of(
+                new CertificateWatch.Source(security.certificate(), security.privateKey(), security.trust()),
+                new CertificateWatch.Source(
+                        config.http().certificate(), config.http().privateKey(), null))));
         routes.put("/metrics", meters.route());
         routes.put(LogLevelRoute.PATH, new LogLevelRoute());
         return routes;

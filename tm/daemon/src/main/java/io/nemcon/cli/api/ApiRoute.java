@@ -114,7 +114,8 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
                         () -> !node.isStarted(),
                         Stream.concat(config.voters().stream(), config.observers().stream())
                                 .toList(),
-                        node.changes().decisions()),
+                        node.changes().decisions(),
+                        node::certificateWarnings),
                 config.security(),
                 node.changes(),
                 new TreeView(node.tree(), node::isStarted, TIMEOUT),
@@ -137,7 +138,12 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
             Changes changes,
             TreeView tree,
             Duration timeout) {
-        this(new GroupStatus("", self, reading, nodes, changes.decisions()), security, changes, tree, timeout);
+        this(
+                new GroupStatus("", self, reading, nodes, changes.decisions(), List::of),
+                security,
+                changes,
+                tree,
+                timeout);
     }
 
     private ApiRoute(GroupStatus status, WireSecurity security, Changes changes, TreeView tree, Duration timeout) {

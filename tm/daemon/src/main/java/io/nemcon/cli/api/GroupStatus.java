@@ -7,7 +7,9 @@ import io.nemcon.cli.group.HealthCheck;
 import io.nemcon.cli.group.HealthReport;
 import io.nemcon.cli.group.Members;
 import io.nemcon.cli.group.NodeJson;
+import io.nemcon.node.CertificateWarning;
 import io.nemcon.node.NodeStatus;
+import io.nemcon.node.health.CertificateRules;
 import io.nemcon.node.recent.DecisionCounts;
 import io.nemcon.server.members.MemberList;
 import io.nemcon.server.raft.RaftMembers.Member;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,22 +33,28 @@ final class GroupStatus {
     private final WireEndpoint self;
     private final BooleanSupplier reading;
     private final DecisionCounts decisions;
+    private final Supplier<List<CertificateWarning>> certificates;
 
     /** The members as they were last known. */
     private volatile List<WireEndpoint> known;
 
     /** For a group without a name, whose decisions are not counted. */
     GroupStatus(WireEndpoint self, BooleanSupplier reading, List<WireEndpoint> known) {
-        this("", self, reading, known, new DecisionCounts());
+        this("", self, reading, known, new DecisionCounts(), List::of);
     }
 
-    /** @param reading whether this node is still reading its log, and answers nothing else */
+    /**
+     * @param reading whether this node is still reading its log, and answers nothing else
+     * @param certificates this node's own warnings, which it can't ask itself for once its certificate has expired
+     */
     GroupStatus(
             String group,
             WireEndpoint self,
             BooleanSupplier reading,
             List<WireEndpoint> known,
-            DecisionCounts decisions) {
+            DecisionCounts decisions,
+            Supplier<List<CertificateWarning>> certificates) {
+        this.certificates = certificates;
         this.group = group;
         this.self = self;
         this.reading = reading;
@@ -77,9 +86,10 @@ final class GroupStatus {
     }
 
     HealthReport health(GroupClient client) throws InterruptedException {
-        return reading.getAsBoolean()
+        HealthReport report = reading.getAsBoolean()
                 ? HealthReport.ofStartingNode(self)
                 : new HealthCheck(client).ofGroup(nodes(client));
+        return report.with(CertificateRules.of(self.toString(), certificates.get()));
     }
 
     ActivityJson.Decisions decisions() {

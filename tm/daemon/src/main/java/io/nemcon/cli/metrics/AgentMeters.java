@@ -8,6 +8,7 @@ import io.nemcon.agent.VitalSigns;
 import io.nemcon.agent.outbox.OutboxHealth;
 import io.nemcon.cli.http.HttpRoute;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.wire.handshake.CertificateWatch;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,6 +45,11 @@ public final class AgentMeters {
     /** Adds the version of this software, as {@code --version} prints it. */
     public void version(String version) {
         meters.version(version);
+    }
+
+    /** Adds when the certificates of this process expire. */
+    public void measure(CertificateWatch certificates) {
+        CertificateGauges.register(meters, certificates);
     }
 
     /** Returns the route for {@code /metrics}. */

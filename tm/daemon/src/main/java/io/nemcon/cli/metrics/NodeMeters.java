@@ -13,6 +13,7 @@ import io.nemcon.protocols.zookeeper.ZooKeeperPort;
 import io.nemcon.server.metrics.NodeMetrics;
 import io.nemcon.server.metrics.NodeReadings;
 import io.nemcon.server.tree.service.TreeService;
+import io.nemcon.wire.handshake.CertificateWatch;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -81,6 +82,11 @@ public final class NodeMeters implements NodeMetrics {
                 "",
                 "1 while the changed credentials file has a fault and is ignored",
                 () -> reloadFailing.getAsBoolean() ? 1 : 0);
+    }
+
+    /** Adds when the certificates of this process expire. */
+    public void measure(CertificateWatch certificates) {
+        CertificateGauges.register(meters, certificates);
     }
 
     /** Returns the route for {@code /metrics}. */

@@ -1,9 +1,13 @@
 package io.nemcon.cli.metrics;
 
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.nemcon.cli.group.HealthReport;
 import io.nemcon.node.health.NodeRules;
+import io.nemcon.node.health.Problem;
 import io.nemcon.node.health.Rule;
 import io.nemcon.node.host.Host;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,7 +19,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gauge {@code nemcon_problems}: how many problems each rule finds in the group. A scrape starts the check, on a
+ * The gauge {@code nemcon_problems}: how many problems each rule finds in the group, and
+ * {@code nemcon_resource_problems} for each database that has some. A scrape starts the check, on a
  * thread of its own, so that a group without a leader does not hold up the other metrics. What was not checked is NaN,
  * which the aggregations of Prometheus ignore. Thread-safe.
  */
@@ -27,7 +32,11 @@ final class ProblemGauges {
     /** How long a scrape waits for the check. After that it shows the result of the check before. */
     private static final long WAIT_MS = 500;
 
+    /** Series with the name of a database. The worst problems come first; all count in {@code nemcon_problems}. */
+    static final int RESOURCE_SERIES_MAX = 200;
+
     private final Host host;
+    private final MultiGauge byResource;
     private final Callable<HealthReport> check;
     private CompletableFuture<Void> checked = CompletableFuture.completedFuture(null);
     private long startedNs;
@@ -36,6 +45,8 @@ final class ProblemGauges {
     ProblemGauges(Host host, Meters meters, Callable<HealthReport> check) {
         this.host = host;
         this.check = check;
+        this.byResource = meters.gauges(
+                "resource.problems", "Problems that this rule finds in this database; absent if there is none");
         this.startedNs = host.nanoTime() - INTERVAL_NS;
         for (Rule rule : Rule.values()) {
             meters.gauge(
@@ -43,10 +54,7 @@ final class ProblemGauges {
                     "",
                     "Problems that this rule finds in the group; NaN on nodes that follow a leader",
                     () -> count(rule),
-                    "rule",
-                    rule.name().toLowerCase(Locale.ROOT),
-                    "severity",
-                    rule.severity().name().toLowerCase(Locale.ROOT));
+                    tags(rule));
         }
     }
 
@@ -54,8 +62,36 @@ final class ProblemGauges {
     void refresh(boolean following) {
         if (following) {
             latest = null;
-            return;
+        } else {
+            awaitCheck();
         }
+        showResources();
+    }
+
+    private synchronized void showResources() {
+        HealthReport report = latest;
+        Map<Tags, Integer> counts = new LinkedHashMap<>();
+        for (Problem problem : report == null ? List.<Problem>of() : report.problems()) {
+            if (!problem.database().isEmpty()) {
+                counts.merge(Tags.of(tags(problem.rule())).and("resource", problem.database()), 1, Integer::sum);
+            }
+        }
+        byResource.register(
+                counts.entrySet().stream()
+                        .limit(RESOURCE_SERIES_MAX)
+                        .<MultiGauge.Row<?>>map(one -> MultiGauge.Row.of(one.getKey(), one.getValue()))
+                        .toList(),
+                true);
+    }
+
+    private static String[] tags(Rule rule) {
+        return new String[] {
+            "rule", rule.name().toLowerCase(Locale.ROOT),
+            "severity", rule.severity().name().toLowerCase(Locale.ROOT)
+        };
+    }
+
+    private void awaitCheck() {
         try {
             startIfDue().get(WAIT_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException slow) {

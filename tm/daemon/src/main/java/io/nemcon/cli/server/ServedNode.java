@@ -57,6 +57,9 @@ public final class ServedNode implements AutoCloseable {
         meters.measure(node.tree(), zooKeeper);
         meters.measure(discovery);
         meters.measureCredentials(node.credentials()::isReloadFailing);
+        NodeCertificates certificates = NodeCertificates.of(config);
+        node.watchCertificates(certificates::warnings);
+        meters.measure(certificates.watch());
         try {
             HttpPorts ports = HttpPorts.open(config.http(), node.credentials(), NodeRoutes.of(node, config, meters));
             HttpPort main = ports.main();

@@ -14,12 +14,14 @@ import io.nemcon.cli.group.HealthReport;
 import io.nemcon.cli.http.HttpRoute;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.node.health.OutboxRules;
+import io.nemcon.node.health.Problem;
 import io.nemcon.node.health.Rule;
 import io.nemcon.node.health.Severity;
 import io.nemcon.protocols.discovery.DiscoveryPorts;
 import io.nemcon.protocols.zookeeper.ZooKeeperPort;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
+import io.nemcon.wire.handshake.CertificateWatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,13 +68,17 @@ class MonitoringFilesTest {
         NodeMeters node = new NodeMeters("orders");
         node.opened(new FixedReadings());
         node.answered("decide", "ok", 1_000_000);
-        node.measureProblems(() -> new HealthReport(List.of(), Map.of()));
+        Problem ofDatabase = new Problem(Rule.NO_AGENT, "stock", "stock", "", "", 0, "", "");
+        node.measureProblems(() -> new HealthReport(List.of(ofDatabase), Map.of()));
+        Path keys = Path.of("../wire/src/test/resources/keys");
+        node.measure(new CertificateWatch(
+                List.of(new CertificateWatch.Source(keys.resolve("ec-sec1.crt"), keys.resolve("ec-sec1.key"), null))));
         node.version("test");
         node.measureCredentials(() -> false);
         addOtherProtocols(node);
         HttpRoute page = node.route();
         System.gc(); // the first collection adds its meters, on another thread
-        while (!Pages.read(page).contains("jvm_gc_pause")) {
+        while (!Stream.of("jvm_gc_pause", "stock").allMatch(Pages.read(page)::contains)) {
             Thread.onSpinWait();
         }
         addMetrics(page);
@@ -211,6 +217,27 @@ class MonitoringFilesTest {
                 .hasSameSizeAs(Severity.values())
                 .allSatisfy(alert -> assertThat(String.valueOf(alert.get("expr")))
                         .contains("severity=\"" + asMap(alert.get("labels")).get("severity") + "\""));
+    }
+
+    @Test
+    void theAlertsForProblemsNameTheDatabase() throws Exception {
+        assertThat(alerts())
+                .filteredOn(alert -> String.valueOf(alert.get("expr")).contains("nemcon_problems"))
+                .isNotEmpty()
+                .allSatisfy(alert -> {
+                    assertThat(String.valueOf(alert.get("expr"))).contains("resource) (nemcon_resource_problems{");
+                    assertThat(String.valueOf(alert.get("annotations"))).contains("$labels.resource");
+                });
+    }
+
+    @Test
+    void aCriticalAlertNeedsNoLivingNode() throws Exception {
+        assertThat(alerts())
+                .filteredOn(
+                        alert -> "critical".equals(asMap(alert.get("labels")).get("severity")))
+                .flatExtracting(alert -> PromQuery.selectedBy(String.valueOf(alert.get("expr"))))
+                .extracting(PromQuery.Selected::metric)
+                .contains("up");
     }
 
     @Test

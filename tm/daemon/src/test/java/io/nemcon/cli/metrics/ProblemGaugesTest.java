@@ -7,6 +7,8 @@ import io.nemcon.cli.group.HealthReport;
 import io.nemcon.cli.http.HttpRoute;
 import io.nemcon.node.health.Area;
 import io.nemcon.node.health.NodeRules;
+import io.nemcon.node.health.Problem;
+import io.nemcon.node.health.Rule;
 import io.nemcon.node.host.Host;
 import java.util.List;
 import java.util.Map;
@@ -52,5 +54,19 @@ class ProblemGaugesTest {
         following = true;
 
         assertThat(Pages.valueOf(page, NO_AGENT)).isNaN();
+    }
+
+    @Test
+    void aProblemOfADatabaseHasASeriesWithItsNameUntilTheNodeFollows() throws Exception {
+        Problem down = new Problem(Rule.NO_AGENT, "stock", "stock", "", "", 0, "", "");
+        result.complete(new HealthReport(List.of(down), Map.of(Area.DATABASES, "")));
+        assertThat(onceChecked(NO_AGENT)).isOne();
+
+        assertThat(Pages.valueOf(
+                        page, "nemcon_resource_problems{resource=\"stock\",rule=\"no_agent\",severity=\"warning\"}"))
+                .isOne();
+
+        following = true;
+        assertThat(Pages.read(page)).doesNotContain("stock");
     }
 }

@@ -35,6 +35,7 @@ final class PromQuery {
     /** Functions, with what they take. */
     private static final Map<String, List<Kind>> FUNCTIONS = Map.of(
             "rate", List.of(Kind.RANGE),
+            "count_over_time", List.of(Kind.RANGE),
             "increase", List.of(Kind.RANGE),
             "predict_linear", List.of(Kind.RANGE, Kind.NUMBER),
             "histogram_quantile", List.of(Kind.NUMBER, Kind.SERIES),
@@ -110,6 +111,9 @@ final class PromQuery {
         Kind left = operation(level + 1);
         while (peek() != null && OPERATORS.get(level).contains(peek())) {
             next();
+            if (takes("on")) {
+                labels();
+            }
             Kind right = operation(level + 1);
             require(left != Kind.RANGE && right != Kind.RANGE, "a range can't be computed with");
             require(level > 1 || left == Kind.SERIES && right == Kind.SERIES, "sets are made of series");
@@ -138,16 +142,22 @@ final class PromQuery {
 
     private Kind aggregate() {
         if (takes("by") || takes("without")) {
-            expect("(");
-            do {
-                require(next().matches("[a-z_]\\w*"), "a label is missing");
-            } while (takes(","));
-            expect(")");
+            labels();
         }
         expect("(");
         require(operation(0) == Kind.SERIES, "only series are aggregated");
         expect(")");
         return Kind.SERIES;
+    }
+
+    private void labels() {
+        expect("(");
+        if (!takes(")")) {
+            do {
+                require(next().matches("[a-z_]\\w*"), "a label is missing");
+            } while (takes(","));
+            expect(")");
+        }
     }
 
     private Kind call(String function) {

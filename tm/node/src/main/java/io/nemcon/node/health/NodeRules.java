@@ -58,6 +58,7 @@ public final class NodeRules {
             }
             if (machine != null) {
                 machine.faults().stream().sorted().forEach(fault -> found.add(problem(fault, node.address)));
+                found.addAll(CertificateRules.of(node.address, machine.certificates()));
             }
             if (node.behind > BEHIND_MAX) {
                 found.add(problem(
@@ -69,6 +70,21 @@ public final class NodeRules {
             }
         }
         return found;
+    }
+
+    /** Returns the problems of a group with these voters. A single node is a deliberate choice; two are not better. */
+    public static List<Problem> ofVoters(List<String> voters) {
+        return voters.size() != 2
+                ? List.of()
+                : List.of(new Problem(
+                        Rule.TWO_VOTERS,
+                        "",
+                        "",
+                        "The group has only two voters",
+                        "A quorum needs both, so if either fails, the group can't decide transactions.",
+                        0,
+                        "node " + Phrases.some(voters),
+                        "Add a third node with 'nemcon member add', and promote it"));
     }
 
     /** Returns the problem of a node that can't check anything yet. */

@@ -11,6 +11,7 @@ import io.nemcon.core.protocol.LockAnswer.ClaimState;
 import io.nemcon.core.protocol.LockAnswer.Claimant;
 import io.nemcon.core.protocol.LockAnswer.LockInfo;
 import io.nemcon.core.protocol.SessionKind;
+import io.nemcon.node.CertificateWarning;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.node.log.Role;
 import io.nemcon.node.recent.AgentReport;
@@ -148,7 +149,14 @@ class RulesTest {
                 1,
                 1,
                 List.of(),
-                new NodeStatus.Machine(1, 9, 100, 1, "", Set.of(NodeStatus.Fault.values())));
+                new NodeStatus.Machine(
+                        1,
+                        9,
+                        100,
+                        1,
+                        "",
+                        Set.of(NodeStatus.Fault.values()),
+                        List.of(new CertificateWarning(true, "expires"), new CertificateWarning(false, "expired"))));
 
         assertThat(NodeRules.of(
                         List.of(new NodeRules.Node("tm2:7650", status, "", false, false, NodeRules.BEHIND_MAX + 1)),
@@ -161,6 +169,8 @@ class RulesTest {
                         Rule.TREE_FAILED,
                         Rule.TREE_NEARLY_FULL,
                         Rule.SERVICE_SUSPECT,
+                        Rule.CERTIFICATE_EXPIRING,
+                        Rule.CERTIFICATE_INVALID,
                         Rule.NODE_BEHIND);
     }
 

@@ -1,5 +1,6 @@
 package io.nemcon.server.ledger;
 
+import io.nemcon.node.CertificateWarning;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.node.host.Host;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +39,8 @@ public final class NodeMachine implements AutoCloseable {
     private volatile Disk seen = new Disk(0, 0, 0);
     private volatile String http = "";
     private volatile Supplier<Set<NodeStatus.Fault>> faults = Set::of;
+    private volatile Supplier<List<CertificateWarning>> certificateSource = List::of;
+    private volatile List<CertificateWarning> certificatesSeen = List.of();
 
     /** @param folder the node's data folder */
     public NodeMachine(Host host, Path folder) {
@@ -56,6 +60,16 @@ public final class NodeMachine implements AutoCloseable {
         faults = source;
     }
 
+    /** Sets the source of the warnings about the node's certificates, which may read files. */
+    public void certificates(Supplier<List<CertificateWarning>> source) {
+        certificateSource = source;
+    }
+
+    /** Returns the warnings about the node's certificates. Reads their files if they have changed. */
+    public List<CertificateWarning> certificates() {
+        return certificateSource.get();
+    }
+
     /** Adds what is known of the machine to a node's status. */
     public CompletableFuture<NodeStatus> addTo(NodeStatus status) {
         return disk().thenApply(disk -> status.on(new NodeStatus.Machine(
@@ -64,7 +78,8 @@ public final class NodeMachine implements AutoCloseable {
                 disk.total,
                 disk.data,
                 http,
-                faults.get())));
+                faults.get(),
+                certificatesSeen)));
     }
 
     private CompletableFuture<Disk> disk() {
@@ -87,6 +102,7 @@ public final class NodeMachine implements AutoCloseable {
 
     private void lookNow(CompletableFuture<Disk> answer) {
         try {
+            certificatesSeen = certificates();
             FileStore disk = Files.getFileStore(folder);
             seen = new Disk(disk.getUsableSpace(), disk.getTotalSpace(), sizeOf(folder));
         } catch (IOException silent) {

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.NOPLogger;
 
 /**
  * Holds an object made from certificates and keys, and makes it anew when their files have changed. Files that are not
@@ -19,8 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RenewedFiles<T> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RenewedFiles.class);
-
+    private final Logger log;
     private final List<Path> files;
     private final Supplier<T> maker;
     private final Function<T, X509Certificate[]> ownCertificates;
@@ -49,6 +49,17 @@ final class RenewedFiles<T> {
      * @throws WireException if the files are not usable; the message says why in one sentence
      */
     RenewedFiles(List<Path> files, Supplier<T> maker, Function<T, X509Certificate[]> ownCertificates) {
+        this(files, maker, ownCertificates, LoggerFactory.getLogger(RenewedFiles.class));
+    }
+
+    /** Creates one that logs nothing, for files about which the port that uses them logs already. */
+    static <T> RenewedFiles<T> quiet(List<Path> files, Supplier<T> maker) {
+        return new RenewedFiles<>(files, maker, made -> new X509Certificate[0], NOPLogger.NOP_LOGGER);
+    }
+
+    private RenewedFiles(
+            List<Path> files, Supplier<T> maker, Function<T, X509Certificate[]> ownCertificates, Logger log) {
+        this.log = log;
         this.files = files;
         this.maker = maker;
         this.ownCertificates = ownCertificates;
@@ -71,10 +82,10 @@ final class RenewedFiles<T> {
             seen = now;
             try {
                 made = maker.get();
-                LOG.info("reloaded {}; new connections use the new content", files);
+                log.info("reloaded {}; new connections use the new content", files);
                 validity.renewed();
             } catch (WireException unusable) {
-                LOG.warn(
+                log.warn(
                         "{} changed but can't be used, so the certificates read before stay in use: {}",
                         files,
                         unusable.getMessage());

@@ -1,0 +1,35 @@
+package io.nemcon.node;
+
+import io.nemcon.core.codec.ByteReader;
+import io.nemcon.core.codec.ByteWriter;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A node's report that one of its certificates is not valid, or not for long.
+ *
+ * @param valid whether it is still valid
+ * @param message names the file, the subject and the date
+ */
+public record CertificateWarning(boolean valid, String message) {
+
+    /** A node has one certificate for each of its few ports. */
+    private static final int WARNINGS_MAX = 100;
+
+    static void write(ByteWriter out, List<CertificateWarning> warnings) {
+        out.writeVar(warnings.size());
+        for (CertificateWarning warning : warnings) {
+            out.writeBoolean(warning.valid);
+            out.writeString(warning.message);
+        }
+    }
+
+    /** Returns none at the end of the bytes, where the status of an earlier release ends. */
+    static List<CertificateWarning> read(ByteReader in) {
+        List<CertificateWarning> warnings = new ArrayList<>();
+        for (int left = in.remaining() == 0 ? 0 : in.readCount(WARNINGS_MAX); left > 0; left--) {
+            warnings.add(new CertificateWarning(in.readBoolean(), in.readString()));
+        }
+        return warnings;
+    }
+}

@@ -1,0 +1,27 @@
+package io.nemcon.node.health;
+
+import io.nemcon.node.CertificateWarning;
+import java.util.List;
+
+/** The rules for the certificates of a node. */
+public final class CertificateRules {
+
+    private CertificateRules() {}
+
+    /** Returns a problem for each warning that the node at this address has reported. */
+    public static List<Problem> of(String address, List<CertificateWarning> warnings) {
+        return warnings.stream().map(warning -> problem(address, warning)).toList();
+    }
+
+    private static Problem problem(String address, CertificateWarning warning) {
+        return new Problem(
+                warning.valid() ? Rule.CERTIFICATE_EXPIRING : Rule.CERTIFICATE_INVALID,
+                address,
+                "",
+                "A certificate of " + address + (warning.valid() ? " expires soon" : " is not valid"),
+                "The certificate " + warning.message() + ".",
+                0,
+                "new connections to node " + address,
+                "Replace the file with a renewed certificate. The node needs no restart");
+    }
+}
