@@ -15,10 +15,10 @@ public record ForwardRequest(String leader, int method, byte[] payload) {
     public static final int SERVICE = 1002;
 
     /** Carries a request of this type. */
-    public static final int FORWARD = 40;
+    public static final int FORWARD = 100;
 
     /** An empty request, which says that the client no longer uses this node to reach the leader. */
-    public static final int STOP = 41;
+    public static final int STOP = 101;
 
     public byte[] toBytes() {
         return new ByteWriter()

@@ -172,17 +172,6 @@ class WireCredentialsIT {
                 .hasMessageNotContaining("topsecret");
     }
 
-    @ParameterizedTest
-    @CsvSource({"resources, orders;stock", "resources, orders stock", "resources, orders;stock*", "joins, shop;billing"
-    })
-    void aListWithAnotherSeparatorIsNotTakenForOneName(String field, String list) throws Exception {
-        WireSecurity security = ofNode("a.role=application", "a.secret=topsecret1", "a." + field + "=" + list);
-
-        assertThatThrownBy(() -> Credentials.readForNode(security))
-                .hasMessageContaining("a." + field + ": '" + list + "' is not a valid name")
-                .hasMessageContaining("with commas");
-    }
-
     @Test
     void theAuditNameBeginsWithTheCredentialWhateverNameIsGiven() throws Exception {
         Credential ops = Credentials.read(ofNode("ops.role=operator", "ops.secret=topsecret1"))

@@ -6,9 +6,13 @@ import io.nemcon.wire.access.Credential;
 import io.nemcon.wire.access.NamePatterns;
 import io.nemcon.wire.config.ConfigException;
 import io.nemcon.wire.server.Credentials;
+import java.util.regex.Pattern;
 
 /** Says what the credentials of a node allow, and warns of those that allow more than may be intended. */
 record CredentialsCheck(WireSecurity security, ConfigFindings findings) {
+
+    private static final Pattern RESOURCE = Pattern.compile("[A-Za-z0-9._-]{0,64}\\*?");
+    private static final Pattern CREDENTIAL = Pattern.compile("[A-Za-z0-9._@-]{0,64}\\*?");
 
     private static final String ALL_RIGHTS =
             "can resolve transactions, change the members, close any session and save a backup";
@@ -48,11 +52,23 @@ record CredentialsCheck(WireSecurity security, ConfigFindings findings) {
         findings.note("the credential " + credential.name() + " has the role application (resources: "
                 + credential.resources() + "; locks: " + credential.locks() + "; services: " + credential.services()
                 + "; joins: " + credential.joins() + ")");
+        checkNames(credential.name() + ".resources", credential.resources(), RESOURCE);
+        checkNames(credential.name() + ".joins", credential.joins(), CREDENTIAL);
         checkSeparators(credential.name() + ".locks", credential.locks());
         checkSeparators(credential.name() + ".services", credential.services());
         if (credential.resources().matchesAll()) {
             findings.warning(credential.name() + " may take part in the recovery of every database, and so affect other"
                     + " applications' transactions: list its databases in " + credential.name() + ".resources");
+        }
+    }
+
+    /** A node starts with such an entry all the same, because it allows nothing, and the other entries work. */
+    private void checkNames(String key, NamePatterns limit, Pattern valid) {
+        for (String pattern : limit.patterns()) {
+            if (!valid.matcher(pattern).matches()) {
+                findings.fault(key + ": '" + pattern + "' is not a valid name, so it allows nothing. Separate several"
+                        + " names with commas");
+            }
         }
     }
 

@@ -38,10 +38,9 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:stopped by SIGTERM",
-            "1:the node could not start, or its Raft log failed",
+            "1:the node could not start, its Raft log failed, or it was stuck",
             "2:wrong usage or configuration",
-            TakenPort.HELP,
-            "4:the node was stuck, or could not read its log; start it again"
+            TakenPort.HELP
         })
 public class ServerCommand implements Callable<Integer> {
 
@@ -49,8 +48,12 @@ public class ServerCommand implements Callable<Integer> {
     private static final int FAILED = 1;
     private static final int USAGE = 2;
 
-    /** Apart from {@link #FAILED}, after which the systemd unit does not restart the node. */
-    private static final int RESTART_NEEDED = 4;
+    @Option(
+            names = "--restart-exit-code",
+            paramLabel = "CODE",
+            description = "Exit with this code instead of 1 if the node was stuck or could not read its log, so that a"
+                    + " supervisor can restart it in these cases only.")
+    private int restartExitCode = FAILED;
 
     @Option(names = "--config", paramLabel = "FILE", description = "Properties file with the keys below.")
     private @Nullable Path config;
@@ -144,10 +147,10 @@ public class ServerCommand implements Callable<Integer> {
     }
 
     /** Returns the exit code of a node that has stopped itself because of this failure. */
-    static int exitCodeAfter(Throwable failure) {
+    int exitCodeAfter(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof RestartNeededException) {
-                return RESTART_NEEDED;
+                return restartExitCode;
             }
         }
         return FAILED;

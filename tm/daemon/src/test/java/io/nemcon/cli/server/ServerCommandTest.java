@@ -101,17 +101,25 @@ class ServerCommandTest {
     @Test
     void systemdRestartsANodeThatWasStuckButNotOneWhoseDiskFailed() throws IOException {
         String key = "RestartPreventExitStatus=";
-        List<Integer> notRestarted =
-                Files.readAllLines(Path.of("../distribution/src/deploy/systemd/nemcon-node.service")).stream()
-                        .filter(line -> line.startsWith(key))
-                        .flatMap(line -> Stream.of(line.substring(key.length()).split(" ")))
-                        .map(Integer::valueOf)
-                        .toList();
+        List<String> unit = Files.readAllLines(Path.of("../distribution/src/deploy/systemd/nemcon-node.service"));
+        String start = unit.stream()
+                .filter(line -> line.startsWith("ExecStart="))
+                .findFirst()
+                .orElseThrow();
+        ServerCommand ofUnit = CommandLine.populateCommand(
+                new ServerCommand(), start.substring(start.indexOf("--")).split(" "));
+        List<Integer> notRestarted = unit.stream()
+                .filter(line -> line.startsWith(key))
+                .flatMap(line -> Stream.of(line.substring(key.length()).split(" ")))
+                .map(Integer::valueOf)
+                .toList();
 
-        assertThat(ServerCommand.exitCodeAfter(new ExecutionException(new RestartNeededException("stuck"))))
+        assertThat(new ServerCommand().exitCodeAfter(new RestartNeededException("stuck")))
+                .isEqualTo(1);
+        assertThat(ofUnit.exitCodeAfter(new ExecutionException(new RestartNeededException("stuck"))))
                 .isEqualTo(4)
                 .isNotIn(notRestarted);
-        assertThat(ServerCommand.exitCodeAfter(new ExecutionException(new LogException("the disk failed"))))
+        assertThat(ofUnit.exitCodeAfter(new ExecutionException(new LogException("the disk failed"))))
                 .isEqualTo(1)
                 .isIn(notRestarted);
     }

@@ -13,13 +13,13 @@ import io.nemcon.core.codec.ByteWriter;
 record ForwardedRequest(long client, String credential, String name, String remote, int method, byte[] payload) {
 
     /** Carries a request of this type. For nodes only. */
-    static final int REQUEST = 42;
+    static final int REQUEST = 102;
 
     /** Carries an {@link End}. For nodes only. */
-    static final int END = 43;
+    static final int END = 103;
 
     /** Carries a {@link Notification} from the leader. */
-    static final int NOTIFICATION = 44;
+    static final int NOTIFICATION = 104;
 
     byte[] toBytes() {
         ByteWriter out = new ByteWriter().writeVar(client).writeString(credential);

@@ -32,12 +32,6 @@ public final class CredentialsFile {
     public static final int CREDENTIALS_MAX = 1_000;
 
     private static final Pattern KEY = Pattern.compile("([A-Za-z0-9][A-Za-z0-9_.@-]{0,63})\\.([A-Za-z]{1,20})");
-
-    /** The names of resources and credentials. Locks and services may have any name, even with a semicolon. */
-    private static final Map<String, Pattern> NAMES = Map.of(
-            "resources", Pattern.compile("[A-Za-z0-9._-]{0,64}\\*?"),
-            "joins", Pattern.compile("[A-Za-z0-9._@-]{0,64}\\*?"));
-
     private static final List<String> SECRETS = List.of("secret", "oldSecret");
     private static final List<String> LIMITS = List.of("resources", "locks", "services", "joins");
     private static final List<String> FIELDS = Stream.of(List.of("role", "certificate"), SECRETS, LIMITS)
@@ -140,15 +134,7 @@ public final class CredentialsFile {
     private NamePatterns limit(String name, Map<String, String> fields, String field, NamePatterns byDefault) {
         String text = fields.get(field);
         try {
-            NamePatterns limit = text == null ? byDefault : NamePatterns.parse(requireBare(name + "." + field, text));
-            Pattern valid = NAMES.get(field);
-            for (String pattern : limit.patterns()) {
-                if (valid != null && !valid.matcher(pattern).matches()) {
-                    faults.add(name + "." + field + ": '" + pattern + "' is not a valid name, so it allows nothing."
-                            + " Separate several names with commas");
-                }
-            }
-            return limit;
+            return text == null ? byDefault : NamePatterns.parse(requireBare(name + "." + field, text));
         } catch (IllegalArgumentException bad) {
             faults.add(name + "." + field + ": " + bad.getMessage());
             return NamePatterns.NONE;
