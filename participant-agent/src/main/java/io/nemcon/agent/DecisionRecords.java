@@ -12,6 +12,9 @@ import java.util.List;
  */
 public interface DecisionRecords {
 
+    /** Minimum age of the records that agents delete. Younger ones are left to the processes that wrote them. */
+    long KEPT_MS = 60_000;
+
     /** What a database says about a transaction. */
     sealed interface Answer {}
 

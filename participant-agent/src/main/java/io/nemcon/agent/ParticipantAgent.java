@@ -7,9 +7,12 @@ import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.recovery.RecoverySettings;
 import io.nemcon.node.host.Host;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,7 @@ public final class ParticipantAgent implements AutoCloseable {
     private final AgentPort port;
     private final RecoverySettings settings;
     private final DisconnectedOwners disconnected;
+    private final ForeignBranches foreign;
     private final Map<ResourceName, ResourceAgent> agents = new ConcurrentHashMap<>();
 
     /**
@@ -52,6 +56,7 @@ public final class ParticipantAgent implements AutoCloseable {
         this.port = port;
         this.settings = settings;
         this.disconnected = new DisconnectedOwners(port.host());
+        this.foreign = new ForeignBranches(port.host());
         port.onAgentNews(new AgentPort.AgentNews() {
             @Override
             public void wanted(List<ResourceName> resources) {
@@ -91,12 +96,13 @@ public final class ParticipantAgent implements AutoCloseable {
 
     /** Like {@link #register(RecoverableResource)}, with other thresholds for the resource's health. */
     public void register(RecoverableResource resource, Watching watching) {
-        ResourceAgent agent =
-                new ResourceAgent(port, resource, settings, watching, words::incrementAndGet, threads(), disconnected);
+        ResourceAgent agent = new ResourceAgent(
+                port, resource, settings, watching, words::incrementAndGet, threads(), disconnected, foreign);
         if (agents.putIfAbsent(resource.name(), agent) != null) {
             throw new IllegalStateException("resource '" + resource.name()
                     + "' is registered already; use one data source per resource, or another name");
         }
+        foreign.register(resource.name(), agent::wakeForEvidence);
         agent.start();
     }
 
@@ -119,6 +125,7 @@ public final class ParticipantAgent implements AutoCloseable {
         ResourceAgent agent = agents.remove(resource);
         if (agent != null) {
             agent.close();
+            foreign.unregister(resource);
             agent.signOff();
         }
     }
@@ -182,6 +189,38 @@ public final class ParticipantAgent implements AutoCloseable {
                 .map(ResourceAgent::vitals)
                 .sorted(Comparator.comparing(VitalSigns::resource))
                 .toList();
+    }
+
+    /**
+     * Returns the risks of this setup by resource, such as another ledger that uses the same database as this embedded
+     * one. They are also logged, and do not make a resource unhealthy. Never blocks.
+     */
+    public Map<ResourceName, String> warnings() {
+        Map<ResourceName, String> warnings = new TreeMap<>();
+        agents.forEach((resource, agent) -> warnings.put(resource, agent.warning()));
+        warnings.values().removeIf(String::isEmpty);
+        return warnings;
+    }
+
+    /**
+     * Waits until the registered resources have no prepared or unfinished branch of this embedded ledger. Call it
+     * before you give the ledger up, while the application runs no transactions.
+     *
+     * @return the resources that may still have such branches, because the time is over, or because the ledger has used
+     *     them and they are not registered; empty if the ledger's folder is no longer needed
+     * @throws IllegalStateException if the ledger is not embedded, or has stopped
+     */
+    public Set<ResourceName> awaitRecovery(Duration timeout) throws InterruptedException {
+        if (!port.isEmbedded()) {
+            throw new IllegalStateException(
+                    "awaitRecovery is for an embedded ledger; 'nemcon tx list' shows what is unfinished in a group");
+        }
+        try {
+            return RecoveryWait.await(port, this::vitals, timeout);
+        } catch (GroupUnreachableException stopped) {
+            throw new IllegalStateException(
+                    "the ledger could not list its resources: " + stopped.getMessage(), stopped);
+        }
     }
 
     private void wake(ResourceName resource) {

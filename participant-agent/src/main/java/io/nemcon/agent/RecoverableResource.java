@@ -4,6 +4,7 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Heuristic;
 import io.nemcon.core.recovery.Listed;
@@ -256,6 +257,27 @@ public interface RecoverableResource extends AutoCloseable {
      */
     default @Nullable Shipping shipping() {
         return null;
+    }
+
+    /**
+     * Describes a sign that another ledger uses or has used this database; empty if there is none. Only the agents of
+     * embedded ledgers call it, every few seconds, and the call may leave such a sign of this ledger.
+     */
+    default String signOfOtherLedger(GroupId own) throws ResourceUnreachableException {
+        return "";
+    }
+
+    /**
+     * Whether one of these branches, which are not prepared, has left a commit marker. Writes nothing. The answer false
+     * proves nothing.
+     */
+    default boolean hasCommittedAny(List<BranchId> branches) throws ResourceUnreachableException {
+        return false;
+    }
+
+    /** Returns the SQL with which an operator finishes a listed branch; empty if there is none. Sends nothing. */
+    default String statementToFinish(Listed branch, Decision decision) {
+        return "";
     }
 
     @Override

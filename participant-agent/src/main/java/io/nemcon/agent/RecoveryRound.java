@@ -46,6 +46,7 @@ final class RecoveryRound {
     private final Vitals vitals;
     private final LoggedAnswers answers;
     private final MarkerChecks checks;
+    private final ForeignBranchReports foreign;
 
     /** Whether the database is known to be in an older state than it once was. */
     private final boolean setBack;
@@ -62,6 +63,9 @@ final class RecoveryRound {
     /** Branches whose markers this round has found in a batch; null before its first check. */
     private @Nullable Set<BranchId> markersFound;
 
+    /** The first list of prepared branches in this round that is not empty. */
+    private List<Listed> firstListed = List.of();
+
     /** Number of prepared branches that the resource has listed. */
     private int listed;
 
@@ -72,6 +76,7 @@ final class RecoveryRound {
             Vitals vitals,
             LoggedAnswers answers,
             MarkerChecks checks,
+            ForeignBranchReports foreign,
             boolean setBack) {
         this.port = port;
         this.group = new AskedGroup(port);
@@ -80,6 +85,7 @@ final class RecoveryRound {
         this.vitals = vitals;
         this.answers = answers;
         this.checks = checks;
+        this.foreign = foreign;
         this.setBack = setBack;
     }
 
@@ -126,8 +132,9 @@ final class RecoveryRound {
             group.inquire(inquire.gtrids());
         } else if (step instanceof RecoveryStep.Report report) {
             boolean needless = report.command() instanceof SessionCommand.OpenIncident incident
-                    && incident.kind() == IncidentKind.LOST_BRANCH
-                    && wasReportedAsRolledBack(incident.branch());
+                    && (foreign.takeOver(incident, firstListed)
+                            || (incident.kind() == IncidentKind.LOST_BRANCH
+                                    && wasReportedAsRolledBack(incident.branch())));
             if (!needless) {
                 report(report.command());
             }
@@ -171,6 +178,7 @@ final class RecoveryRound {
     private List<Listed> listPrepared() throws ResourceUnreachableException {
         List<Listed> prepared = preparedIn(resource);
         listed = prepared.size();
+        firstListed = firstListed.isEmpty() ? prepared : firstListed;
         vitals.scanned();
         return prepared;
     }

@@ -87,6 +87,9 @@ final class ResourceAgent implements AutoCloseable {
 
     private final MarkerChecks markerChecks = new MarkerChecks();
     private final NeglectedBranches neglected = new NeglectedBranches();
+    private final EvidenceLookup evidence;
+    private final ForeignBranchReports foreign;
+    private final OtherLedgerCheck otherLedgers;
 
     /** Numbers the registrations and deregistrations as an agent. */
     private final LongSupplier numbers;
@@ -169,7 +172,8 @@ final class ResourceAgent implements AutoCloseable {
             Watching watching,
             LongSupplier numbers,
             AgentThreads threads,
-            DisconnectedOwners disconnected) {
+            DisconnectedOwners disconnected,
+            ForeignBranches foreignBranches) {
         this.disconnected = disconnected;
         this.host = port.host();
         this.port = port;
@@ -185,6 +189,9 @@ final class ResourceAgent implements AutoCloseable {
         this.countedNanos = host.nanoTime() - COUNT_INTERVAL_NANOS;
         this.lookedNanos = host.nanoTime() - LOOK_INTERVAL_NANOS;
         this.pace = new ScanPace(host);
+        this.evidence = new EvidenceLookup(host, resource, foreignBranches);
+        this.foreign = new ForeignBranchReports(group, resource, foreignBranches);
+        this.otherLedgers = new OtherLedgerCheck(port, resource);
         this.job = threads.add(this::run);
     }
 
@@ -208,6 +215,11 @@ final class ResourceAgent implements AutoCloseable {
     void wake() {
         notified.set(true);
         pace.noteActivity();
+        job.wake();
+    }
+
+    /** Has this agent answer the questions in {@link ForeignBranches}. Never blocks. */
+    void wakeForEvidence() {
         job.wake();
     }
 
@@ -311,6 +323,7 @@ final class ResourceAgent implements AutoCloseable {
             if (!active && !substitute(incident != 0)) {
                 finishNeglected(incident != 0);
             }
+            attendToOtherLedgers(incident != 0);
             failure.over();
             if (!active) {
                 return substituting ? URGENT_INTERVAL_MS : standbyWaitMs();
@@ -339,6 +352,32 @@ final class ResourceAgent implements AutoCloseable {
         return FAILED_INTERVAL_MS;
     }
 
+    /** Comes after the round, which releases this ledger's locks, and checks a new connection before its first use. */
+    private void attendToOtherLedgers(boolean suspended)
+            throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+        if (!aside.isEmpty()) {
+            return;
+        }
+        boolean standby = !active && !substituting;
+        boolean needed = foreign.hasAny() || evidence.hasQuestions();
+        try {
+            foreign.send();
+            boolean connected = evidence.answerQuestions(suspended || !otherDatabase.isEmpty());
+            if (connected && active && groupId != null) {
+                otherLedgers.runIfDue(groupId, foreign.hasAny());
+            }
+        } finally {
+            if (standby && needed) {
+                resource.close();
+            }
+        }
+    }
+
+    /** See {@link ParticipantAgent#warnings}. */
+    String warning() {
+        return otherLedgers.warning();
+    }
+
     private void takeNews() throws GroupUnreachableException {
         mustRegister |= roleInDoubt.getAndSet(false);
         mustRegister |= notified.getAndSet(false) && !active;
@@ -360,6 +399,9 @@ final class ResourceAgent implements AutoCloseable {
     private long standbyWaitMs() {
         if (!aside.isEmpty()) {
             return ASIDE_INTERVAL_MS;
+        }
+        if (foreign.hasAny()) {
+            return ScanPace.INTERVAL_MS;
         }
         if (!resource.mayBeMistaken()) {
             return AgentThreads.UNTIL_WOKEN;
@@ -412,7 +454,7 @@ final class ResourceAgent implements AutoCloseable {
             return 0;
         }
         boolean setBack = suspended || !found.suspended().isEmpty();
-        RecoveryRound round = new RecoveryRound(port, resource, of, vitals, answers, markerChecks, setBack);
+        RecoveryRound round = new RecoveryRound(port, resource, of, vitals, answers, markerChecks, foreign, setBack);
         int left = round.run(disconnected.current());
         pace.noteCompleteRound(round.listed());
         if (round.hasDeferredChecks()) {

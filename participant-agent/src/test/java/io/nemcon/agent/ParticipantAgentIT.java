@@ -367,7 +367,7 @@ class ParticipantAgentIT {
         agent.register(orders);
         awaitIncident(IncidentKind.FOREIGN_BRANCH, left.toString());
         assertThat(other.incidents()).singleElement().satisfies(incident -> assertThat(incident.evidence())
-                .contains("has lost its log", "an operator must commit or roll it back"));
+                .contains("has lost its log", "an operator must finish the branch", "The outcome is unknown"));
         assertThat(orders.commands).isEmpty();
     }
 

@@ -96,8 +96,10 @@ public final class Advice {
             }
             case FOREIGN_BRANCH -> {
                 steps.add("Nemcon never touches this branch. Let the transaction manager that prepared it finish it."
-                        + " If that manager is gone, such as an old group that lost its disks, commit or roll back the"
-                        + " branch in SQL (ROLLBACK PREPARED '...', XA ROLLBACK ...). Then:");
+                        + " If that manager is gone, such as a ledger that lost its disk, finish the branch in SQL in"
+                        + " the same way as the other branches of its transaction, which may have committed. For a"
+                        + " branch of Nemcon, the evidence says what the databases prove, and gives the statement."
+                        + " Then:");
                 steps.add(close);
             }
             case RESOURCE_SET_BACK -> {

@@ -58,9 +58,9 @@ final class ForeignBranch {
         String since = "the branch was prepared at least " + Durations.rounded(ageMs) + " ago by another ";
         return since
                 + (maybeOfLostGroup
-                        ? "Nemcon group that uses the same resource name; if that group has lost its log, for"
-                                + " example with a container's disk, it will never finish the branch, and an"
-                                + " operator must commit or roll it back"
+                        ? "Nemcon group or embedded ledger that uses the same resource name; if that one has"
+                                + " lost its log, for example with a container's disk, an operator must finish the"
+                                + " branch"
                         : "transaction manager or group, which must commit or roll it back; it holds its locks"
                                 + " until then");
     }

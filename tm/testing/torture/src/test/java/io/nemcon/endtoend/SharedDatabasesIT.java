@@ -48,7 +48,7 @@ class SharedDatabasesIT extends EndToEnd {
         killInTheMiddle(startTransfers("app", ours, databases, ACCOUNTS, DecidedBy.AUTO));
         int inDoubt = databases.prepared();
         Gtrid ofOther = TransactionCalls.newId(other);
-        String notOfOther = "gtrid NOT LIKE '" + ofOther.group() + "%'";
+        String notOfOther = "gtrid NOT LIKE '" + ofOther.group() + "%' AND outcome <> 'A'"; // a lookup adds such rows
         Gtrid forgotten = new Gtrid(ofOther.group(), ofOther.incarnation(), new SessionId(3), 1);
         int ourDecisions = decisions(notOfOther);
         assertThat(ourDecisions).isPositive();

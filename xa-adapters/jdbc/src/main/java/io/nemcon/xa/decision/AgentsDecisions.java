@@ -8,18 +8,15 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.decision.DecisionRows.Row;
 import io.nemcon.xa.engine.SessionRecord;
+import io.nemcon.xa.ledgers.LedgerRows;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** The table of decisions as the agent of its database reads it, over the agent's own connection. Not thread-safe. */
 public final class AgentsDecisions implements DecisionRecords {
-
-    /** Minimum age of rows that the sweep deals with. Younger ones are left to the processes that wrote them. */
-    private static final long OLD_MS = TimeUnit.MINUTES.toMillis(1);
 
     /** A task for a connection in auto-commit mode. */
     public interface Task<T> {
@@ -71,7 +68,7 @@ public final class AgentsDecisions implements DecisionRecords {
                 max,
                 listedUpTo.startsWith(prefix) ? listedUpTo : prefix,
                 prefix + DecisionRows.BEHIND_DIGITS,
-                now - OLD_MS));
+                now - KEPT_MS));
         listedUpTo = rows.size() < max ? "" : rows.get(rows.size() - 1).key();
         List<NotedDecision> old = new ArrayList<>();
         for (Row row : rows) {
@@ -136,6 +133,13 @@ public final class AgentsDecisions implements DecisionRecords {
             }
             return commits;
         });
+    }
+
+    /** Describes a recent row of another ledger; empty if there is none. */
+    public String signOfOtherLedger(GroupId own) throws ResourceUnreachableException {
+        return run((table, connection) -> table.isThere(connection) && table.mayWrite(connection)
+                ? new LedgerRows(table.name(), "gtrid", false, "decided_at").signOfOther(connection, own)
+                : "");
     }
 
     private <T> T run(TableTask<T> task) throws ResourceUnreachableException {

@@ -48,7 +48,7 @@ final class H2Place {
         return Long.valueOf(String.valueOf(text(connection, "SELECT " + NUMBER)));
     }
 
-    private static @Nullable String text(Connection connection, String question) throws SQLException {
+    static @Nullable String text(Connection connection, String question) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(question)) {
             return row.next() ? row.getString(1) : null;

@@ -103,8 +103,12 @@ final class H2Prepared {
 
     static void finish(Connection connection, String name, boolean commit) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute((commit ? "COMMIT" : "ROLLBACK") + " TRANSACTION " + H2Names.quoted(name));
+            statement.execute(statement(name, commit));
         }
+    }
+
+    static String statement(String name, boolean commit) {
+        return (commit ? "COMMIT" : "ROLLBACK") + " TRANSACTION " + H2Names.quoted(name);
     }
 
     static List<String> names(Connection connection) throws SQLException {

@@ -4,6 +4,8 @@ import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.NumberedPlace;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.GroupId;
+import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
@@ -142,5 +144,16 @@ final class H2Recovery extends DatabaseRecovery<Connection> {
     @Override
     public boolean hasWitness() {
         return false;
+    }
+
+    @Override
+    public String signOfOtherLedger(GroupId own) throws ResourceUnreachableException {
+        String sign = ask(open -> H2LastLedger.signOfOther(open, own));
+        return sign.isEmpty() ? decisions.signOfOtherLedger(own) : sign;
+    }
+
+    @Override
+    public String statementToFinish(Listed listed, Decision decision) {
+        return H2Prepared.statement(listed.text(), decision == Decision.COMMIT);
     }
 }

@@ -15,6 +15,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.h2.api.ErrorCode;
@@ -225,5 +226,15 @@ final class H2UndoLog implements UndoLog {
         String message = String.valueOf(error.getMessage());
         int statement = message.indexOf("; SQL statement:");
         return (statement < 0 ? message : message.substring(0, statement)).replace('\n', ' ');
+    }
+
+    @Override
+    public String signOfOtherLedger(Connection connection, boolean pooled, GroupId own) throws SQLException {
+        return H2LastLedger.signOfOther(connection, own);
+    }
+
+    @Override
+    public String statementToCommit(BranchId branch) {
+        return "CALL NEMCON.SETTLE(X'" + HexFormat.of().formatHex(H2Functions.id(branch)) + "')";
     }
 }

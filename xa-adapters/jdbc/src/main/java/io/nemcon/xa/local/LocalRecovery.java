@@ -8,6 +8,7 @@ import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
@@ -140,5 +141,10 @@ final class LocalRecovery implements RecoverableResource {
     @Override
     public void close() {
         connection.release();
+    }
+
+    @Override
+    public String signOfOtherLedger(GroupId own) throws ResourceUnreachableException {
+        return decisions.signOfOtherLedger(own);
     }
 }

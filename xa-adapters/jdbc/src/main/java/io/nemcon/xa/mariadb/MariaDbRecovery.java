@@ -10,6 +10,7 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.ledgers.LedgerRows;
 import io.nemcon.xa.mariadb.MariaDbInspection.PreparedRow;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Deadline;
@@ -228,6 +229,31 @@ final class MariaDbRecovery extends XaRecovery {
         ask(inspection -> {
             sweep.remove(inspection, group, branches);
             return ACKNOWLEDGED;
+        });
+    }
+
+    @Override
+    String markerOfOtherLedger(MariaDbInspection server, GroupId own) throws SQLException {
+        return server.isThere(table)
+                ? new LedgerRows(table.name(), "branch", true, "prepared_at DIV 1000")
+                        .signOfOther(server.connection(), own)
+                : "";
+    }
+
+    @Override
+    String xid(BranchId branch) {
+        return MariaDbXid.literal(branch);
+    }
+
+    @Override
+    public boolean hasCommittedAny(List<BranchId> branches) throws ResourceUnreachableException {
+        return askPrimary(server -> {
+            for (BranchId branch : branches) {
+                if (marker(server, branch, Witness.NONE) == Testimony.COMMITTED) {
+                    return true;
+                }
+            }
+            return false;
         });
     }
 }

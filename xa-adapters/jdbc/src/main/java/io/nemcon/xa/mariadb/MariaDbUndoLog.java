@@ -7,6 +7,7 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.xa.ledgers.LedgerRows;
 import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
 import io.nemcon.xa.mariadb.undo.NewTables;
 import io.nemcon.xa.redo.ReachedNumber;
@@ -51,6 +52,7 @@ final class MariaDbUndoLog implements UndoLog {
     private final String place;
 
     private final MariaDbDecisionTable decisions;
+    private final InnoDbLedgerLocks ledgerLocks = new InnoDbLedgerLocks();
 
     /**
      * Whether the triggers' own count of images is right as long as no statement fails, as the last look for damage has
@@ -418,5 +420,18 @@ final class MariaDbUndoLog implements UndoLog {
     @Override
     public String words(SQLException error) {
         return MariaDbErrors.message(error);
+    }
+
+    @Override
+    public String signOfOtherLedger(Connection connection, boolean pooled, GroupId own) throws SQLException {
+        String sign = ledgerLocks.signOfOther(connection, own);
+        return sign.isEmpty()
+                ? new LedgerRows(place + "nemcon_branches", "gtrid", true, "since").signOfOther(connection, own)
+                : sign;
+    }
+
+    @Override
+    public String statementToCommit(BranchId branch) {
+        return "CALL " + place + "nemcon_commit(" + MariaDbXid.key(branch) + ")";
     }
 }

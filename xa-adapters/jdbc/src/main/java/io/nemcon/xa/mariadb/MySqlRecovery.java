@@ -10,6 +10,7 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.ledgers.LedgerRows;
 import io.nemcon.xa.local.QualifiedTable;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.vendor.WitnessRows;
@@ -118,5 +119,23 @@ final class MySqlRecovery extends XaRecovery implements BatchedMarkers {
             rows.remove(server.connection(), group, branches);
             return ACKNOWLEDGED;
         });
+    }
+
+    @Override
+    String markerOfOtherLedger(MariaDbInspection server, GroupId own) throws SQLException {
+        return rows.number(server.connection()) == null
+                ? ""
+                : new LedgerRows(rows.name(), "branch", false, "prepared_at").signOfOther(server.connection(), own);
+    }
+
+    @Override
+    String xid(BranchId branch) {
+        return MySqlXids.literal(branch);
+    }
+
+    @Override
+    public boolean hasCommittedAny(List<BranchId> branches) throws ResourceUnreachableException {
+        return askPrimary(server -> rows.number(server.connection()) != null
+                && !rows.committedAmong(server.connection(), branches).isEmpty());
     }
 }

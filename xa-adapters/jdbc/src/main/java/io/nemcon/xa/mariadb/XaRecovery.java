@@ -4,6 +4,8 @@ import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.GroupId;
+import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
@@ -33,6 +35,7 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> {
     private final AdapterSettings settings;
     private final MariaDbKeeping keeping;
     private final AgentsDecisions decisions;
+    private final InnoDbLedgerLocks ledgerLocks = new InnoDbLedgerLocks();
 
     /** When each branch was seen first, because the server does not tell its age. */
     private final Map<String, Long> seenSinceNanos = new HashMap<>();
@@ -46,6 +49,12 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> {
 
     /** Returns the table of an application that uses this database in local mode. */
     abstract DecisionTable decisionTable(Connection connection) throws SQLException;
+
+    /** Describes a recent commit marker of another ledger; empty if there is none. */
+    abstract String markerOfOtherLedger(MariaDbInspection server, GroupId own) throws SQLException;
+
+    /** Returns the branch's XID as the XA statements take it. */
+    abstract String xid(BranchId branch);
 
     /** Returns what the commit marker says of a branch that is not prepared. */
     abstract Testimony marker(MariaDbInspection server, BranchId branch, Witness witness) throws SQLException;
@@ -153,5 +162,20 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> {
     @Override
     public final boolean hasWitness() {
         return true;
+    }
+
+    @Override
+    public final String signOfOtherLedger(GroupId own) throws ResourceUnreachableException {
+        String sign = ask(server -> {
+            String connected = ledgerLocks.signOfOther(server.connection(), own);
+            return connected.isEmpty() ? markerOfOtherLedger(server, own) : connected;
+        });
+        return sign.isEmpty() ? decisions.signOfOtherLedger(own) : sign;
+    }
+
+    @Override
+    public final String statementToFinish(Listed listed, Decision decision) {
+        BranchId branch = listed.branch();
+        return branch == null ? "" : (decision == Decision.COMMIT ? "XA COMMIT " : "XA ROLLBACK ") + xid(branch);
     }
 }

@@ -5,6 +5,8 @@ import io.nemcon.agent.PreparedUse;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.id.GroupId;
+import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
@@ -25,6 +27,7 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> {
     private final AdapterSettings settings;
     private final LeftReports reports;
     private final AgentsDecisions decisions;
+    private final PostgresLedgerSigns ledgerSigns = new PostgresLedgerSigns();
     /** The role whose branches this session could not end; empty if there was none. Agent thread only. */
     private String hinderingRole = "";
 
@@ -165,5 +168,16 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> {
     @Override
     public boolean hasWitness() {
         return true;
+    }
+
+    @Override
+    public String signOfOtherLedger(GroupId own) throws ResourceUnreachableException {
+        String sign = ask(open -> ledgerSigns.signOfOther(open.connection(), open.isPooled(), own));
+        return sign.isEmpty() ? decisions.signOfOtherLedger(own) : sign;
+    }
+
+    @Override
+    public String statementToFinish(Listed listed, Decision decision) {
+        return (decision == Decision.COMMIT ? "COMMIT" : "ROLLBACK") + " PREPARED " + PostgresGid.quoted(listed.text());
     }
 }

@@ -38,6 +38,7 @@ final class PostgresUndoLog implements UndoLog {
     private static final String NOT_CHANGED = "The row was not changed by others.";
 
     private final PostgresUndoSchema schema = new PostgresUndoSchema();
+    private final PostgresLedgerSigns ledgerSigns = new PostgresLedgerSigns();
     private final PostgresDecisionTable decisions = new PostgresDecisionTable();
 
     /** Position after which {@link #ended} continues. */
@@ -327,5 +328,16 @@ final class PostgresUndoLog implements UndoLog {
     @Override
     public String words(SQLException error) {
         return PostgresErrors.message(error);
+    }
+
+    @Override
+    public String signOfOtherLedger(Connection connection, boolean pooled, GroupId own) throws SQLException {
+        return ledgerSigns.signOfOther(connection, pooled, own);
+    }
+
+    @Override
+    public String statementToCommit(BranchId branch) {
+        return "SELECT nemcon.mark_committed(ARRAY[decode('" + branch.gtrid() + "', 'hex')], ARRAY[decode('"
+                + HexFormat.of().formatHex(branch.bqual()) + "', 'hex')])";
     }
 }

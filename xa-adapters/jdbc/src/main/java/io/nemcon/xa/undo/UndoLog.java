@@ -161,6 +161,20 @@ public interface UndoLog {
      */
     String damage(Connection connection) throws SQLException;
 
+    /**
+     * See {@link io.nemcon.agent.RecoverableResource#signOfOtherLedger}. The decision table is checked by the caller.
+     *
+     * @param pooled what {@link #setUp} has returned
+     */
+    default String signOfOtherLedger(Connection connection, boolean pooled, GroupId own) throws SQLException {
+        return "";
+    }
+
+    /** Returns the SQL with which an operator commits a branch that has voted; empty if there is none. */
+    default String statementToCommit(BranchId branch) {
+        return "";
+    }
+
     /** Whether the error is a refusal by a server that is alive, so that the command had no effect. */
     boolean refused(SQLException error);
 

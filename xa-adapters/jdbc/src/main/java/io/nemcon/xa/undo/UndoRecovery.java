@@ -7,6 +7,7 @@ import io.nemcon.agent.UndoUse;
 import io.nemcon.agent.WitnessedBranch;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
+import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
@@ -286,5 +287,30 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> {
     @Override
     public @Nullable Shipping shipping() {
         return RedoShipping.of(settings);
+    }
+
+    @Override
+    public String signOfOtherLedger(GroupId own) throws ResourceUnreachableException {
+        String sign = onConnection(open -> log.signOfOtherLedger(open, runBehindPooler != null, own));
+        return sign.isEmpty() && decisions != null ? decisions.signOfOtherLedger(own) : sign;
+    }
+
+    @Override
+    public boolean hasCommittedAny(List<BranchId> branches) throws ResourceUnreachableException {
+        return onConnection(open -> {
+            for (BranchId branch : branches) {
+                if (log.stateOf(open, branch) == UndoLog.State.COMMITTED) {
+                    return true;
+                }
+            }
+            return false;
+        });
+    }
+
+    /** A branch in undo mode does not name its last resource, so its rollback is never proved. */
+    @Override
+    public String statementToFinish(Listed listed, Decision decision) {
+        BranchId branch = listed.branch();
+        return branch == null || decision != Decision.COMMIT ? "" : log.statementToCommit(branch);
     }
 }

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -141,6 +142,7 @@ final class StoppedApplication {
                 return real.databasesDecide();
             }
         };
-        return NemconDataSource.builder(stopping, RecoveryRegistrar.of(ParticipantAgent.of(nemcon)), name);
+        return NemconDataSource.builder(stopping, RecoveryRegistrar.of(ParticipantAgent.of(nemcon)), name)
+                .verifyTimeout(Duration.ofMinutes(1)); // A new JVM on a busy machine connects slowly.
     }
 }

@@ -5,9 +5,15 @@ import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.VitalSigns;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.node.host.Host;
 import io.nemcon.spring.boot.LedgerFolders.Held;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -18,34 +24,45 @@ import org.springframework.context.SmartLifecycle;
 /**
  * Finishes what killed instances of the application left prepared, by the ledgers in their folders. Otherwise rows
  * would stay locked until as many instances run on this machine again. Each instance looks for such ledgers every few
- * seconds.
+ * seconds. An application that has moved to a group does the same for the ledgers that it had before.
  */
 final class AbandonedLedgers implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedLedgers.class);
     private static final long LOOK_EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
-    private static final long SETTLED_WITHIN_NANOS = TimeUnit.MINUTES.toNanos(2);
-    private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
 
     /** Longest wait for a call of a driver, which is never interrupted. */
     private static final long STOP_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final LedgerFolders folders;
     private final Recoverables recoverables;
+    private final Nemcon nemcon;
+    private final boolean hasGroup;
     private final Host host = Host.real();
+
+    /** The folder in {@code nemcon.folder} of an application with a group, until its ledger is recovered. */
+    private volatile @Nullable Path namedFolder;
+
+    /** The last failure, so that a repeated one is logged once. */
+    private volatile String lastFailure = "";
+
     private volatile Host.@Nullable Worker worker;
 
     /** Each start has a flag of its own, because the previous thread may still be running. */
     private volatile AtomicBoolean stopping = new AtomicBoolean();
 
-    AbandonedLedgers(LedgerFolders folders, Recoverables recoverables) {
+    AbandonedLedgers(LedgerFolders folders, Recoverables recoverables, Nemcon nemcon, NemconProperties properties) {
+        this.nemcon = nemcon;
+        this.hasGroup = properties.getGroup() != null;
+        this.namedFolder = hasGroup ? properties.getFolder() : null;
         this.folders = folders;
         this.recoverables = recoverables;
     }
 
     @Override
     public void start() {
-        if (!folders.isTaken()) {
+        if (!folders.isTaken() && !hasGroup) {
             return; // the ledger is elsewhere, and so are those of other instances
         }
         AtomicBoolean stopped = new AtomicBoolean();
@@ -87,56 +104,65 @@ final class AbandonedLedgers implements SmartLifecycle {
     private void tryToFinishOne() throws InterruptedException {
         try {
             finishOne();
+            lastFailure = "";
         } catch (InterruptedException stopped) {
             throw stopped;
         } catch (Exception failed) { // a bad folder must not end the search
-            LOG.warn(
-                    "transactions that a stopped instance of this application left behind could not be recovered;"
-                            + " trying again",
-                    failed);
+            if (!failed.toString().equals(lastFailure)) {
+                lastFailure = failed.toString();
+                LOG.warn(
+                        "transactions that a stopped instance of this application left behind could not be recovered;"
+                                + " trying again",
+                        failed);
+            }
         }
     }
 
     private void finishOne() throws IOException, ResourceUnreachableException, InterruptedException {
         try (Held left = folders.abandoned()) {
-            if (left != null) {
-                if (finish(left)) {
-                    folders.settled(left);
-                } else {
-                    LOG.warn(
-                            "a stopped instance of this application left transactions that are not finished yet: its"
-                                    + " ledger is in {}",
-                            left.folder());
-                }
+            if (left != null && finish(left.folder())) {
+                folders.settled(left);
             }
+        }
+        Path named = namedFolder;
+        if (named != null && LedgerFolders.holdsLedger(named) && finish(named)) {
+            namedFolder = null;
         }
     }
 
-    /** Opens the ledger and has an agent finish its branches. Returns whether nothing is left. */
-    private boolean finish(Held left) throws ResourceUnreachableException, InterruptedException {
-        NemconConfig config =
-                NemconConfig.embedded(left.folder()).name("recovery").standingAgent();
-        try (Nemcon other = Nemcon.open(config)) {
+    /** Opens the ledger and has an agent finish its branches. Returns false if that has to be tried again. */
+    private boolean finish(Path folder) throws ResourceUnreachableException, InterruptedException {
+        try (Nemcon other =
+                Nemcon.open(NemconConfig.embedded(folder).name("recovery").standingAgent())) {
             ParticipantAgent agent = ParticipantAgent.of(other);
+            Set<ResourceName> used = agent.awaitRecovery(Duration.ZERO);
+            if (!used.isEmpty() && Collections.disjoint(used, ownResources())) {
+                LOG.warn(
+                        "the ledger in {} is not recovered, because this application has none of its resources {}",
+                        folder,
+                        used);
+                return true;
+            }
             for (Recoverables.Opening one : recoverables.all()) {
                 agent.register(one.open());
             }
-            long untilNanos = System.nanoTime() + SETTLED_WITHIN_NANOS;
-            while (System.nanoTime() - untilNanos < 0) {
-                if (agent.vitals().stream().allMatch(AbandonedLedgers::isSettled)) {
-                    return true;
-                }
-                host.sleep(STEP_NANOS);
+            Set<ResourceName> left = agent.awaitRecovery(RECOVERY_TIMEOUT);
+            if (!left.isEmpty()) {
+                LOG.warn(
+                        "a stopped instance of this application may have left unfinished transactions in {}: keep its"
+                                + " ledger in {}",
+                        left,
+                        folder);
+            } else if (hasGroup) {
+                LOG.info("the embedded ledger in {} has no unfinished transactions, and can be deleted", folder);
             }
-            return false;
+            return agent.vitals().stream().map(VitalSigns::resource).noneMatch(left::contains);
         }
     }
 
-    private static boolean isSettled(VitalSigns resource) {
-        return resource.active()
-                && resource.resourceAnswers()
-                && resource.scannedAgoMs() != VitalSigns.NEVER
-                && resource.unfinished() == 0
-                && resource.oldestPreparedMs() == VitalSigns.NEVER;
+    private List<ResourceName> ownResources() {
+        return ParticipantAgent.of(nemcon).vitals().stream()
+                .map(VitalSigns::resource)
+                .toList();
     }
 }

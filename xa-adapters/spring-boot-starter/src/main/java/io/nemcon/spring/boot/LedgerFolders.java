@@ -69,10 +69,10 @@ final class LedgerFolders implements DisposableBean {
 
     /** Takes a folder that another instance has left and that may have unfinished work; null if there is none. */
     synchronized @Nullable Held abandoned() {
-        for (int number = 1; own != null && number <= INSTANCES_MAX; number++) {
+        for (int number = 1; number <= INSTANCES_MAX; number++) {
             Path folder = folder(number);
-            if (Files.isDirectory(folder)
-                    && !folder.equals(own.folder())
+            if (holdsLedger(folder)
+                    && (own == null || !folder.equals(own.folder()))
                     && !taken(folder).equals(settled.get(folder))) {
                 Held held = hold(folder);
                 if (held != null) {
@@ -81,6 +81,11 @@ final class LedgerFolders implements DisposableBean {
             }
         }
         return null;
+    }
+
+    /** Whether a ledger was created in this folder. Opening any other folder would create one. */
+    static boolean holdsLedger(Path folder) {
+        return Files.isRegularFile(folder.resolve("FORMAT"));
     }
 
     /** Notes that nothing is left to be done in the folder, until another instance has used it. */

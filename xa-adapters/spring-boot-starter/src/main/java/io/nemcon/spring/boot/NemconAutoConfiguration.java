@@ -80,10 +80,11 @@ public class NemconAutoConfiguration {
         return new Recoverables();
     }
 
-    /** Does nothing if the ledger is not in one of these folders. */
+    /** Does nothing unless the ledger is in one of these folders, or the application has a group. */
     @Bean
-    AbandonedLedgers nemconAbandonedLedgers(LedgerFolders folders, Recoverables recoverables, Nemcon nemcon) {
-        return new AbandonedLedgers(folders, recoverables);
+    AbandonedLedgers nemconAbandonedLedgers(
+            LedgerFolders folders, Recoverables recoverables, Nemcon nemcon, NemconProperties properties) {
+        return new AbandonedLedgers(folders, recoverables, nemcon, properties);
     }
 
     /** @param closedLast is closed after the client, because the client depends on it */

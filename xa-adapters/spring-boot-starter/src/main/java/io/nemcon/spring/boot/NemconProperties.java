@@ -27,7 +27,7 @@ public class NemconProperties {
 
     /**
      * Folder of the embedded ledger, for one instance at a time. Default: nemcon-data, and nemcon-data-2 and so on for
-     * further instances on the same machine.
+     * further instances on the same machine. With a group, the transactions of a ledger there are still finished.
      */
     private @Nullable Path folder;
 

@@ -2,8 +2,9 @@ package io.nemcon.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
 import io.nemcon.spring.boot.LedgerFolders.Held;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +34,7 @@ class LedgerFoldersTest {
         LedgerFolders one = new LedgerFolders(folder.resolve("data"));
         LedgerFolders other = new LedgerFolders(folder.resolve("data"));
         one.take();
-        Files.createDirectory(other.take());
+        Nemcon.open(NemconConfig.embedded(other.take())).close();
         assertThat(one.abandoned()).isNull();
         other.destroy();
 

@@ -42,6 +42,11 @@ final class ClientHealth implements MetricSink {
                             + " does");
         }
         details.put("resources", resources);
+        Map<String, Object> warnings = new LinkedHashMap<>();
+        ParticipantAgent.of(nemcon).warnings().forEach((resource, warning) -> warnings.put(resource.value(), warning));
+        if (!warnings.isEmpty()) {
+            details.put("warnings", warnings);
+        }
         return details;
     }
 }

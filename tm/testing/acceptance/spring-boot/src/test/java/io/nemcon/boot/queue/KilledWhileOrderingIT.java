@@ -7,6 +7,8 @@ import io.nemcon.fixtures.database.PostgresServer;
 import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.server.TmServer;
+import io.nemcon.server.config.NodeConfig;
 import jakarta.jms.Connection;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -18,6 +20,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.activemq.artemis.core.config.Configuration;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
@@ -27,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -122,9 +128,12 @@ class KilledWhileOrderingIT {
     }
 
     /** Runs it until something is prepared, and then no longer. */
-    private void killWhileOrdering(int number) throws Exception {
+    private void killWhileOrdering(int number, String... more) throws Exception {
         Path said = folder.resolve("application-" + number + ".log");
-        ChildProcess application = application(said, "--first=" + number * APART);
+        ChildProcess application = application(
+                said,
+                Stream.concat(Stream.of("--first=" + number * APART), Stream.of(more))
+                        .toArray(String[]::new));
         await(said.toString())
                 .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
@@ -164,5 +173,23 @@ class KilledWhileOrderingIT {
 
         assertThat(folder.resolve("nemcon-data-2")).isDirectory();
         seeThatEachOrderIsInBothOrInNone();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--nemcon.name=shop", "--nemcon.folder=named-ledger"})
+    void anApplicationThatMovesToAGroupAfterACrashFinishesWhatItsEmbeddedLedgerLeft(String setting) throws Exception {
+        killWhileOrdering(1, setting);
+
+        String address = FreePorts.address();
+        List<String> node = List.of("node.listen=" + address, "data.folder=" + folder.resolve("node"));
+        try (TmServer group = new TmServer(NodeConfig.read(null, Map.of(), node), "test")) {
+            group.start();
+            Path said = folder.resolve("moved.log");
+            application(said, setting, "--nemcon.group=" + address);
+
+            await().atMost(TIMEOUT).until(() -> Files.readString(said).contains("can be deleted"));
+            assertThat(preparedInDatabase() + preparedInBroker()).isZero();
+            seeThatEachOrderIsInBothOrInNone();
+        }
     }
 }

@@ -1,0 +1,81 @@
+package io.nemcon.agent;
+
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Decision;
+import io.nemcon.core.recovery.Listed;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the databases of this process show about a prepared branch of another ledger, and what follows from that.
+ *
+ * <p>A decision row or the commit marker of any other branch proves a commit. A rollback is proved only by the last
+ * resource that the branch itself names. A missing marker proves nothing: the decision may be in the other ledger
+ * alone, PostgreSQL and H2 keep no markers, and the transaction may have used databases that this process lacks.
+ */
+record BranchEvidence(Listed branch, Map<ResourceName, Finding> findings) {
+
+    /** What one database shows about the branch's transaction. */
+    enum Finding {
+        DECISION_ROW("has the decision row of the commit"),
+        COMMIT_MARKER("has the commit marker of its branch"),
+        RULED_OUT("is the last resource, has not committed, and no longer can"),
+        PREPARED("has a prepared branch"),
+        NOTHING("has no record, which proves nothing"),
+        NO_ANSWER("did not answer");
+
+        private final String message;
+
+        Finding(String message) {
+            this.message = message;
+        }
+
+        boolean provesCommit() {
+            return this == DECISION_ROW || this == COMMIT_MARKER;
+        }
+    }
+
+    boolean isComplete() {
+        return !findings.containsValue(Finding.NO_ANSWER);
+    }
+
+    /** Returns the proven outcome of the transaction; null if there is no proof. */
+    @Nullable
+    Decision outcome() {
+        if (branch.onePhase() || findings.values().stream().anyMatch(Finding::provesCommit)) {
+            return Decision.COMMIT;
+        }
+        return isComplete() && findings.containsValue(Finding.RULED_OUT) ? Decision.ABORT : null;
+    }
+
+    /**
+     * Describes the outcome and what to do. The findings come last, because an incident cuts a long text.
+     *
+     * @param statements returns the SQL that finishes the branch, or an empty text
+     */
+    String describe(Function<Decision, String> statements) {
+        Decision outcome = outcome();
+        String statement = statements.apply(outcome == null ? Decision.COMMIT : outcome);
+        return advice(outcome) + (statement.isEmpty() ? "." : ": " + statement + ";") + " Evidence: "
+                + (branch.onePhase() ? "the application had sent a one-phase commit; " : "")
+                + findings.entrySet().stream()
+                        .sorted(Map.Entry.<ResourceName, Finding>comparingByValue()
+                                .thenComparing(Map.Entry.comparingByKey()))
+                        .map(one -> one.getKey() + " " + one.getValue().message)
+                        .collect(Collectors.joining("; "));
+    }
+
+    private static String advice(@Nullable Decision outcome) {
+        if (outcome == null) {
+            return "The outcome is unknown, and the transaction may have committed elsewhere. If that ledger still"
+                    + " exists, let it finish the branch. Otherwise look for the transaction's changes in its other"
+                    + " databases, and if one has committed them, commit this branch";
+        }
+        return outcome == Decision.COMMIT
+                ? "The transaction has committed, so commit this branch"
+                : "The transaction has not committed, so roll this branch back, unless one of its databases has"
+                        + " crashed, failed over or been restored since the branch was prepared";
+    }
+}

@@ -1,0 +1,95 @@
+package io.nemcon.xa.postgresql;
+
+import io.nemcon.core.id.GroupId;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets the embedded ledgers that use a database notice each other, in two ways.
+ *
+ * <p>The agent of each holds a shared advisory lock for its session, whose second key is a hash of the ledger's id.
+ * That needs no privilege, but ends with the process, and a pooler would pass it on to other clients.
+ *
+ * <p>The comment of an empty schema names the ledger that has started last. Unlike a table, it is not replicated to
+ * subscribers, and needs no privilege for a dump.
+ */
+final class PostgresLedgerSigns {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresLedgerSigns.class);
+
+    private static final String SCHEMA = "nemcon_ledger";
+
+    /** First half of the lock's key: "NEML". */
+    private static final int KEY = 0x4E454D4C;
+
+    private static final String MAY_LOCK = "select 1 where has_table_privilege('pg_catalog.pg_locks', 'select') and"
+            + " has_function_privilege('pg_catalog.pg_try_advisory_lock_shared(int4, int4)', 'execute')";
+
+    private static final String HOLDERS = "select 1 from pg_catalog.pg_locks where locktype = 'advisory' and classid = "
+            + KEY + " and objsubid = 2 and database = (select oid from pg_catalog.pg_database where datname ="
+            + " pg_catalog.current_database())";
+
+    private static final String THE_SCHEMA = " from pg_catalog.pg_namespace where nspname = '" + SCHEMA + "'";
+
+    private static final String MAY_RECORD = "select 1 where has_database_privilege(current_database(), 'create')"
+            + " and current_setting('transaction_read_only') = 'off'"
+            + " and not exists (select" + THE_SCHEMA + " and not pg_has_role(nspowner, 'usage'))";
+
+    /** Whether this process has tried to write the comment, which it does once. */
+    private volatile boolean recorded;
+
+    /** Leaves the signs of this ledger, and describes one of another ledger; empty if there is none. */
+    String signOfOther(Connection connection, boolean pooled, GroupId own) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            String last = text(statement, "select pg_catalog.obj_description(oid, 'pg_namespace')" + THE_SCHEMA);
+            if (!recorded && !last.equals(own.toString())) {
+                record(statement, own);
+            }
+            recorded = true;
+            if (!pooled && isAnotherConnected(statement, own)) {
+                return "another embedded ledger is connected";
+            }
+            return last.isEmpty() || last.equals(own.toString())
+                    ? ""
+                    : "the comment of the schema " + SCHEMA + " names ledger " + last;
+        }
+    }
+
+    /** The commit does not wait for a standby, and no statement waits long for a lock. */
+    private static void record(Statement statement, GroupId own) throws SQLException {
+        if (text(statement, MAY_RECORD).isEmpty()) {
+            return;
+        }
+        try {
+            statement.execute("select pg_catalog.set_config('synchronous_commit', 'local', true),"
+                    + " pg_catalog.set_config('lock_timeout', '1s', true); CREATE SCHEMA IF NOT EXISTS " + SCHEMA
+                    + "; COMMENT ON SCHEMA " + SCHEMA + " IS '" + own + "'");
+        } catch (SQLException e) {
+            if (!PostgresErrors.isRefusal(e)) {
+                throw e;
+            }
+            LOG.debug("this ledger could not be recorded in the schema {}", SCHEMA, e);
+        }
+    }
+
+    private static boolean isAnotherConnected(Statement statement, GroupId own) throws SQLException {
+        if (text(statement, MAY_LOCK).isEmpty()) {
+            return false;
+        }
+        int id = Long.hashCode(own.bits()) & Integer.MAX_VALUE;
+        statement.execute("select pg_catalog.pg_try_advisory_lock_shared(" + KEY + ", " + id + ") where not exists ("
+                + HOLDERS + " and pid = pg_catalog.pg_backend_pid())");
+        return !text(statement, HOLDERS + " and objid <> " + id).isEmpty();
+    }
+
+    private static String text(Statement statement, String query) throws SQLException {
+        try (ResultSet row = statement.executeQuery(query)) {
+            String text = row.next() ? row.getString(1) : null;
+            return text == null ? "" : text;
+        }
+    }
+}

@@ -1,0 +1,259 @@
+package io.nemcon.xa.conformance;
+
+import static io.nemcon.xa.conformance.ContractApplication.ORDERS;
+import static io.nemcon.xa.conformance.ContractCase.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nemcon.agent.ParticipantAgent;
+import io.nemcon.agent.RecoverableResource;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.client.branch.Branch;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Answer.IncidentInfo;
+import io.nemcon.core.protocol.Decision;
+import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.Vote;
+import io.nemcon.fixtures.database.PlainSql;
+import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.conformance.StoppedApplication.Step;
+import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.testkit.FakeRegistrar;
+import io.nemcon.xa.testkit.FakeTransactions;
+import io.nemcon.xa.testkit.TestPostgres;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Several embedded ledgers use the same databases, at the same time or one after the other. */
+class EmbeddedLedgersIT {
+
+    private static final String COMMITTED = "The transaction has committed";
+    private static final String NOT_COMMITTED = "The transaction has not committed";
+    private static final String UNKNOWN = "The outcome is unknown";
+    private static final Pattern STATEMENT = Pattern.compile(": ([A-Z][^;]*); Evidence");
+
+    @TempDir
+    private Path folder;
+
+    private ContractCase test;
+
+    private void createDatabase(Combination combination) throws SQLException {
+        ConformanceDatabase database = combination.newDatabase(folder);
+        database.empty();
+        if (combination.product() == Product.POSTGRES) {
+            TestPostgres.administer(database.url(), "drop schema if exists nemcon_ledger, nemcon_tx cascade");
+        }
+        try (Connection connection = database.connect()) {
+            ContractCase.createAccounts(connection);
+        }
+        database.install();
+        test = new ContractCase(combination, database, combination.createLogin(database), folder.resolve("first"));
+    }
+
+    @AfterEach
+    void emptyDatabase() throws SQLException {
+        test.close();
+        test.database().empty();
+        test.database().shutDown();
+    }
+
+    private ContractApplication openWithNewLedger(String name) throws SQLException {
+        return new ContractApplication(
+                folder.resolve(name), test.login(), test.stockUrl(), (nemcon, resource) -> NemconDataSource.builder(
+                                nemcon, resource)
+                        .maximumPoolSize(2));
+    }
+
+    /** Returns the warning about the database under test after its agent's first round; null if there is none. */
+    private static String warningAtStartUp(ContractApplication application) {
+        ParticipantAgent agent = application.agent();
+        eventually().until(() -> agent.vitals().stream()
+                .allMatch(signs -> signs.work().rounds() > 0));
+        return agent.warnings().get(new ResourceName(ORDERS));
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "(DERBY|FIREBIRD).*")
+    void aSecondLedgerIsWarnedAtStartUpAndARestartedOneIsNot(Combination combination) throws Exception {
+        createDatabase(combination);
+        try (ContractApplication first = test.open()) {
+            assertThat(warningAtStartUp(first)).isNull();
+            if (combination.mode() == Mode.LOCAL) {
+                first.transfer(1);
+            }
+        }
+        ContractApplication restarted = test.open();
+        assertThat(warningAtStartUp(restarted)).isNull();
+
+        try (ContractApplication second = openWithNewLedger("second")) {
+            assertThat(warningAtStartUp(second)).contains("another ledger", "half committed", "nemcon.group");
+            assertThat(second.agent().vitals()).allMatch(signs -> signs.isHealthy());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "(DERBY|FIREBIRD).*")
+    void aNewLedgerIsWarnedOfOneThatHasStopped(Combination combination) throws Exception {
+        createDatabase(combination);
+        try (ContractApplication first = test.open()) {
+            assertThat(warningAtStartUp(first)).isNull();
+            first.transfer(1);
+        }
+
+        try (ContractApplication second = openWithNewLedger("second")) {
+            assertThat(warningAtStartUp(second)).containsPattern("ledger \\p{XDigit}{16}");
+        }
+    }
+
+    @Test
+    void aPostgresUserWhoMayCreateNothingIsWarnedOfALedgerThatIsConnected() throws Exception {
+        createDatabase(Combination.POSTGRES_TWO_PHASE);
+        String database = TestPostgres.ask(test.database().url(), "select current_database()");
+        String privilege = " create on database " + database;
+        TestPostgres.execute(test.database().url(), "revoke" + privilege + " from current_user");
+        try {
+            assertThat(warningAtStartUp(test.open())).isNull();
+
+            try (ContractApplication second = openWithNewLedger("second")) {
+                assertThat(warningAtStartUp(second)).contains("another embedded ledger is connected");
+            }
+            assertThat(TestPostgres.ask(test.database().url(), "select to_regnamespace('nemcon_ledger')"))
+                    .isNull();
+        } finally {
+            TestPostgres.execute(test.database().url(), "grant" + privilege + " to current_user");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES_LOCAL", "MYSQL_TWO_PHASE", "MARIADB_UNDO"})
+    void theIncidentsOfALostLedgerAgreeWithItsDecisions(Combination combination) throws Exception {
+        createDatabase(combination);
+        StoppedApplication.runAndKill(test);
+
+        List<IncidentInfo> incidents = incidentsOfANewLedger();
+
+        for (IncidentInfo incident : incidents) {
+            String advice = incident.evidence();
+            assertThat(advice).containsAnyOf(COMMITTED, NOT_COMMITTED, UNKNOWN).doesNotContain("did not answer");
+            if (!advice.contains(NOT_COMMITTED)) {
+                assertThat(advice).doesNotContainIgnoringCase("roll");
+            }
+        }
+        assertThat(incidents.stream().anyMatch(one -> one.evidence().contains(COMMITTED)))
+                .as("a commit is proved: %s", incidents)
+                .isEqualTo(combination != Combination.POSTGRES_TWO_PHASE);
+        assertThat(incidents.stream().anyMatch(one -> one.evidence().contains(NOT_COMMITTED)))
+                .as("a rollback is proved: %s", incidents)
+                .isEqualTo(combination.mode() == Mode.LOCAL);
+
+        for (IncidentInfo incident : incidents) {
+            if (!incident.evidence().contains(UNKNOWN)) {
+                runStatementOf(incident);
+            }
+        }
+        assertTheOldLedgerFinishesTheRest();
+    }
+
+    /** An H2 server does not keep the prepared branches of a killed application in two-phase mode. */
+    @Tag("release")
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.MATCH_NONE,
+            names = {"(DERBY|FIREBIRD).*", "POSTGRES_LOCAL", "(MYSQL|H2)_TWO_PHASE", "MARIADB_UNDO"})
+    void theIncidentsOfALostLedgerAgreeWithItsDecisionsInTheOtherModes(Combination combination) throws Exception {
+        theIncidentsOfALostLedgerAgreeWithItsDecisions(combination);
+    }
+
+    /** Nothing proves this outcome, because the other database is PostgreSQL and was not the last resource. */
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.MATCH_ANY,
+            names = {"(POSTGRES|MYSQL|MARIADB)_TWO_PHASE", ".*_UNDO"})
+    void theStatementForAnOperatorCommitsTheBranch(Combination combination) throws Exception {
+        createDatabase(combination);
+        FakeTransactions lost = new FakeTransactions();
+        FakeRegistrar agent = new FakeRegistrar();
+        try (NemconDataSource source = test.login()
+                .configure(NemconDataSource.builder(lost, agent, ORDERS))
+                .examine(false)
+                .build()) {
+            lost.begin();
+            PlainSql.execute(source, "update account set balance = -1 where id = 1");
+            Branch branch = lost.suspend().branch(ORDERS);
+            assertThat(branch.prepare().vote()).isEqualTo(Vote.YES);
+            branch.release();
+            RecoverableResource resource = agent.resource(ORDERS);
+
+            String statement = resource.statementToFinish(resource.prepared().get(0), Decision.COMMIT);
+
+            eventually()
+                    .ignoreExceptions()
+                    .until(
+                            () -> { // MariaDB refuses until the branch's session has ended
+                                try (Connection connection = test.database().connect()) {
+                                    ContractCase.execute(connection, statement);
+                                    return true;
+                                }
+                            });
+        }
+        assertThat(test.database().prepared()).isEmpty();
+        assertThat(test.withdrawn(1)).isEqualTo(1);
+    }
+
+    private List<IncidentInfo> incidentsOfANewLedger() throws Exception {
+        try (ContractApplication replacement = openWithNewLedger("empty")) {
+            eventually().until(() -> replacement.incidents().size() == prepared());
+            Answer open = replacement
+                    .nemcon()
+                    .agentPort()
+                    .query(Query.Incidents.open())
+                    .get();
+            return ((Answer.Incidents) open).incidents();
+        }
+    }
+
+    private int prepared() throws SQLException {
+        return test.database().prepared().size()
+                + Integer.parseInt(TestPostgres.ask(test.stockUrl(), "select count(*) from pg_prepared_xacts"));
+    }
+
+    private void runStatementOf(IncidentInfo incident) throws SQLException {
+        Matcher statement = STATEMENT.matcher(incident.evidence());
+        assertThat(statement.find()).as(incident.evidence()).isTrue();
+        int before = prepared();
+        try (Connection connection = incident.resource().value().equals(ORDERS)
+                ? test.database().connect()
+                : DriverManager.getConnection(test.stockUrl())) {
+            ContractCase.execute(connection, statement.group(1));
+        }
+        assertThat(prepared()).isEqualTo(before - 1);
+    }
+
+    private void assertTheOldLedgerFinishesTheRest() throws Exception {
+        try (Nemcon withoutDatabases = Nemcon.open(NemconConfig.embedded(test.ledger()))) {
+            assertThat(ParticipantAgent.of(withoutDatabases).awaitRecovery(Duration.ZERO))
+                    .extracting(ResourceName::value)
+                    .containsExactly(ORDERS, ContractApplication.STOCK);
+        }
+        ContractApplication old = test.open();
+        assertThat(old.agent().awaitRecovery(Duration.ofMinutes(1))).isEmpty();
+        assertThat(prepared()).isZero();
+        assertThat(old.incidents()).isEmpty();
+        for (Step step : Step.values()) {
+            test.assertTransferred(step.ordinal(), step.isDecided(test.login().mode()) ? 1 : 0);
+        }
+    }
+}
