@@ -107,6 +107,10 @@ spec:
               value: 0.0.0.0:7660
             - name: NEMCON_HTTP_PROBES
               value: 0.0.0.0:7662
+            # The heap gets half of the memory limit below, and network buffers and the JVM itself the rest. A quarter
+            # of the heap is the budget for the group's state, so raise the limit to get a larger one.
+            - name: NEMCON_JAVA_OPTS
+              value: -XX:MaxRAMPercentage=50
             # For operators: kubectl exec nemcon-0 -- nemcon status
             - name: NEMCON_NODES
               value: nemcon-0.nemcon:7650,nemcon-1.nemcon:7650,nemcon-2.nemcon:7650

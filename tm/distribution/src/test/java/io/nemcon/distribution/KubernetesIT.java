@@ -32,7 +32,7 @@ class KubernetesIT {
                         (MatchResult one) -> one.group(1),
                         one -> one.group(2).replace("$(POD)", "nemcon-1").replace("/etc/nemcon", keys.toString())));
 
-        assertThat(variables).hasSize(13);
+        assertThat(variables).hasSize(14).containsEntry("NEMCON_JAVA_OPTS", "-XX:MaxRAMPercentage=50");
         assertThat(NodeConfig.read(null, variables, List.of()).described())
                 .contains("node.address=nemcon-1.nemcon:7650", "node.listen=0.0.0.0:7650");
     }

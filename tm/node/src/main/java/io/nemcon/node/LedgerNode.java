@@ -21,6 +21,8 @@ import io.nemcon.core.protocol.JoinedVote;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.Topics;
+import io.nemcon.node.budget.LedgerAdmission;
+import io.nemcon.node.budget.StateBudget;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.LogListener;
@@ -70,6 +72,8 @@ public final class LedgerNode implements AutoCloseable {
     private final DeferrableCommands timeout = new DeferrableCommands();
     private final Proposals proposals;
     private final VersionGate versions;
+    private final StateBudget budget;
+    private final LedgerAdmission admission;
     private final LeaderDuties duties;
     private final JoinedCommits joinedCommits;
     private final DeadlockDetector detector;
@@ -109,6 +113,8 @@ public final class LedgerNode implements AutoCloseable {
         this.ticker = host.timer("nemcon-tick");
         this.proposals = new Proposals(host, time, config, this.log, answers, ticker);
         this.versions = new VersionGate(config.versions(), this.log::versionsOfOthers, config.routineLog());
+        this.budget = new StateBudget(host::nanoTime);
+        this.admission = new LedgerAdmission(budget, host::nanoTime, this::lookAsLeader);
         this.duties = new LeaderDuties(host, config, () -> ledger, versions, this::proposeOwn, this::tellLeaderless);
         this.joinedCommits = new JoinedCommits(
                 host,
@@ -221,6 +227,11 @@ public final class LedgerNode implements AutoCloseable {
         return time.millis();
     }
 
+    /** Returns the memory budget, which is not enforced until it is given a heap. */
+    public StateBudget budget() {
+        return budget;
+    }
+
     /** Asks the log for a snapshot now. */
     public void snapshot() {
         log.snapshot();
@@ -228,7 +239,7 @@ public final class LedgerNode implements AutoCloseable {
 
     /** The status of this node, whatever its role and however far behind it is. */
     public CompletableFuture<NodeStatus> status(String version) {
-        return look(now -> NodeStatus.of(version, log.state(), now, versions, recent.elections()));
+        return look(now -> NodeStatus.of(version, log.state(), now, versions, recent.elections(), budget));
     }
 
     /** Reads from the ledger here, whatever this node's role is. The function must not keep the ledger. */
@@ -296,7 +307,8 @@ public final class LedgerNode implements AutoCloseable {
         }
         try {
             versions.require(command.command());
-            return proposals.propose(command, state.term(), timeout.of(command.command()));
+            return admission.admit(
+                    command.command(), () -> proposals.propose(command, state.term(), timeout.of(command.command())));
         } catch (GroupException tooNew) {
             return CompletableFuture.failedFuture(tooNew);
         }
@@ -489,6 +501,7 @@ public final class LedgerNode implements AutoCloseable {
             time.millis(); // each reading corrects it a little, also while no entry is written
         }
         duties.tick(host.nanoTime());
+        admission.tick(ledger);
         disconnections.tick(host.nanoTime());
         joinedCommits.tick(host.nanoTime());
         reads.tick(host.nanoTime());
@@ -560,6 +573,7 @@ public final class LedgerNode implements AutoCloseable {
             detector.beginTerm(state.term());
             if (state.role() == Role.LEADER) {
                 time.lead(ledger.timeMs());
+                admission.measure(ledger);
                 joinedCommits.follow(state.leader());
                 duties.lead(state.term());
             } else {
@@ -590,6 +604,7 @@ public final class LedgerNode implements AutoCloseable {
         @Override
         public void loadSnapshot(long index, long term, ByteChunks snapshot) {
             try {
+                ledger = new Ledger(); // frees the memory of the old one first
                 ledger = LedgerSnapshot.read(snapshot);
                 reads.applied();
             } catch (MalformedBytesException damaged) {

@@ -4,6 +4,8 @@ import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.protocol.Enums;
+import io.nemcon.node.budget.BudgetStatus;
+import io.nemcon.node.budget.StateBudget;
 import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.Role;
 import io.nemcon.node.recent.ElectionSeen;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param ledgerVersionKnown the latest version of the ledger that this node knows
  * @param elections the newest ones that it has seen, the last one first; empty from a node of the first release
  * @param machine null from a node of the first release
+ * @param budget null from a node that has no memory budget, as those of older releases
  */
 public record NodeStatus(
         String version,
@@ -40,7 +43,8 @@ public record NodeStatus(
         int ledgerVersion,
         int ledgerVersionKnown,
         List<ElectionSeen> elections,
-        @Nullable Machine machine) {
+        @Nullable Machine machine,
+        @Nullable BudgetStatus budget) {
 
     private static final int ELECTIONS_MAX = 1_000;
 
@@ -91,6 +95,38 @@ public record NodeStatus(
         elections = List.copyOf(elections);
     }
 
+    /** Creates the status of a node without a memory budget. */
+    public NodeStatus(
+            String version,
+            Role role,
+            long term,
+            String leader,
+            long appliedIndex,
+            int sessionsAlive,
+            int unfinished,
+            long committed,
+            int incidentsOpen,
+            int ledgerVersion,
+            int ledgerVersionKnown,
+            List<ElectionSeen> elections,
+            @Nullable Machine machine) {
+        this(
+                version,
+                role,
+                term,
+                leader,
+                appliedIndex,
+                sessionsAlive,
+                unfinished,
+                committed,
+                incidentsOpen,
+                ledgerVersion,
+                ledgerVersionKnown,
+                elections,
+                machine,
+                null);
+    }
+
     /** @deprecated use the constructor that takes the elections and the machine too */
     @Deprecated
     public NodeStatus(
@@ -122,7 +158,12 @@ public record NodeStatus(
     }
 
     static NodeStatus of(
-            String version, LogState state, Ledger ledger, VersionGate versions, List<ElectionSeen> elections) {
+            String version,
+            LogState state,
+            Ledger ledger,
+            VersionGate versions,
+            List<ElectionSeen> elections,
+            StateBudget budget) {
         Ledger.Counts counts = ledger.counts();
         return new NodeStatus(
                 version,
@@ -137,7 +178,8 @@ public record NodeStatus(
                 versions.inForce(),
                 versions.newest(),
                 elections,
-                null);
+                null,
+                budget.isEnforced() ? budget.status() : null);
     }
 
     public NodeStatus on(Machine its) {
@@ -154,7 +196,8 @@ public record NodeStatus(
                 ledgerVersion,
                 ledgerVersionKnown,
                 elections,
-                its);
+                its,
+                budget);
     }
 
     public byte[] toBytes() {
@@ -174,6 +217,10 @@ public record NodeStatus(
                     .mapToLong(fault -> 1L << fault.ordinal())
                     .sum());
             CertificateWarning.write(out, machine.certificates);
+        }
+        out.writeBoolean(budget != null);
+        if (budget != null) {
+            budget.writeTo(out);
         }
         return out.toByteArray();
     }
@@ -197,7 +244,8 @@ public record NodeStatus(
                 in.readCount(Integer.MAX_VALUE),
                 in.readCount(Integer.MAX_VALUE),
                 in.remaining() == 0 ? List.of() : readElections(in),
-                in.remaining() == 0 ? null : readMachine(in));
+                in.remaining() == 0 ? null : readMachine(in),
+                in.remaining() == 0 || !in.readBoolean() ? null : BudgetStatus.readFrom(in));
     }
 
     private static List<ElectionSeen> readElections(ByteReader in) {

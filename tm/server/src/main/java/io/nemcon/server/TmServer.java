@@ -11,6 +11,7 @@ import io.nemcon.node.ReadLevel;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.LogState;
+import io.nemcon.node.log.Role;
 import io.nemcon.node.recent.Changes;
 import io.nemcon.server.access.AuthorizedService;
 import io.nemcon.server.config.NodeConfig;
@@ -19,6 +20,7 @@ import io.nemcon.server.ledger.LedgerService;
 import io.nemcon.server.ledger.NodeMachine;
 import io.nemcon.server.members.GroupMembers;
 import io.nemcon.server.members.PeerService;
+import io.nemcon.server.members.SmallestHeap;
 import io.nemcon.server.metrics.Measurement;
 import io.nemcon.server.metrics.NodeMetrics;
 import io.nemcon.server.raft.GroupRestore;
@@ -78,6 +80,7 @@ public final class TmServer implements AutoCloseable {
     private final LedgerNode node;
     private final ServiceMirror mirror;
     private final GroupMembers members;
+    private final SmallestHeap heaps;
     private final NodeMachine machine;
     private final LedgerService ledgerService;
     private final ForwardingService forwarding;
@@ -155,6 +158,13 @@ public final class TmServer implements AutoCloseable {
                 config.electionTimeout(),
                 node::ledgerVersion,
                 node.channel("operators of " + config.name())::propose);
+        this.heaps = new SmallestHeap(
+                Host.real(),
+                config.address(),
+                Runtime.getRuntime().maxMemory(),
+                node.budget(),
+                () -> log.state().role() == Role.LEADER ? log.members().list() : List.of(),
+                toPeers::connect);
         this.machine = new NodeMachine(host, config.folder());
         this.ledgerService = new LedgerService(host, node, version, members::ask, machine::addTo, tree::copy);
         WireService ledger = authorized(host, measured.of(ledgerService));
@@ -167,7 +177,7 @@ public final class TmServer implements AutoCloseable {
                 () -> credentials().current());
         this.peers = new PeerService(host, log, forwarding::lastingClients);
         Stream<WireService> others =
-                Stream.concat(Stream.of(transport.service(), tree.wireService(), peers), more.stream());
+                Stream.concat(Stream.of(transport.service(), tree.wireService(), peers, heaps), more.stream());
         this.wire = new WireServer(
                 new WireServerConfig(
                         config.name(),
@@ -273,6 +283,7 @@ public final class TmServer implements AutoCloseable {
             node.start();
             ledgerService.open();
             wire.start();
+            heaps.start();
             started = true;
         } catch (LogException | RuntimeException failed) {
             if (closed) {
@@ -349,6 +360,7 @@ public final class TmServer implements AutoCloseable {
         wire.close();
         peers.close();
         members.close();
+        heaps.close();
         machine.close();
         mirror.close();
         tree.close();

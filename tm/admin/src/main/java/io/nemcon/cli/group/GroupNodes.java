@@ -1,6 +1,7 @@
 package io.nemcon.cli.group;
 
 import io.nemcon.node.NodeStatus;
+import io.nemcon.node.health.BudgetRules;
 import io.nemcon.node.health.NodeRules;
 import io.nemcon.node.health.PeerReport;
 import io.nemcon.node.health.PeerRules;
@@ -153,6 +154,7 @@ public record GroupNodes(List<Row> rows, @Nullable MemberList members, Map<WireE
         }
         List<Problem> found = new ArrayList<>(PeerRules.of(reportingNodes(), hasLeader()));
         found.addAll(NodeRules.of(nodes, hasLeader(), seen != null && seen.spare() <= 0));
+        found.addAll(BudgetRules.of(nodes));
         return PeerRules.withoutEffects(found);
     }
 

@@ -5,6 +5,7 @@ import io.nemcon.cli.group.JsonSchemas.Inline;
 import io.nemcon.cli.group.JsonSchemas.OneOf;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.node.NodeStatus.Machine;
+import io.nemcon.node.budget.BudgetStatus;
 import io.nemcon.node.recent.ElectionSeen;
 import java.time.Instant;
 import java.util.Collection;
@@ -85,10 +86,17 @@ public final class NodeJson {
 
             @Nullable Long diskTotal,
             @Doc("Size of its data folder.") @Nullable Long dataBytes,
-            @Doc("Address of its HTTP port.") @Nullable String http) {
+            @Doc("Address of its HTTP port.") @Nullable String http,
+
+            @Doc("Estimated memory of the replicated state.") @Nullable
+            Long stateBytes,
+
+            @Doc("The memory budget for that state; null for a node of a release without one.") @Nullable
+            Long stateBudgetBytes) {
         public static State of(NodeStatus status) {
             Machine machine = status.machine();
             Machine disk = machine == null || machine.diskTotal() == 0 ? null : machine;
+            BudgetStatus budget = status.budget();
             return new State(
                     status.version(),
                     roleOf(status),
@@ -105,7 +113,9 @@ public final class NodeJson {
                     disk == null ? null : disk.diskFree(),
                     disk == null ? null : disk.diskTotal(),
                     disk == null ? null : disk.dataBytes(),
-                    machine == null ? null : JsonText.nullIfEmpty(machine.http()));
+                    machine == null ? null : JsonText.nullIfEmpty(machine.http()),
+                    budget == null ? null : budget.usedBytes(),
+                    budget == null ? null : budget.budgetBytes());
         }
     }
 

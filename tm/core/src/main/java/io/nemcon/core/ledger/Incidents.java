@@ -45,6 +45,24 @@ final class Incidents {
     /** The databases of the incidents' transactions, where they are known. */
     private final TreeMap<Long, List<ResourceName>> databases = new TreeMap<>();
 
+    /** The {@link Footprint} of the open incidents, and of the closed ones. */
+    private long openBytes;
+
+    private long closedBytes;
+
+    long openBytes() {
+        return openBytes;
+    }
+
+    long closedBytes() {
+        return closedBytes;
+    }
+
+    /** Whether an incident with the command's subject is open. */
+    boolean isOpen(SessionCommand.OpenIncident command) {
+        return bySubject.containsKey(new Subject(command.kind(), command.resource(), command.branch()));
+    }
+
     /** Counts one more report of an open incident, and returns it; null if there is none for that subject. */
     @Nullable
     IncidentInfo seenAgain(SessionCommand.OpenIncident command, long nowMs) {
@@ -73,6 +91,7 @@ final class Incidents {
             return;
         }
         open.put(incident.incident(), incident);
+        openBytes += Footprint.ofIncident(incident);
         bySubject.put(Subject.of(incident), incident.incident());
         if (incident.isNotUndone()) {
             notUndone.put(incident.branch(), incident.incident());
@@ -91,6 +110,7 @@ final class Incidents {
         if (incident == null) {
             return null;
         }
+        openBytes -= Footprint.ofIncident(incident);
         bySubject.remove(Subject.of(incident));
         notUndone.remove(incident.branch(), id);
         IncidentInfo settled = new IncidentInfo(
@@ -108,13 +128,17 @@ final class Incidents {
     }
 
     private void keep(IncidentInfo settled) {
-        closed.put(settled.incident(), settled);
+        closedBytes += Footprint.ofIncident(settled) - bytesOf(closed.put(settled.incident(), settled));
         closedInOrder.add(settled.incident());
         if (closedInOrder.size() > Limits.INCIDENTS_CLOSED_MAX) {
             Long oldest = closedInOrder.remove();
-            closed.remove(oldest);
+            closedBytes -= bytesOf(closed.remove(oldest));
             databases.remove(oldest);
         }
+    }
+
+    private static long bytesOf(@Nullable IncidentInfo incident) {
+        return incident == null ? 0 : Footprint.ofIncident(incident);
     }
 
     void addDatabases(long incident, List<ResourceName> names) {

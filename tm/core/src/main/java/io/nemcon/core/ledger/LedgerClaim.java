@@ -93,6 +93,10 @@ final class LedgerClaim {
         this.askedMs = askedMs;
     }
 
+    long bytes() {
+        return Footprint.ofClaim(wants, note);
+    }
+
     /** Returns the request that made it, for snapshots. */
     LockCommand.Acquire asked() {
         return new LockCommand.Acquire(thread, sequence, wants, true, delayMs, note);

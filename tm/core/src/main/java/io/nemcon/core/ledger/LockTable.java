@@ -63,6 +63,9 @@ final class LockTable {
 
     private int size;
 
+    /** The {@link Footprint} of all claims. */
+    private long bytes;
+
     /** Number of deadlock searches so far; not part of the state. */
     private long searches;
 
@@ -81,6 +84,20 @@ final class LockTable {
 
     int size() {
         return size;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    long bytesOf(SessionId session) {
+        SessionClaims claims = bySession.get(session.index());
+        return claims == null ? 0 : claims.bytes;
+    }
+
+    private void count(SessionClaims claims, long change) {
+        claims.bytes += change;
+        bytes += change;
     }
 
     long lastToken() {
@@ -178,6 +195,7 @@ final class LockTable {
         boolean isNew = claims.add(claim);
         if (isNew) {
             size++;
+            count(claims, claim.bytes());
             claim.ofThread = byThread.computeIfAbsent(ClaimingThread.of(claim), thread -> new ThreadClaims());
             claim.ofThread.all.add(claim);
             if (claim.joined != null) {
@@ -274,6 +292,7 @@ final class LockTable {
         SessionClaims claims = bySession.get(claim.session.index());
         if (claims != null && claims.remove(claim)) {
             size--;
+            count(claims, -claim.bytes());
             if (claims.byNumber.isEmpty()) {
                 bySession.remove(claim.session.index());
             }

@@ -40,6 +40,11 @@ final class SequenceBlock {
         return count;
     }
 
+    /** Estimates its memory. A bitmap takes two bytes for each element, and one bit for each sequence at most. */
+    long bytes() {
+        return encoded != null ? encoded.remaining() : Math.min(SIZE / Byte.SIZE, (long) Short.BYTES * count);
+    }
+
     /** Returns the sum of its elements' hashes. */
     long hash() {
         return hash;

@@ -40,6 +40,15 @@ final class SequenceSet {
         return hash;
     }
 
+    /** Estimates its memory. */
+    long bytes() {
+        long bytes = 0;
+        for (SequenceBlock block : blocks.values()) {
+            bytes += Footprint.ENTRY + block.bytes();
+        }
+        return bytes;
+    }
+
     void add(long sequence) {
         if (contains(sequence)) {
             return;

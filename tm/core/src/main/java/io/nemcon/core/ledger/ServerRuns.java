@@ -31,6 +31,10 @@ final class ServerRuns {
         return runs.isEmpty();
     }
 
+    int size() {
+        return runs.size();
+    }
+
     /** Records that the session works in this run from now on. Returns false if it is not a later one than before. */
     boolean enter(ResourceName resource, long run) {
         Run before = runs.get(resource);

@@ -76,6 +76,10 @@ final class ServiceTable {
             instanceHash = hashOf(now);
         }
 
+        long bytes() {
+            return Footprint.ofInstance(instance, document);
+        }
+
         boolean isForeign() {
             return Source.of(session) != null;
         }
@@ -211,6 +215,11 @@ final class ServiceTable {
     private long mirroredBytes;
     private int size;
 
+    /** The {@link Footprint} of all instances, and of those of each session, also if it has ended. */
+    private long bytes;
+
+    private final Map<Long, Long> bytesBySession = new TreeMap<>();
+
     boolean isEmpty() {
         return size == 0 && floors.isEmpty();
     }
@@ -232,6 +241,21 @@ final class ServiceTable {
 
     private Map<InstanceKey, Member> foreignOf(Source source) {
         return foreign.computeIfAbsent(source, first -> new TreeMap<>());
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    long bytesOf(SessionId session) {
+        return bytesBySession.getOrDefault(session.index(), 0L);
+    }
+
+    private void count(SessionId session, long change) {
+        bytes += change;
+        if (bytesBySession.merge(session.index(), change, Long::sum) == 0) {
+            bytesBySession.remove(session.index());
+        }
     }
 
     /** Returns what counts towards {@link Limits#FOREIGN_BYTES_MAX}. */
@@ -279,6 +303,7 @@ final class ServiceTable {
         Service service = services.computeIfAbsent(key.service().value(), name -> new Service(key.service()));
         service.members.put(key.id(), member);
         size++;
+        count(member.session, member.bytes());
         Source source = Source.of(member.session);
         if (source != null) {
             foreignOf(source).put(key, member);
@@ -304,6 +329,7 @@ final class ServiceTable {
         Service service = serviceOf(member);
         service.members.remove(key.id());
         size--;
+        count(member.session, -member.bytes());
         Source source = Source.of(member.session);
         if (source != null) {
             foreignOf(source).remove(key);
@@ -320,7 +346,9 @@ final class ServiceTable {
     /** Replaces an instance's description; its ttl begins anew. */
     void change(Member member, Instance now, long nowMs) {
         removeDeadline(member);
+        count(member.session, -member.bytes());
         member.say(now);
+        count(member.session, member.bytes());
         renew(member, nowMs);
     }
 
@@ -335,7 +363,9 @@ final class ServiceTable {
     /** Gives an instance to another living session. */
     void handOver(Member member, SessionId session) {
         disown(member);
+        count(member.session, -member.bytes());
         member.session = session;
+        count(session, member.bytes());
         own(member);
     }
 

@@ -103,6 +103,16 @@ final class Session {
         return endReason == null;
     }
 
+    /** Returns its {@link Footprint}, without its outcomes. */
+    long bytes() {
+        long entries = (long) results.size() + deciders.size() + participants.size() + runs.size();
+        return Footprint.ofSession(name) + entries * Footprint.ENTRY;
+    }
+
+    long outcomeBytes() {
+        return committed.bytes() + aborted.bytes() + abortedForGood.bytes();
+    }
+
     /** Whether a snapshot needs anything about databases that decide. */
     boolean decidesElsewhere() {
         return !deciders.isEmpty() || abortedForGood.count() > 0;

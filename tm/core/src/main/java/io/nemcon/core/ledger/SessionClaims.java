@@ -12,6 +12,9 @@ final class SessionClaims {
     /** Claims of transactions, by their sequences. */
     final TreeMap<Long, List<LedgerClaim>> bySequence = new TreeMap<>();
 
+    /** The {@link Footprint} of its claims. */
+    long bytes;
+
     /** Adds the claim; false if it was there. */
     boolean add(LedgerClaim claim) {
         boolean isNew = byNumber.put(claim.number, claim) == null;

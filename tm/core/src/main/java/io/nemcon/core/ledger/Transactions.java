@@ -62,6 +62,10 @@ final class Transactions {
             this.joins = joins;
         }
 
+        private long bytes() {
+            return Footprint.TRANSACTION + (long) branchCount * Footprint.BRANCH;
+        }
+
         private boolean hasBranchIn(ResourceName resource) {
             for (DecidedBranch branch : branches) {
                 if (branch.resource().equals(resource)) {
@@ -74,6 +78,9 @@ final class Transactions {
 
     private final Map<Gtrid, Transaction> byGtrid = new LinkedHashMap<>();
     private final ResourceIndex<Transaction> byResource = new ResourceIndex<>();
+
+    /** The {@link Footprint} of all of them. */
+    private long bytes;
 
     @Nullable
     Transaction find(Gtrid gtrid) {
@@ -98,9 +105,15 @@ final class Transactions {
         return byGtrid.size();
     }
 
+    long bytes() {
+        return bytes;
+    }
+
     void add(Transaction transaction) {
+        bytes += transaction.bytes();
         Transaction replaced = byGtrid.put(transaction.gtrid, transaction);
         if (replaced != null) {
+            bytes -= replaced.bytes();
             transaction.otherDatabases.addAll(replaced.otherDatabases);
             replaced.branches.forEach(branch -> byResource.remove(branch.resource(), replaced.gtrid));
         }
@@ -136,6 +149,7 @@ final class Transactions {
             return false;
         }
         byGtrid.remove(branch.gtrid());
+        bytes -= transaction.bytes();
         return true;
     }
 

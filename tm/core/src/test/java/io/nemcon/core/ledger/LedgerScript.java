@@ -177,12 +177,32 @@ final class LedgerScript implements Script {
         out.add("restored at index " + ledger.index());
     }
 
+    /** Reads a ledger back from its snapshot, which has to count the same memory as the commands before it did. */
+    static Ledger restored(Ledger ledger) {
+        Ledger restored = LedgerSnapshot.read(LedgerSnapshot.write(ledger));
+        assertThat(countedBytes(restored)).isEqualTo(countedBytes(ledger));
+        return restored;
+    }
+
+    private static List<Long> countedBytes(Ledger ledger) {
+        List<Long> bytes = new ArrayList<>(List.of(
+                ledger.locks.bytes(),
+                ledger.registry.bytes(),
+                ledger.transactions.bytes(),
+                ledger.incidents.openBytes(),
+                ledger.incidents.closedBytes()));
+        for (Session session : ledger.sessions.all()) {
+            bytes.addAll(List.of(ledger.locks.bytesOf(session.id), ledger.registry.bytesOf(session.id)));
+        }
+        return bytes;
+    }
+
     private Ledger replay(boolean snapshots) {
         Ledger fresh = new Ledger();
         for (Logged logged : log) {
             fresh.apply(logged.index, logged.term, EntryCodec.decode(logged.bytes));
             if (snapshots) {
-                fresh = LedgerSnapshot.read(LedgerSnapshot.write(fresh));
+                fresh = restored(fresh);
             }
         }
         return fresh;

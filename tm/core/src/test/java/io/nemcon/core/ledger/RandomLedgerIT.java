@@ -114,7 +114,7 @@ class RandomLedgerIT {
                 Entry entry = EntryCodec.decode(EntryCodec.encode(log.next()));
                 step(entry);
                 if (i % 29 == 0) {
-                    ledger = LedgerSnapshot.read(LedgerSnapshot.write(ledger));
+                    ledger = LedgerScript.restored(ledger);
                 }
                 if (i % 41 == 0) {
                     other = LedgerSnapshot.read(LedgerSnapshot.write(other));

@@ -123,7 +123,7 @@ class RandomLocksTest {
                 check();
                 if (i % 40 == 39) {
                     everybodyGetsHisTurn();
-                    ledger = LedgerSnapshot.read(LedgerSnapshot.write(ledger));
+                    ledger = LedgerScript.restored(ledger);
                 }
             }
             Ledger replayed = new Ledger();

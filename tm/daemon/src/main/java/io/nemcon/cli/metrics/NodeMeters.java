@@ -6,6 +6,7 @@ import io.nemcon.cli.http.HttpRoute;
 import io.nemcon.cli.metrics.TimeBuckets.Series;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.node.budget.StateBudget;
 import io.nemcon.node.host.Host;
 import io.nemcon.protocols.discovery.DiscoveryPorts;
 import io.nemcon.protocols.http.ClientPort;
@@ -97,6 +98,21 @@ public final class NodeMeters implements NodeMetrics {
     /** Adds the gauges of the node's tree, and of its port for ZooKeeper's clients if it has one. */
     public void measure(TreeService tree, @Nullable ZooKeeperPort port) {
         TreeGauges.register(meters, tree, port);
+    }
+
+    /** Adds the meters of the node's memory budget. */
+    public void measure(StateBudget budget) {
+        meters.gauge("state.size", "bytes", "Estimated memory of the replicated state", () -> budget.status()
+                .usedBytes());
+        meters.gauge("state.budget", "bytes", "Memory budget for the replicated state", () -> budget.status()
+                .budgetBytes());
+        meters.gauge(
+                "state.used.ratio",
+                "",
+                "Used part of the memory budget or of the fullest share, whichever is higher",
+                () -> budget.status().usedRatio());
+        meters.counted(
+                "state.refusals", "Requests that this node refused because of the memory budget", budget::refusals);
     }
 
     /** Adds the meters of the ports for Eureka's and Consul's clients. */

@@ -55,6 +55,7 @@ public final class ServedNode implements AutoCloseable {
         ZooKeeperPort zooKeeper =
                 config.zooKeeper().listen() == null ? null : new ZooKeeperPort(config.zooKeeper(), tls, node.tree());
         meters.measure(node.tree(), zooKeeper);
+        meters.measure(node.ledgerNode().budget());
         meters.measure(discovery);
         meters.measureCredentials(node.credentials()::isReloadFailing);
         NodeCertificates certificates = NodeCertificates.of(config);

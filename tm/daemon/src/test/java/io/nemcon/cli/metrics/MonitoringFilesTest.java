@@ -117,6 +117,7 @@ class MonitoringFilesTest {
                 ZooKeeperPort port = new ZooKeeperPort(config.zooKeeper(), null, server.tree());
                 DiscoveryPorts discovery = new DiscoveryPorts(config)) {
             meters.measure(server.tree(), port);
+            meters.measure(server.ledgerNode().budget());
             meters.measure(discovery);
         }
     }

@@ -2,6 +2,7 @@ package io.nemcon.protocols.registry;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nemcon.core.ledger.Growth;
 import io.nemcon.core.ledger.RegistryCopy;
 import io.nemcon.core.protocol.Command.UpdateForeign;
 import io.nemcon.core.protocol.Command.UpdateForeign.Source;
@@ -258,6 +259,11 @@ public final class Registrars implements WireService, AutoCloseable {
         @Override
         public CompletableFuture<Result> update(UpdateForeign update) {
             return leader.updateForeign(update, term).whenCompleteAsync((result, failure) -> {}, thread);
+        }
+
+        @Override
+        public String admitOrRefuse(long bytes) {
+            return leader.budget().admitOrRefuse(Growth.ofInstances(source, bytes));
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.nemcon.protocols.registry;
 import static java.util.Objects.requireNonNull;
 
 import io.nemcon.core.id.ServiceName;
+import io.nemcon.core.ledger.Footprint;
 import io.nemcon.core.ledger.ForeignInstances;
 import io.nemcon.core.ledger.Limits;
 import io.nemcon.core.ledger.RegistryCopy;
@@ -40,6 +41,11 @@ public final class Registrations {
 
         /** Whether another protocol has an instance with this key. */
         CompletableFuture<Boolean> isTaken(InstanceKey key);
+
+        /** Returns why the group's memory budget has no room for so many more bytes; empty if it has. */
+        default String admitOrRefuse(long bytes) {
+            return "";
+        }
     }
 
     private record Stored(Instance instance, String document) {
@@ -104,6 +110,12 @@ public final class Registrations {
         if (growth > 0 && bytes + growth > RegistryLimits.REGISTRATION_BYTES_MAX) {
             throw RefusedException.limit(
                     Response.TOO_MANY_REQUESTS, "registrationBytesMax", RegistryLimits.REGISTRATION_BYTES_MAX);
+        }
+        long footprint = Footprint.ofInstance(instance, document)
+                - (before == null ? 0 : Footprint.ofInstance(before.instance(), before.document()));
+        String refusal = footprint > 0 ? log.admitOrRefuse(footprint) : "";
+        if (!refusal.isEmpty()) {
+            throw new RefusedException(Response.TOO_MANY_REQUESTS, refusal);
         }
     }
 

@@ -7,6 +7,7 @@ import io.nemcon.server.tree.Acl;
 import io.nemcon.server.tree.Code;
 import io.nemcon.server.tree.Identity;
 import io.nemcon.server.tree.Outcome;
+import io.nemcon.server.tree.RefusedWrite;
 import io.nemcon.server.tree.TreeCommand;
 import io.nemcon.server.tree.TreeLimits;
 import io.nemcon.server.tree.service.TreeService;
@@ -257,7 +258,8 @@ final class Connection {
         if (command instanceof TreeCommand.Write) {
             reply(request, Writes.replyTo(request, outcome));
             if (outcome.code() == Code.QUOTA_EXCEEDED) {
-                logRefusal(Traffic.limit("treeBytesMax", TreeLimits.TREE_BYTES_MAX));
+                String ofLeader = RefusedWrite.reasonOf(command);
+                logRefusal(ofLeader.isEmpty() ? Traffic.limit("treeBytesMax", TreeLimits.TREE_BYTES_MAX) : ofLeader);
             }
             serve();
         } else if (request.type() == OpCode.CLOSE_SESSION) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class RegistrationsTest {
     private final List<UpdateForeign> updates = new ArrayList<>();
     private final List<CompletableFuture<Result>> results = new ArrayList<>();
+    private String refusalOfBudget = "";
     private final Registrations registrations = new Registrations(
             UpdateForeign.Source.EUREKA,
             new Registrations.Log() {
@@ -35,6 +36,11 @@ class RegistrationsTest {
                 @Override
                 public CompletableFuture<Boolean> isTaken(InstanceKey key) {
                     throw new AssertionError();
+                }
+
+                @Override
+                public String admitOrRefuse(long bytes) {
+                    return refusalOfBudget;
                 }
             },
             List.of());
@@ -85,6 +91,16 @@ class RegistrationsTest {
         registrations.requireRoom(instance("i0"), "{ }");
         assertThatThrownBy(() -> registrations.requireRoom(instance("new"), "{}"))
                 .hasMessageContaining("instancesPerProtocolMax");
+    }
+
+    @Test
+    void whenTheMemoryBudgetIsUsedUpOnlyThoseThatAreThereCanRegisterAgain() {
+        registrations.put(instance("a"), "{}");
+        refusalOfBudget = "the memory budget has no room";
+
+        registrations.requireRoom(instance("a"), "[]");
+        assertThatThrownBy(() -> registrations.requireRoom(instance("new"), "{}"))
+                .hasMessage(refusalOfBudget);
     }
 
     @Test

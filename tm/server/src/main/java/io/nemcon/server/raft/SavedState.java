@@ -26,7 +26,7 @@ final class SavedState {
     private @Nullable Tree tree = new Tree();
 
     /** @param savedTree null if the tree was not used */
-    SavedState(Ledger ledger, byte @Nullable [] savedTree) {
+    SavedState(Ledger ledger, @Nullable ByteChunks savedTree) {
         this.ledger = ledger;
         if (savedTree != null) {
             withTree(empty -> tree = TreeSnapshot.read(savedTree));
@@ -61,7 +61,7 @@ final class SavedState {
             updatePins();
             withTree(Tree::restoreFromBackup);
         }
-        return new GroupState(LedgerSnapshot.capture(ledger), used && tree != null ? TreeSnapshot.write(tree) : null)
+        return new GroupState(LedgerSnapshot.capture(ledger), used && tree != null ? TreeSnapshot.capture(tree) : null)
                 .toChunks();
     }
 

@@ -135,7 +135,7 @@ final class Edit {
         }
     }
 
-    private static Node.Kind kindOf(Operation.Create create) throws RefusedException {
+    static Node.Kind kindOf(Operation.Create create) throws RefusedException {
         Node.Kind kind =
                 switch (create.flags()) {
                     case Operation.Create.PERSISTENT, Operation.Create.PERSISTENT_SEQUENTIAL -> Node.Kind.PERSISTENT;
@@ -149,7 +149,7 @@ final class Edit {
         return kind;
     }
 
-    private static boolean isSequential(Operation.Create create) {
+    static boolean isSequential(Operation.Create create) {
         return create.flags() == Operation.Create.PERSISTENT_SEQUENTIAL
                 || create.flags() == Operation.Create.EPHEMERAL_SEQUENTIAL
                 || create.flags() == Operation.Create.TTL_SEQUENTIAL;

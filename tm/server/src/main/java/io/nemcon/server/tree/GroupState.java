@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param ledger a {@link io.nemcon.core.ledger.LedgerSnapshot}
  * @param tree a {@link TreeSnapshot}; null if the tree was never used
  */
-public record GroupState(ByteChunks ledger, byte @Nullable [] tree) {
+public record GroupState(ByteChunks ledger, @Nullable ByteChunks tree) {
 
     private static final byte MARKER = 'T';
     private static final int HEAD_BYTES = 1 + Integer.BYTES;
@@ -29,7 +29,7 @@ public record GroupState(ByteChunks ledger, byte @Nullable [] tree) {
         }
         ByteChunks ledger =
                 bytes.slice(HEAD_BYTES, bytes.slice(1, Integer.BYTES).toBuffer().getInt());
-        return new GroupState(ledger, bytes.from(HEAD_BYTES + ledger.length()).toByteArray());
+        return new GroupState(ledger, bytes.from(HEAD_BYTES + ledger.length()));
     }
 
     public ByteChunks toChunks() {
@@ -40,6 +40,6 @@ public record GroupState(ByteChunks ledger, byte @Nullable [] tree) {
                 .put(MARKER)
                 .putInt(Math.toIntExact(ledger.length()))
                 .array();
-        return ByteChunks.of(head).followedBy(ledger).followedBy(ByteChunks.of(tree));
+        return ByteChunks.of(head).followedBy(ledger).followedBy(tree);
     }
 }

@@ -130,6 +130,11 @@ public final class Node {
         if (kind != Kind.PERSISTENT) {
             bytes += OVERHEAD_BYTES + 2L * path.length(); // an index has its whole path
         }
+        return bytes + bytesOf(acl);
+    }
+
+    static long bytesOf(List<Acl> acl) {
+        long bytes = 0;
         if (!acl.equals(Acl.OPEN)) {
             for (Acl entry : acl) {
                 bytes += ACL_ENTRY_OVERHEAD_BYTES + 2L * entry.identity().id().length();

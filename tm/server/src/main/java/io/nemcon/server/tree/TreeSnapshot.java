@@ -1,11 +1,16 @@
 package io.nemcon.server.tree;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.codec.MalformedBytesException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
@@ -15,6 +20,13 @@ import java.util.zip.CRC32C;
 public final class TreeSnapshot {
 
     private static final int FORMAT = 1;
+
+    /** A snapshot is written and read in pieces of about this size, so that it needs no large array. */
+    private static final int CHUNK_BYTES = 64 * 1024;
+
+    /** Data of this size is not copied into a snapshot. The arrays of nodes never change, so it can refer to them. */
+    private static final int SHARED_DATA_BYTES = 1024;
+
     private static final List<Node.Kind> KINDS = List.of(Node.Kind.values());
 
     /** A node that was read, and still lacks some of its children. */
@@ -30,23 +42,104 @@ public final class TreeSnapshot {
         }
     }
 
+    /** Passes the bytes of a snapshot on in chunks. */
+    private static final class Output {
+        private final Consumer<byte[]> chunks;
+        private ByteWriter out;
+
+        Output(Tree tree, Consumer<byte[]> chunks) {
+            this.chunks = chunks;
+            this.out = head(tree);
+        }
+
+        void write(String name, Node node) {
+            TreeCodec.writeText(out, name).writeByte(node.kind.ordinal()).writeVar(node.ownerOrTtl);
+            if (node.data != null && node.data.length >= SHARED_DATA_BYTES) {
+                out.writeBoolean(true).writeVar(node.data.length);
+                flush();
+                chunks.accept(node.data);
+            } else {
+                TreeCodec.writeData(out, node.data);
+            }
+            TreeCodec.writeAcl(out, node.acl);
+            out.writeVar(node.czxid).writeLong(node.ctime).writeVar(node.mzxid).writeLong(node.mtime);
+            out.writeVar(node.pzxid)
+                    .writeInt(node.version)
+                    .writeInt(node.aversion)
+                    .writeInt(node.creates);
+            out.writeVar(node.children().size());
+            if (out.length() >= CHUNK_BYTES) {
+                flush();
+            }
+        }
+
+        void flush() {
+            chunks.accept(out.toByteArray());
+            out = new ByteWriter();
+        }
+    }
+
+    /** Reads a snapshot through a window, which moves on when a part reaches beyond it. */
+    private static final class Input {
+        private final ByteChunks bytes;
+        private ByteReader window = new ByteReader(new byte[0]);
+        private long windowEnd;
+
+        Input(ByteChunks bytes) {
+            this.bytes = bytes;
+        }
+
+        long remaining() {
+            return bytes.length() - windowEnd + window.remaining();
+        }
+
+        /** @param part has no side effects, because it may be called again */
+        <T> T read(Function<ByteReader, T> part) {
+            while (true) {
+                int available = window.remaining();
+                try {
+                    return part.apply(window);
+                } catch (MalformedBytesException cutOff) {
+                    if (windowEnd == bytes.length()) {
+                        throw cutOff;
+                    }
+                    long start = windowEnd - available;
+                    windowEnd = Math.min(bytes.length(), start + 2L * available + CHUNK_BYTES);
+                    window =
+                            new ByteReader(bytes.slice(start, windowEnd - start).toByteArray());
+                }
+            }
+        }
+
+        int readCount() {
+            return read(in -> in.readCount(Integer.MAX_VALUE));
+        }
+    }
+
     private TreeSnapshot() {}
 
+    /** Returns the snapshot in one array. */
     public static byte[] write(Tree tree) {
-        ByteWriter out = head(tree);
-        tree.nodes().walk((name, node) -> write(out, name, node));
-        return out.toByteArray();
+        return capture(tree).toByteArray();
+    }
+
+    /** Returns the snapshot, which stays as it is while the tree goes on. */
+    public static ByteChunks capture(Tree tree) {
+        List<ByteBuffer> chunks = new ArrayList<>();
+        encode(tree, chunk -> chunks.add(ByteBuffer.wrap(chunk)));
+        return ByteChunks.of(chunks);
+    }
+
+    private static void encode(Tree tree, Consumer<byte[]> chunks) {
+        Output output = new Output(tree, chunks);
+        tree.nodes().walk(output::write);
+        output.flush();
     }
 
     /** Returns a hash of what {@link #write} returns, without holding all of that in memory. */
     static long hash(Tree tree) {
         CRC32C checksum = new CRC32C();
-        checksum.update(head(tree).toByteArray());
-        tree.nodes().walk((name, node) -> {
-            ByteWriter out = new ByteWriter();
-            write(out, name, node);
-            checksum.update(out.toByteArray());
-        });
+        encode(tree, checksum::update);
         return checksum.getValue();
     }
 
@@ -60,52 +153,52 @@ public final class TreeSnapshot {
         return out;
     }
 
-    private static void write(ByteWriter out, String name, Node node) {
-        TreeCodec.writeText(out, name).writeByte(node.kind.ordinal()).writeVar(node.ownerOrTtl);
-        TreeCodec.writeData(out, node.data);
-        TreeCodec.writeAcl(out, node.acl);
-        out.writeVar(node.czxid).writeLong(node.ctime).writeVar(node.mzxid).writeLong(node.mtime);
-        out.writeVar(node.pzxid).writeInt(node.version).writeInt(node.aversion).writeInt(node.creates);
-        out.writeVar(node.children().size());
+    /** @throws MalformedBytesException if the bytes are not a tree that this release can read */
+    public static Tree read(byte[] bytes) {
+        return read(ByteChunks.of(bytes));
     }
 
     /** @throws MalformedBytesException if the bytes are not a tree that this release can read */
-    public static Tree read(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        int format = in.readByte();
+    public static Tree read(ByteChunks bytes) {
+        Input in = new Input(bytes);
+        int format = in.read(ByteReader::readByte);
         if (format != FORMAT) {
             throw new MalformedBytesException("the ZooKeeper tree has format " + format
                     + ", but this release reads format " + FORMAT + "; use the release that wrote it, or a later one");
         }
-        long zxid = in.readLong();
-        long timeMs = in.readLong();
-        TreeSession[] sessions = new TreeSession[in.readCount(TreeLimits.SESSIONS_MAX)];
+        long zxid = in.read(ByteReader::readLong);
+        long timeMs = in.read(ByteReader::readLong);
+        TreeSession[] sessions = new TreeSession[in.read(part -> part.readCount(TreeLimits.SESSIONS_MAX))];
         for (int i = 0; i < sessions.length; i++) {
-            sessions[i] = new TreeSession(in.readLong(), TreeCodec.readPasswordHash(in), in.readInt(), in.readLong());
+            sessions[i] = in.read(part -> new TreeSession(
+                    part.readLong(), TreeCodec.readPasswordHash(part), part.readInt(), part.readLong()));
         }
         Tree tree = new Tree(readNodes(in), zxid, timeMs);
-        in.requireEnd("the ZooKeeper tree");
+        if (in.remaining() > 0) {
+            throw new MalformedBytesException(
+                    "the ZooKeeper tree is followed by " + in.remaining() + " unexpected bytes");
+        }
         for (TreeSession session : sessions) {
             tree.sessions.put(session.id(), session);
         }
         return tree;
     }
 
-    private static Nodes readNodes(ByteReader in) {
-        TreeCodec.readText(in); // the root's name, which is empty
-        Nodes nodes = new Nodes(readNode(in));
+    private static Nodes readNodes(Input in) {
+        in.read(TreeCodec::readText); // the root's name, which is empty
+        Nodes nodes = new Nodes(in.read(TreeSnapshot::readNode));
         Deque<Parent> parents = new ArrayDeque<>();
-        parents.push(new Parent(NodePaths.ROOT, nodes.root(), in.readCount(in.remaining())));
+        parents.push(new Parent(NodePaths.ROOT, nodes.root(), in.readCount()));
         while (!parents.isEmpty()) {
             Parent parent = parents.element();
             if (parent.missing == 0) {
                 parents.pop();
             } else {
                 parent.missing--;
-                String path = NodePaths.childOf(parent.path, TreeCodec.readText(in));
-                Node node = readNode(in);
+                String path = NodePaths.childOf(parent.path, in.read(TreeCodec::readText));
+                Node node = in.read(TreeSnapshot::readNode);
                 nodes.add(parent.node, path, node);
-                parents.push(new Parent(path, node, in.readCount(in.remaining())));
+                parents.push(new Parent(path, node, in.readCount()));
             }
         }
         return nodes;

@@ -3,6 +3,9 @@ package io.nemcon.server.tree.mirror;
 import static io.nemcon.server.tree.mirror.Reconciler.SOURCE;
 
 import io.nemcon.core.id.ForeignText;
+import io.nemcon.core.ledger.Footprint;
+import io.nemcon.core.ledger.Growth;
+import io.nemcon.core.protocol.Command.UpdateForeign;
 import io.nemcon.core.protocol.Instance;
 import io.nemcon.core.protocol.InstanceKey;
 import io.nemcon.core.protocol.LedgerVersions;
@@ -16,7 +19,9 @@ import io.nemcon.server.tree.Outcome;
 import io.nemcon.server.tree.service.TreeObserver;
 import io.nemcon.server.tree.service.TreeService;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -182,17 +187,40 @@ public final class ServiceMirror implements TreeObserver, AutoCloseable {
                             taken -> {
                                 report(wanted.problems(), taken);
                                 taken.forEach(differences::remove);
-                                return propose(differences);
+                                return propose(differences, mirrored);
                             },
                             thread);
         }
 
-        private CompletableFuture<Void> propose(NavigableMap<InstanceKey, Reconciler.Difference> differences) {
+        private CompletableFuture<Void> propose(
+                NavigableMap<InstanceKey, Reconciler.Difference> differences, List<Instance> mirrored) {
             if (differences.isEmpty()) {
                 return CompletableFuture.completedFuture(null);
             }
             stale.set(true); // the next round finds what did not fit, and what the ledger refused
-            return node.updateForeign(reconciler.nextUpdate(differences), term).thenAccept(result -> {});
+            UpdateForeign update = withinBudget(reconciler.nextUpdate(differences), mirrored);
+            return update.put().isEmpty() && update.removed().isEmpty()
+                    ? CompletableFuture.completedFuture(null)
+                    : node.updateForeign(update, term).thenAccept(result -> {});
+        }
+
+        /** Leaves out the instances that the memory budget refuses. */
+        private UpdateForeign withinBudget(UpdateForeign update, List<Instance> mirrored) {
+            Map<InstanceKey, Instance> before = new HashMap<>();
+            mirrored.forEach(instance -> before.put(instance.key(), instance));
+            List<Instance> put = new ArrayList<>();
+            for (Instance instance : update.put()) {
+                Instance replaced = before.get(instance.key());
+                long bytes = Footprint.ofInstance(instance, "")
+                        - (replaced == null ? 0 : Footprint.ofInstance(replaced, ""));
+                if (bytes <= 0
+                        || node.budget()
+                                .admitOrRefuse(Growth.ofInstances(SOURCE, bytes))
+                                .isEmpty()) {
+                    put.add(instance);
+                }
+            }
+            return new UpdateForeign(SOURCE, put, update.removed());
         }
 
         private void report(List<String> ofTree, List<InstanceKey> taken) {

@@ -31,13 +31,13 @@ final class TreeLog implements ReplicatedLog {
         void pins(List<String> lockNames);
 
         /** @param tree null if the snapshot has none */
-        void restore(byte @Nullable [] tree, List<String> lockNames);
+        void restore(@Nullable ByteChunks tree, List<String> lockNames);
 
         /** @param term the term in which this node leads; 0 if it does not */
         void leading(long term);
 
         /** Returns the tree's snapshot as of everything that it was told so far. */
-        CompletableFuture<byte[]> snapshot();
+        CompletableFuture<ByteChunks> snapshot();
     }
 
     private final ReplicatedLog log;

@@ -11,6 +11,7 @@ import io.nemcon.node.log.Role;
 import io.nemcon.node.recent.Changes;
 import io.nemcon.server.tree.Outcome;
 import io.nemcon.server.tree.Pins;
+import io.nemcon.server.tree.RefusedWrite;
 import io.nemcon.server.tree.Tree;
 import io.nemcon.server.tree.TreeCodec;
 import io.nemcon.server.tree.TreeCommand;
@@ -59,6 +60,7 @@ public final class TreeService implements AutoCloseable {
     private final TreeThread thread;
     private final TreeLog treeLog;
     private final TreeProposer proposer;
+    private final TreeAdmission admission;
     private final TreeLeader local = new LocalLeader();
     private final RemoteLeader remote;
 
@@ -87,6 +89,8 @@ public final class TreeService implements AutoCloseable {
         this.ledger = ledger;
         this.treeLog = new TreeLog(log, new Input(), () -> ledger.get().lockNames(Pins.PREFIX));
         this.proposer = new TreeProposer(log, () -> ledger.get().entryTimeMs());
+        this.admission =
+                new TreeAdmission(thread, this::tree, () -> ledger.get().budget());
         this.remote = new RemoteLeader(config.toLeader(), () -> log.state().leader());
         thread.stopped().thenAccept(TreeService::logStop);
     }
@@ -244,7 +248,7 @@ public final class TreeService implements AutoCloseable {
                 housekeeper.applied(command, outcome, tree);
             }
             if (listener != null) {
-                listener.applied(command, outcome);
+                listener.applied(command, RefusedWrite.forClient(command, outcome));
             }
         }
     }
@@ -272,6 +276,7 @@ public final class TreeService implements AutoCloseable {
             forwarder.tick();
             listener.tick(nowNanos);
         }
+        admission.measure();
         figures = new TreeFigures(
                 tree.nodes().count(),
                 tree.nodes().ephemeralCount(),
@@ -312,7 +317,7 @@ public final class TreeService implements AutoCloseable {
         }
 
         @Override
-        public void restore(byte @Nullable [] snapshot, List<String> lockNames) {
+        public void restore(@Nullable ByteChunks snapshot, List<String> lockNames) {
             thread.execute(() -> {
                 tree = new Tree(); // frees the memory of the old one first
                 if (listener != null) {
@@ -332,8 +337,8 @@ public final class TreeService implements AutoCloseable {
         }
 
         @Override
-        public CompletableFuture<byte[]> snapshot() {
-            return thread.call(() -> TreeSnapshot.write(tree));
+        public CompletableFuture<ByteChunks> snapshot() {
+            return thread.call(() -> TreeSnapshot.capture(tree));
         }
     }
 
@@ -360,7 +365,7 @@ public final class TreeService implements AutoCloseable {
             if (origin != TreeProposer.Origin.LEADER) {
                 config.hurry().accept(sender);
             }
-            return proposer.propose(commands, origin, term);
+            return admission.admit(commands, admitted -> proposer.propose(admitted, origin, term));
         }
 
         /** The read index proves that no other leader had begun to count before this request was sent. */

@@ -1,5 +1,6 @@
 package io.nemcon.simulation.check;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.server.tree.Code;
@@ -115,7 +116,8 @@ public final class TreeRules {
 
     /** Checks the tree in a replica's snapshot after {@code applied} entries. */
     public void snapshot(String replica, int applied, byte[] snapshot) {
-        int hash = Arrays.hashCode(GroupState.of(snapshot).tree());
+        ByteChunks tree = GroupState.of(snapshot).tree();
+        int hash = tree == null ? 0 : Arrays.hashCode(tree.toByteArray());
         if (hashByEntries.computeIfAbsent(applied, first -> hash) != hash) {
             violated.accept(Rule.TREE_REPLICAS, replica + " differs after " + applied + " entries");
         }

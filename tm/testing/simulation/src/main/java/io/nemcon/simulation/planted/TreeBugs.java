@@ -140,9 +140,9 @@ final class TreeBugs {
         @Advice.OnMethodExit
         static void exit(
                 @Advice.FieldValue("this$0") TreeService service,
-                @Advice.Return(readOnly = false) CompletableFuture<byte[]> snapshot) {
+                @Advice.Return(readOnly = false) CompletableFuture<ByteChunks> snapshot) {
             if (Plant.TREE_SNAPSHOT_JUMPS_THE_QUEUE.grows() && !service.hasFailed()) {
-                snapshot = CompletableFuture.completedFuture(TreeSnapshot.write(service.tree()));
+                snapshot = CompletableFuture.completedFuture(TreeSnapshot.capture(service.tree()));
             }
         }
     }

@@ -16,6 +16,8 @@ public enum FaultAction {
     WEATHER,
     /** An operator takes a lock away from its holder; nothing is undone. */
     TAKE,
+    /** An application takes locks until it is refused, and releases them at the end. */
+    FILL,
     /** A standby is cut off, or a backup is taken; at the end it may replace the server. */
     FAIL_OVER
 }

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 /**
  * The faults of a run, in order. Immutable. The same seed, length and cast always give the same plan.
  *
- * <p>Eight lanes run in parallel, with at most one fault at a time in each: nodes, apps, the agent, databases, clocks,
- * locks, and two for links. Most faults have one victim. Now and then a majority of the nodes, the whole group, all
+ * <p>Nine lanes run in parallel, with at most one fault at a time in each: nodes, apps, the agent, databases, clocks,
+ * locks, memory, and two for links. Most faults have one victim. Now and then a majority of the nodes, the whole group, all
  * apps, or all databases are struck at once. The faults of a {@link Setup} take the place of some faults of databases.
  */
 public record FaultPlan(long seed, List<PlannedFault> faults) {
@@ -46,6 +46,9 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
     private static final Rhythm DATABASES = new Rhythm(300, 2_500, 5_000, 15_000);
     private static final Rhythm CLOCKS = new Rhythm(500, 6_000, 1_000, 8_000);
 
+    /** Filling the budget takes seconds, so it is rare, and a short run has none of it. */
+    private static final Rhythm MEMORY = new Rhythm(2_000, 6_000, 30_000, 60_000);
+
     public FaultPlan {
         faults = List.copyOf(faults);
     }
@@ -62,6 +65,9 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
             drawing.lanesOfGroup();
         }
         drawing.faultsOf(setup, subject);
+        if (setup != Setup.EMBEDDED) {
+            drawing.memoryLane();
+        }
         drawing.faults.sort(Comparator.comparingLong(PlannedFault::atMs));
         return new FaultPlan(seed, drawing.faults);
     }
@@ -200,6 +206,18 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
             faults.add(fault);
         }
 
+        void memoryLane() {
+            for (long endMs = 0; ; ) {
+                long atMs = endMs + between(MEMORY.gapLeastMs(), MEMORY.gapMostMs());
+                endMs = atMs + between(MEMORY.leastMs(), MEMORY.mostMs());
+                if (endMs > lengthMs) {
+                    return;
+                }
+                PlannedFaultKind kind = PlannedFaultKind.BUDGET_FULL;
+                faults.add(new PlannedFault(atMs, kind, victim(kind), endMs - atMs));
+            }
+        }
+
         void linkLane() {
             long atMs = between(FIRST_MIN_MS, FIRST_MAX_MS);
             while (true) {
@@ -232,7 +250,7 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
                     cast.nodes().isEmpty() || random.nextInt(CLOCK_OF_APP_ONE_IN) == 0
                             ? one(cast.clients())
                             : leaderOrAnyNode();
-                case LOCK_TAKEN -> PlannedFault.LOCK;
+                case LOCK_TAKEN, BUDGET_FULL -> PlannedFault.LOCK;
                 case STANDBY_AWAY,
                         STANDBY_AWAY_PROMOTED,
                         STANDBY_AWAY_CRASH_PROMOTED,

@@ -8,6 +8,7 @@ public enum Lane {
     DATABASES,
     CLOCKS,
     LOCKS,
+    MEMORY,
     /** There are two lanes of these. */
     LINKS
 }

@@ -56,6 +56,8 @@ public enum PlannedFaultKind {
 
     /** An operator takes a lock away. Its holder works on, and learns of it late or not at all. */
     LOCK_TAKEN(Lane.LOCKS, FaultAction.TAKE),
+    /** The memory budget is used up, so nobody gets a lock. Commits and recovery have to go on. */
+    BUDGET_FULL(Lane.MEMORY, FaultAction.FILL),
 
     /** Frames are lost at random; the connection stays. */
     LINK_DROP(Lane.LINKS, FaultAction.WEATHER),

@@ -36,7 +36,7 @@ final class Blows {
                 fault.kind() == PlannedFaultKind.APP_STALL_KILL
                         ? List.of(world.app(fault.from()))
                         : fault.victims().stream().map(world::app).toList();
-            case NODES, AGENT, DATABASES, CLOCKS, LOCKS, LINKS -> List.of();
+            case NODES, AGENT, DATABASES, CLOCKS, LOCKS, MEMORY, LINKS -> List.of();
         };
     }
 
@@ -59,6 +59,7 @@ final class Blows {
             case CLOCKS -> blowOnClock(fault);
             // their holders take them again if they need them
             case LOCKS -> new Blow("whoever holds a lock", world.operator()::takeLocks, () -> {});
+            case MEMORY -> world.operator().fillBudget();
             case LINKS ->
                 blowOnLinks(
                         fault.victim(),

@@ -88,6 +88,12 @@ final class Operator implements AutoCloseable {
         return some;
     }
 
+    /** Returns a fault that fills the memory budget through this operator's connection. */
+    Blow fillBudget() {
+        BudgetFiller filler = new BudgetFiller(group);
+        return new Blow("whoever wants a lock", filler::fill, filler::release);
+    }
+
     /** Returns locks that somebody holds or waits for. */
     List<LockInfo> locks() throws IOException, InterruptedException {
         return ((LockAnswer.Locks) answer(group.query(new LockQuery.Locks("", "", LOCKS_MAX)))).locks();

@@ -47,7 +47,7 @@ final class SeatBlow {
             case KILL -> together(Seat::kill);
             case PAUSE -> together(Seat::pause);
             case STOP -> together(Seat::stop);
-            case ISOLATE, JUMP, WEATHER, TAKE, FAIL_OVER ->
+            case ISOLATE, JUMP, WEATHER, TAKE, FILL, FAIL_OVER ->
                 throw new IllegalArgumentException(deed + " is nothing that is done to a seat");
         }
     }
