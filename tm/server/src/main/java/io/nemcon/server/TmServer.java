@@ -138,7 +138,8 @@ public final class TmServer implements AutoCloseable {
         this.version = version;
         Measurement measured = new Measurement(host, metrics);
         this.toPeers = WirePeerLinks.newClient("node " + config.name(), config.security());
-        RaftTransport transport = new RaftTransport(host, measured.of(new WirePeerLinks(toPeers)), versions.newest());
+        WirePeerLinks links = new WirePeerLinks(toPeers);
+        RaftTransport transport = new RaftTransport(host, measured.of(links), versions.newest());
         RaftLog log = measured.log(raftConfig(config), transport);
         log.failure().thenAccept(stopped::completeExceptionally);
         this.tree = new TreeService(Host.real(), treeConfig(config, transport), log, this::ledgerNode);
@@ -164,7 +165,7 @@ public final class TmServer implements AutoCloseable {
                 Runtime.getRuntime().maxMemory(),
                 node.budget(),
                 () -> log.state().role() == Role.LEADER ? log.members().list() : List.of(),
-                toPeers::connect);
+                links);
         this.machine = new NodeMachine(host, config.folder());
         this.ledgerService = new LedgerService(host, node, version, members::ask, machine::addTo, tree::copy);
         WireService ledger = authorized(host, measured.of(ledgerService));

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * backups hold at the same time, and for requests under way. An owner's share is three quarters of what the others
  * leave, so whoever fills its share leaves room for the rest, however many owners there are.
  *
- * <p>Sessions, transactions and incidents are needed to commit and to recover. So each of these kinds has a reserve, and
- * is refused only if it has filled that as well.
+ * <p>Sessions, transactions and incidents are needed to commit and to recover. So each of these kinds has a reserve,
+ * and is refused only if it has filled that as well.
  *
  * <p>The state is measured from time to time. Growth that was admitted counts on top of that: as reserved until it is
  * applied, and as unmeasured from then until the next measurement.

@@ -6,8 +6,8 @@ import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.node.budget.StateBudget;
 import io.nemcon.node.host.Host;
 import io.nemcon.server.raft.RaftMembers.Member;
+import io.nemcon.server.raft.rpc.WirePeerLinks;
 import io.nemcon.wire.WireCall;
-import io.nemcon.wire.WireConnection;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireService;
 import io.nemcon.wire.WireStatus;
@@ -15,10 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Derives a node's memory budget from the smallest heap among the voters. The leader regularly sends each member the
@@ -28,10 +25,10 @@ import java.util.stream.Collectors;
  */
 public final class SmallestHeap implements WireService, AutoCloseable {
 
-    static final int SERVICE = 1010;
+    private static final int SERVICE = 1010;
 
     /** The addresses and heaps of the voters. Answered with the heap of the receiver. */
-    static final int EXCHANGE = 1;
+    private static final int EXCHANGE = 1;
 
     private static final int VOTERS_MAX = 1_000;
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -41,31 +38,25 @@ public final class SmallestHeap implements WireService, AutoCloseable {
     private final long ownHeapBytes;
     private final StateBudget budget;
     private final Supplier<List<Member>> members;
-    private final Function<WireEndpoint, WireConnection> connector;
+    private final WirePeerLinks peers;
     private final Host.Timer timer;
-
-    /** Open only while this node leads. Used on the timer's thread. */
-    private final Map<WireEndpoint, WireConnection> connections = new HashMap<>();
 
     /** The voters' heaps, as far as they are known. Guarded by this object's monitor. */
     private final Map<WireEndpoint, Long> heaps = new HashMap<>();
 
-    /**
-     * @param members returns the members of the group while this node leads, and none otherwise
-     * @param connector its connections have to be closed with the node
-     */
+    /** @param members returns the members of the group while this node leads, and none otherwise */
     public SmallestHeap(
             Host host,
             WireEndpoint self,
             long ownHeapBytes,
             StateBudget budget,
             Supplier<List<Member>> members,
-            Function<WireEndpoint, WireConnection> connector) {
+            WirePeerLinks peers) {
         this.self = self;
         this.ownHeapBytes = ownHeapBytes;
         this.budget = budget;
         this.members = members;
-        this.connector = connector;
+        this.peers = peers;
         this.timer = host.timer("nemcon-heaps");
         budget.deriveFrom(self.toString(), ownHeapBytes);
     }
@@ -75,14 +66,8 @@ public final class SmallestHeap implements WireService, AutoCloseable {
         timer.repeat(this::exchange, INTERVAL.toNanos());
     }
 
-    void exchange() {
+    private void exchange() {
         List<Member> now = members.get();
-        Set<WireEndpoint> nodes = now.stream().map(Member::node).collect(Collectors.toSet());
-        for (WireEndpoint former : List.copyOf(connections.keySet())) {
-            if (!nodes.contains(former)) {
-                connections.remove(former).close();
-            }
-        }
         if (now.isEmpty()) {
             return;
         }
@@ -103,14 +88,11 @@ public final class SmallestHeap implements WireService, AutoCloseable {
 
     /** A call that fails is ignored, because the next one follows soon. */
     private void ask(Member member, byte[] request) {
-        connections
-                .computeIfAbsent(member.node(), connector)
-                .call(SERVICE, EXCHANGE, request, TIMEOUT)
-                .thenAccept(answer -> {
-                    if (member.voter()) {
-                        heard(member.node(), new ByteReader(answer).readVar());
-                    }
-                });
+        peers.call(member.node(), SERVICE, EXCHANGE, request, TIMEOUT).thenAccept(answer -> {
+            if (member.voter()) {
+                heard(member.node(), new ByteReader(answer).readVar());
+            }
+        });
     }
 
     private synchronized void heard(WireEndpoint voter, long heapBytes) {
@@ -147,7 +129,7 @@ public final class SmallestHeap implements WireService, AutoCloseable {
         }
     }
 
-    synchronized byte[] answer(byte[] request) {
+    private synchronized byte[] answer(byte[] request) {
         ByteReader in = new ByteReader(request);
         Map<WireEndpoint, Long> ofLeader = new HashMap<>();
         for (int left = in.readCount(VOTERS_MAX); left > 0; left--) {

@@ -58,12 +58,18 @@ public final class WirePeerLinks implements PeerLinks {
 
     @Override
     public CompletableFuture<byte[]> call(WireEndpoint peer, int method, byte[] payload, Duration deadline) {
+        return call(peer, RaftTransport.SERVICE, method, payload, deadline);
+    }
+
+    /** Calls any service of a peer over the same connection. */
+    public CompletableFuture<byte[]> call(
+            WireEndpoint peer, int service, int method, byte[] payload, Duration deadline) {
         WireConnection connection = connections.get(peer);
         if (connection == null) {
             return CompletableFuture.failedFuture(
                     new WireException(WireStatus.UNAVAILABLE, "no connection to " + peer + " was opened"));
         }
-        return connection.call(RaftTransport.SERVICE, method, payload, deadline);
+        return connection.call(service, method, payload, deadline);
     }
 
     @Override

@@ -13,8 +13,9 @@ import java.util.function.Supplier;
  * The faults of a run, in order. Immutable. The same seed, length and cast always give the same plan.
  *
  * <p>Nine lanes run in parallel, with at most one fault at a time in each: nodes, apps, the agent, databases, clocks,
- * locks, memory, and two for links. Most faults have one victim. Now and then a majority of the nodes, the whole group, all
- * apps, or all databases are struck at once. The faults of a {@link Setup} take the place of some faults of databases.
+ * locks, memory, and two for links. Most faults have one victim. Now and then a majority of the nodes, the whole group,
+ * all apps, or all databases are struck at once. The faults of a {@link Setup} take the place of some faults of
+ * databases.
  */
 public record FaultPlan(long seed, List<PlannedFault> faults) {
 
