@@ -236,12 +236,12 @@ class MemoryBudgetIT {
     }
 
     private void fillAndEmptyTree(TmNodeProcess node) throws Exception {
-        byte[] data = new byte[100_000];
+        byte[] data = new byte[500_000];
         try (CuratorFramework tree = Groups.connect(node.zooKeeperEndpoint())) {
-            tree.create().forPath("/large");
+            tree.create().idempotent().forPath("/large");
             assertThatThrownBy(() -> {
                         for (long i = 0; i < SMALL_HEAP_BYTES / data.length; i++) {
-                            tree.create().forPath("/large/" + i, data);
+                            tree.create().idempotent().forPath("/large/" + i, data);
                         }
                     })
                     .isInstanceOf(KeeperException.QuotaExceededException.class);
@@ -255,7 +255,7 @@ class MemoryBudgetIT {
             assertThat(ask(locks(++number))).isInstanceOf(Result.LockGranted.class);
 
             tree.delete().deletingChildrenIfNeeded().forPath("/large");
-            tree.create().forPath("/more", data);
+            tree.create().idempotent().forPath("/more", data);
         }
         awaitRoom();
     }
