@@ -276,10 +276,11 @@ class MemoryBudgetIT {
         eventually().until(() -> group.awaitLeader() != former);
 
         assertThat(fill(this::locks)).contains(small.address());
-        small.startAgain();
-        BudgetStatus caughtUp = group.awaitStatus(
-                        small, status -> status.budget().usedRatio() > 0.9)
-                .budget();
-        assertThat(caughtUp.budgetBytes()).isLessThanOrEqualTo(SMALL_HEAP_BYTES / 4);
+        small.startAgain(Groups.THREE_NODES);
+        group.awaitStatus(small, status -> hasCaughtUpWithALargerBudget(status.budget()));
+    }
+
+    private static boolean hasCaughtUpWithALargerBudget(BudgetStatus budget) {
+        return budget.usedBytes() > SMALL_HEAP_BYTES / 8 && budget.budgetBytes() > SMALL_HEAP_BYTES / 2;
     }
 }
