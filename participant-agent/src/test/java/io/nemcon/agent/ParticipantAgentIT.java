@@ -358,7 +358,7 @@ class ParticipantAgentIT {
 
     /** An application whose log went with its container begins a new one, as another group. */
     @Test
-    void whatAGroupThatLostItsLogLeftIsReportedAtTheFirstScan() throws Exception {
+    void whatAGroupThatLostItsLogLeftIsReportedWithinSeconds() throws Exception {
         Gtrid lost = new Gtrid(new GroupId(~owner.group.bits()), 1, new SessionId(1), 1);
         BranchId left = branch(lost);
         BranchId another = BranchId.of(lost, new ResourceName("stock"), 0);
