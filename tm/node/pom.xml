@@ -22,6 +22,7 @@
       io/nemcon/node/log/package-info.java,
       io/nemcon/node/log/LogException.java,
       io/nemcon/node/log/LogState.java,
+      io/nemcon/node/log/RestartNeededException.java,
       io/nemcon/node/log/Role.java,
       io/nemcon/node/watch/package-info.java,
       io/nemcon/node/watch/Watch.java

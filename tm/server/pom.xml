@@ -20,6 +20,7 @@
       io/nemcon/server/TmServer.java,
       io/nemcon/server/config/package-info.java,
       io/nemcon/server/config/DiscoveryConfig.java,
+      io/nemcon/server/config/FoundingConfig.java,
       io/nemcon/server/config/HttpConfig.java,
       io/nemcon/server/config/NodeConfig.java,
       io/nemcon/server/config/ZooKeeperConfig.java

@@ -10,8 +10,14 @@ module io.nemcon.node {
     exports io.nemcon.node;
     exports io.nemcon.node.log;
     exports io.nemcon.node.watch;
+    exports io.nemcon.node.budget to
+            io.nemcon.server;
+    exports io.nemcon.node.forward to
+            io.nemcon.client,
+            io.nemcon.server;
     exports io.nemcon.node.health to
-            io.nemcon.agent;
+            io.nemcon.agent,
+            io.nemcon.server;
     exports io.nemcon.node.host to
             io.nemcon.agent,
             io.nemcon.client,

@@ -8,6 +8,7 @@ import io.nemcon.node.budget.BudgetStatus;
 import io.nemcon.node.budget.StateBudget;
 import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.Role;
+import io.nemcon.node.recent.CertificateWarning;
 import io.nemcon.node.recent.ElectionSeen;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.protocol.Enums;
 import io.nemcon.node.log.Role;
+import io.nemcon.node.recent.CertificateWarning;
 import io.nemcon.node.recent.ElectionSeen;
 import java.util.Arrays;
 import java.util.List;

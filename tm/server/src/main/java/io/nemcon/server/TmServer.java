@@ -2,7 +2,6 @@ package io.nemcon.server;
 
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Query;
-import io.nemcon.node.CertificateWarning;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.LedgerNode;
 import io.nemcon.node.LedgerNodeConfig;
@@ -12,6 +11,7 @@ import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.Role;
+import io.nemcon.node.recent.CertificateWarning;
 import io.nemcon.node.recent.Changes;
 import io.nemcon.server.access.AuthorizedService;
 import io.nemcon.server.config.NodeConfig;

@@ -79,11 +79,8 @@ final class ExpectedGroup {
     }
 
     boolean isVerified(NodeConnection.Epoch epoch) {
-        CompletableFuture<GroupId> group = epoch.group.get();
-        return group != null
-                && group.isDone()
-                && !group.isCompletedExceptionally()
-                && group.join().equals(expected);
+        GroupId group = epoch.group;
+        return group != null && group.equals(expected);
     }
 
     /** Completes when the node belongs to the expected group, which may have changed. Fails with a WireException. */
@@ -139,15 +136,16 @@ final class ExpectedGroup {
     private static CompletableFuture<GroupId> groupOf(
             NodeConnection node, NodeConnection.Epoch epoch, Duration timeout) {
         CompletableFuture<GroupId> mine = new CompletableFuture<>();
-        CompletableFuture<GroupId> known = epoch.group.compareAndExchange(null, mine);
+        CompletableFuture<GroupId> known = epoch.groupRequest.compareAndExchange(null, mine);
         if (known != null) {
             return known;
         }
         ask(node, ReadLevel.any(), timeout).whenComplete((group, failure) -> {
             if (group != null) {
+                epoch.group = group;
                 mine.complete(group);
             } else {
-                epoch.group.set(null);
+                epoch.groupRequest.set(null);
                 mine.completeExceptionally(failure);
             }
         });

@@ -1,7 +1,7 @@
 package io.nemcon.client.group;
 
-import io.nemcon.node.ForwardRequest;
 import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.forward.ForwardRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

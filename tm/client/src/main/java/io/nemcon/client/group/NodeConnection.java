@@ -26,8 +26,11 @@ final class NodeConnection {
 
         private final long sinceNanos;
 
-        /** The id of the node's group, or the request for it that is under way. */
-        final AtomicReference<@Nullable CompletableFuture<GroupId>> group = new AtomicReference<>();
+        /** The id of the node's group; null until the node has said it. */
+        volatile @Nullable GroupId group;
+
+        /** The request for that id, unless it has failed. */
+        final AtomicReference<@Nullable CompletableFuture<GroupId>> groupRequest = new AtomicReference<>();
 
         /** Whether the node's release is too old to forward requests. */
         volatile boolean cannotForward;

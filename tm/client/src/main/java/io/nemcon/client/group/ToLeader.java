@@ -1,7 +1,7 @@
 package io.nemcon.client.group;
 
-import io.nemcon.node.ForwardRequest;
 import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.forward.ForwardRequest;
 import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireStatus;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.nemcon.cli.server;
 
-import io.nemcon.node.CertificateWarning;
+import io.nemcon.node.recent.CertificateWarning;
 import io.nemcon.server.config.DiscoveryConfig;
 import io.nemcon.server.config.HttpConfig;
 import io.nemcon.server.config.NodeConfig;

@@ -23,6 +23,8 @@ import io.nemcon.core.protocol.RegistryQuery;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.ReadCodec;
 import io.nemcon.node.ReadLevel;
+import io.nemcon.node.forward.ForwardRequest;
+import io.nemcon.node.health.PeerReport;
 import io.nemcon.server.members.MemberRequest;
 import io.nemcon.server.raft.rpc.RaftTransport;
 import io.nemcon.server.tree.service.TreeImport;
@@ -47,7 +49,7 @@ class WireRolesTest {
     private static final String DENIED = "permission denied";
     private static final List<String> ROLES = List.of("operator", "application", "reader");
     private static final byte[] EMPTY = {};
-    private static final int METHODS_TRIED = 64;
+    private static final int METHODS_TRIED = 128;
     private static final int SERVICES_TRIED = 1_100;
 
     /** The roles besides nodes that may call each method, by service and method. */
@@ -76,10 +78,18 @@ class WireRolesTest {
             ledger(LedgerProtocol.MEMBERS_BY, "operator"),
             ledger(LedgerProtocol.BACKUP, "operator"),
             entry(LogLevelService.SERVICE + "/" + LogLevelService.LEVELS, "operator reader"),
+            entry(ForwardRequest.SERVICE + "/" + ForwardRequest.FORWARD, "operator application reader"),
+            entry(ForwardRequest.SERVICE + "/" + ForwardRequest.STOP, "operator application reader"),
+            entry(PeerReport.SERVICE + "/" + PeerReport.REPORT, "operator reader"),
+            entry(PeerReport.SERVICE + "/" + PeerReport.FOUND, "operator"),
             entry(TreeImport.SERVICE + "/" + TreeImport.METHOD, "operator"));
 
-    /** The services whose other methods are all for nodes: Raft, the ZooKeeper tree, and Eureka's and Consul's ports. */
-    private static final Set<Integer> BETWEEN_NODES = Set.of(RaftTransport.SERVICE, TreeImport.SERVICE, 1001);
+    /**
+     * The services whose other methods are all for nodes: Raft, the ZooKeeper tree, Eureka's and Consul's ports,
+     * forwarding, and the exchange of heap sizes.
+     */
+    private static final Set<Integer> BETWEEN_NODES =
+            Set.of(RaftTransport.SERVICE, TreeImport.SERVICE, 1001, ForwardRequest.SERVICE, 1010);
 
     @TempDir
     static Path folder;

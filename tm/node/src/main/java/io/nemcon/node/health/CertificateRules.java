@@ -1,6 +1,6 @@
 package io.nemcon.node.health;
 
-import io.nemcon.node.CertificateWarning;
+import io.nemcon.node.recent.CertificateWarning;
 import java.util.List;
 
 /** The rules for the certificates of a node. */

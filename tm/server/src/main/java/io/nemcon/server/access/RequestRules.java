@@ -53,6 +53,9 @@ public final class RequestRules {
             Map.entry(LedgerProtocol.REPORT_HISTORY, READERS),
             Map.entry(LedgerProtocol.BACKUP, OPERATORS));
 
+    private static final Map<Integer, Set<AccessRole>> PEER_METHODS =
+            Map.of(PeerReport.REPORT, READERS, PeerReport.FOUND, OPERATORS);
+
     private static final Map<Class<? extends Query>, Set<AccessRole>> QUERIES = Map.ofEntries(
             Map.entry(Query.Outcomes.class, EVERYBODY),
             Map.entry(Query.Status.class, EVERYBODY),
@@ -90,7 +93,7 @@ public final class RequestRules {
             case LedgerProtocol.SERVICE -> LEDGER_METHODS.getOrDefault(method, NODES);
             case LOG_LEVELS -> method == 1 ? READERS : NODES;
             case TreeImport.SERVICE -> method == TreeImport.METHOD ? OPERATORS : NODES;
-            case PeerReport.SERVICE -> method == PeerReport.REPORT ? READERS : OPERATORS;
+            case PeerReport.SERVICE -> PEER_METHODS.getOrDefault(method, NODES);
             default -> NODES;
         };
     }

@@ -1,6 +1,6 @@
 package io.nemcon.server.forward;
 
-import io.nemcon.node.ForwardRequest;
+import io.nemcon.node.forward.ForwardRequest;
 import io.nemcon.wire.WirePeer;
 import io.nemcon.wire.access.Credential;
 import java.util.Map;

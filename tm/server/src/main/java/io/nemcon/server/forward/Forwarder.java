@@ -1,7 +1,7 @@
 package io.nemcon.server.forward;
 
-import io.nemcon.node.ForwardRequest;
 import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.forward.ForwardRequest;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.Role;

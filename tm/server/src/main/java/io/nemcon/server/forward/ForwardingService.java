@@ -1,7 +1,7 @@
 package io.nemcon.server.forward;
 
 import io.nemcon.core.codec.MalformedBytesException;
-import io.nemcon.node.ForwardRequest;
+import io.nemcon.node.forward.ForwardRequest;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogState;
 import io.nemcon.wire.WireCall;
@@ -48,8 +48,7 @@ public final class ForwardingService implements WireService, AutoCloseable {
             switch (call.method()) {
                 case ForwardRequest.FORWARD -> forwarder.forward(call);
                 case ForwardRequest.STOP -> forwarder.stop(call.peer(), false).thenRun(() -> call.reply(new byte[0]));
-                case ForwardedRequest.REQUEST, ForwardedRequest.END -> handleAsLeader(call);
-                default -> call.fail(WireStatus.UNKNOWN_METHOD, "no forwarding method " + call.method(), "");
+                default -> handleAsLeader(call);
             }
         } catch (MalformedBytesException | IllegalArgumentException bad) {
             call.fail(WireStatus.REFUSED, "the request is invalid: " + bad.getMessage(), "");
@@ -69,9 +68,11 @@ public final class ForwardingService implements WireService, AutoCloseable {
         }
         if (call.method() == ForwardedRequest.REQUEST) {
             clients.serve(call);
-        } else {
+        } else if (call.method() == ForwardedRequest.END) {
             clients.end(ForwardedRequest.End.fromBytes(call.payload()));
             call.reply(new byte[0]);
+        } else {
+            call.fail(WireStatus.UNKNOWN_METHOD, "this node's version does not support the request", "");
         }
     }
 

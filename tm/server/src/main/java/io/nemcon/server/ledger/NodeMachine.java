@@ -1,8 +1,8 @@
 package io.nemcon.server.ledger;
 
-import io.nemcon.node.CertificateWarning;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.node.host.Host;
+import io.nemcon.node.recent.CertificateWarning;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.FileVisitResult;

@@ -38,8 +38,9 @@ class FaultPlanTest {
     void allKindsComeInTurnAndEndInTime() {
         FaultPlan plan = plan(3);
 
-        assertThat(plan.counts().keySet())
-                .isEqualTo(EnumSet.range(PlannedFaultKind.NODE_KILL, PlannedFaultKind.LINK_CUT));
+        EnumSet<PlannedFaultKind> expected = EnumSet.range(PlannedFaultKind.NODE_KILL, PlannedFaultKind.LINK_CUT);
+        expected.removeIf(PlannedFaultKind::isOfSetup);
+        assertThat(plan.counts().keySet()).isEqualTo(expected);
         assertThat(plan.faults()).allSatisfy(fault -> assertThat(fault.endMs()).isLessThanOrEqualTo(MINUTES_MS));
     }
 

@@ -1,4 +1,4 @@
-package io.nemcon.node;
+package io.nemcon.node.recent;
 
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
@@ -16,7 +16,7 @@ public record CertificateWarning(boolean valid, String message) {
     /** A node has one certificate for each of its few ports. */
     private static final int WARNINGS_MAX = 100;
 
-    static void write(ByteWriter out, List<CertificateWarning> warnings) {
+    public static void write(ByteWriter out, List<CertificateWarning> warnings) {
         out.writeVar(warnings.size());
         for (CertificateWarning warning : warnings) {
             out.writeBoolean(warning.valid);
@@ -25,7 +25,7 @@ public record CertificateWarning(boolean valid, String message) {
     }
 
     /** Returns none at the end of the bytes, where the status of an earlier release ends. */
-    static List<CertificateWarning> read(ByteReader in) {
+    public static List<CertificateWarning> read(ByteReader in) {
         List<CertificateWarning> warnings = new ArrayList<>();
         for (int left = in.remaining() == 0 ? 0 : in.readCount(WARNINGS_MAX); left > 0; left--) {
             warnings.add(new CertificateWarning(in.readBoolean(), in.readString()));

@@ -1,4 +1,4 @@
-package io.nemcon.node;
+package io.nemcon.node.forward;
 
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
@@ -8,7 +8,7 @@ import io.nemcon.core.codec.ByteWriter;
  * leader's. Nodes of earlier releases do not have this service.
  *
  * @param leader the node that the client cannot reach. If another one leads, the answer is NOT_LEADER and names it
- * @param method a method of {@link LedgerProtocol}
+ * @param method a method of {@code LedgerProtocol}
  */
 public record ForwardRequest(String leader, int method, byte[] payload) {
 
