@@ -5,6 +5,7 @@ import io.nemcon.wire.WireService;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One connection, from its handshake to its end. Messages arrive in order, unless the weather says otherwise; those for
@@ -70,11 +71,8 @@ final class Circuit {
         return server.machine;
     }
 
-    WireService service(int number) {
-        return services.stream()
-                .filter(service -> service.number() == number)
-                .findFirst()
-                .orElseThrow();
+    Optional<WireService> service(int number) {
+        return services.stream().filter(service -> service.number() == number).findFirst();
     }
 
     SimPeer peer() {

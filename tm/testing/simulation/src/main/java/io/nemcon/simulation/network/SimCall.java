@@ -34,7 +34,10 @@ final class SimCall implements WireCall {
         if (circuit.serverMachine().failsAt("take a request")) {
             fail(WireStatus.UNAVAILABLE, "failed before it was taken", "");
         } else {
-            circuit.service(service).handle(this);
+            circuit.service(service)
+                    .ifPresentOrElse(
+                            found -> found.handle(this),
+                            () -> fail(WireStatus.UNKNOWN_METHOD, "this node has no service " + service, ""));
         }
     }
 
