@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a voter that has lost its data folder count again: it is removed, added as an observer, and promoted. After an
- * interruption it may be repeated.
+ * Makes a voter that has lost its data folder count again: it is removed, added as an observer, and promoted. An
+ * observer is refused, so that it does not become a voter by mistake.
  *
  * @param changed false if the node was a working voter already
  */
@@ -37,8 +37,14 @@ public record ReplaceAction(WireEndpoint node, boolean dryRun, boolean changed, 
         if (member != null && member.voter() && member.answers()) {
             return new ReplaceAction(node, dryRun, false, Members.ask(client, list));
         }
+        if (member != null && !member.voter()) {
+            throw new AskFailedException(
+                    ExitCodes.FAILED,
+                    node + " is an observer, and an observer with an empty folder catches up by itself. If an"
+                            + " interrupted replacement has left it so, run 'nemcon member promote " + node + "'");
+        }
         requireRunning(client, node);
-        if (member != null && member.voter()) {
+        if (member != null) {
             progress.accept("removing " + node);
             list = client.members(request(operator, MemberRequest.Verb.REMOVE, node, dryRun));
         }
@@ -110,7 +116,7 @@ public record ReplaceAction(WireEndpoint node, boolean dryRun, boolean changed, 
         }
         throw new AskFailedException(
                 ExitCodes.FAILED,
-                node + " is an observer now, but does not catch up with the log: read its log, and repeat the command");
+                node + " is an observer now, but does not catch up with the log: read its log, and promote it later");
     }
 
     public ActionJson.MembersChanged json() {

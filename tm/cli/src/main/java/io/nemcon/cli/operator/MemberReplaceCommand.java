@@ -18,14 +18,14 @@ import picocli.CommandLine.Parameters;
         name = "replace",
         mixinStandardHelpOptions = true,
         description = {
-            "Makes a node a voter again after it has lost its disk.",
+            "Makes a voter count again after it has lost its disk.",
             "Start the node first, with an empty data.folder and its usual configuration. The command removes it, adds"
                     + " it as an observer, and promotes it when it has caught up."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:it is a working voter",
-            "1:refused: it does not answer, does not catch up, or the group would lose its majority",
+            "1:refused: it is an observer, does not answer, does not catch up, or the group would lose its majority",
             "2:wrong usage",
             "3:no leader answered; repeat the command when there is one",
             "4:the leader's answer was lost; repeat the command"

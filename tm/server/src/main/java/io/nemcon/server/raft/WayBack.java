@@ -13,7 +13,7 @@ final class WayBack {
                     + " away, and create it again with --restore-from and its latest backup; the folder"
                     + " that was moved away may serve as the backup";
         }
-        return "The other nodes have all the data: give this node an empty folder, start it, and run 'nemcon member"
-                + " replace " + config.self() + "'";
+        return "The other nodes have all the data: give this node an empty folder and start it. If it is a voter, then"
+                + " run 'nemcon member replace " + config.self() + "'";
     }
 }

@@ -2,8 +2,10 @@ package io.nemcon.torture.world;
 
 import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.MemberAction;
 import io.nemcon.cli.group.Operator;
 import io.nemcon.cli.group.ReplaceAction;
+import io.nemcon.server.members.MemberRequest;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireSecurity;
 import java.io.IOException;
@@ -28,7 +30,7 @@ final class NodeReplacement {
         try (GroupClient client = new GroupClient(nodes, WireSecurity.none(), REQUEST_TIMEOUT)) {
             while (true) {
                 try {
-                    ReplaceAction.run(client, new Operator("operator", "torture"), node, false, step -> {});
+                    replace(client, node);
                     return;
                 } catch (AskFailedException failed) {
                     if (System.nanoTime() - deadline > 0) {
@@ -37,6 +39,17 @@ final class NodeReplacement {
                     Thread.sleep(RETRY_DELAY.toMillis());
                 }
             }
+        }
+    }
+
+    private static void replace(GroupClient client, WireEndpoint node) throws AskFailedException, InterruptedException {
+        Operator operator = new Operator("operator", "torture");
+        boolean interrupted = client.members(MemberRequest.list()).members().stream()
+                .anyMatch(member -> member.node().equals(node) && !member.voter());
+        if (interrupted) {
+            MemberAction.run(client, operator, MemberRequest.Verb.PROMOTE, node, false);
+        } else {
+            ReplaceAction.run(client, operator, node, false, step -> {});
         }
     }
 }

@@ -134,6 +134,22 @@ class GroupIdentityIT extends EndToEnd {
     }
 
     @Test
+    void anObserverThatLostItsDiskCatchesUpAndStaysAnObserver() throws Exception {
+        createNodes(2);
+        String[] members = {"group.nodes=" + nodes.address(0), "group.observers=" + nodes.address(1)};
+        nodes.startAll(members);
+        nodes.awaitLeader();
+
+        nodes.loseDisk(1);
+        nodes.start(1, members);
+
+        eventually()
+                .until(() -> nodes.node(1).ledgerNode().groupId()
+                        == nodes.node(0).ledgerNode().groupId());
+        assertThat(operator().expect(1, "member", "replace", nodes.address(1))).contains("is an observer");
+    }
+
+    @Test
     void twoGroupsThatMeetAreACriticalProblemInBoth() throws Exception {
         createNodes(3);
         nodes.startAll();
