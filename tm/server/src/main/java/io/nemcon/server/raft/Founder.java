@@ -152,9 +152,8 @@ final class Founder implements GroupIdentity {
         if (anyPeerIs(Founding.REQUESTED) && refusalOfRequest().isEmpty()) {
             found(Founding.REQUESTED);
         } else if (now == Founding.EMPTY) {
-            logOnce(
-                    "this node's data folder is empty, but its group exists, so it does not vote until a leader has"
-                            + " sent it the log; 'nemcon status' says whether anything has to be done");
+            logOnce("this node's data folder is empty, but its group exists, so it does not vote until a leader has"
+                    + " sent it the log; 'nemcon status' says whether anything has to be done");
         } else if (config.foundingConfig().manual()) {
             logOnce("this node's data folder is empty, so it waits for a leader; if the group is new, start all its"
                     + " nodes and run 'nemcon group found'");

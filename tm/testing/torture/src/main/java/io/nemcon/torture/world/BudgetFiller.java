@@ -30,10 +30,10 @@ final class BudgetFiller {
     /** It sends no heartbeats, so its locks end after this time even if the group never gets its last request. */
     private static final int TTL_MS = 30_000;
 
-    private static final int REQUESTS_AT_ONCE = 8;
+    private static final int REQUESTS_AT_ONCE = 32;
 
-    /** Long, with characters that count most, so that few requests are needed. It sorts after the locks of the apps. */
-    private static final String PREFIX = "\u20ac".repeat(LockName.LENGTH_MAX - 20);
+    /** It sorts after the locks of the apps. A short name fills the budget with the fewest bytes in the log. */
+    private static final String PREFIX = "z";
 
     private final GroupChannel group;
     private @Nullable SessionId session;
