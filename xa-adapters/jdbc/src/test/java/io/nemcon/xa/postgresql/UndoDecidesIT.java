@@ -162,11 +162,11 @@ class UndoDecidesIT {
     }
 
     @Test
-    void aLockNeedsTheGroupSoNothingIsCommitted() throws Exception {
+    void aLockNeedsTheGroupSoTheSecondDatabaseIsRefused() throws Exception {
         nemcon.userTransaction().begin();
         nemcon.userTransaction().lock("account:1");
         add(orders, -10);
-        add(stock, 10);
+        assertThatThrownBy(stock::getConnection).hasMessageContainingAll("orders", "beside a database in undo mode");
         assertThatThrownBy(() -> nemcon.userTransaction().commit()).hasMessageContaining("orders");
         await().untilAsserted(() -> assertThat(balances()).isEqualTo("100 100"));
     }
