@@ -139,7 +139,7 @@ public final class TreeSnapshot {
     /** Returns a hash of what {@link #write} returns, without holding all of that in memory. */
     static long hash(Tree tree) {
         CRC32C checksum = new CRC32C();
-        encode(tree, checksum::update);
+        encode(tree, bytes -> checksum.update(bytes, 0, bytes.length));
         return checksum.getValue();
     }
 

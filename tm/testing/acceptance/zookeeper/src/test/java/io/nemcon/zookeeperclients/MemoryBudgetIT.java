@@ -272,7 +272,12 @@ class MemoryBudgetIT {
 
         small.process().kill();
         TmNodeProcess former = group.awaitLeader();
-        shell.expect(0, "transfer-leader", "--nodes", former.address());
+        TmNodeProcess next = group.nodes().stream()
+                .filter(node -> node != former && node != small)
+                .findFirst()
+                .orElseThrow();
+        eventually()
+                .until(() -> shell.run("transfer-leader", "--to", next.address(), "--nodes", former.address()) == 0);
         eventually().until(() -> group.awaitLeader() != former);
 
         assertThat(fill(this::locks)).contains(small.address());
