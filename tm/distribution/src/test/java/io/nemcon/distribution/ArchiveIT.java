@@ -57,9 +57,10 @@ class ArchiveIT {
         String status = blocks("bash").get(1).strip();
         assertThat(status).isEqualTo("bin/nemcon status");
         String address = FreePorts.address();
+        // A reader of the page has no context yet, but here "nemcon init" has already saved one.
+        String ask = status + " --context none --nodes " + address;
 
-        new Installation(home)
-                .servesAndStops(words(serve + " --set node.listen=" + address), words(status + " --nodes " + address));
+        new Installation(home).servesAndStops(words(serve + " --set node.listen=" + address), words(ask));
 
         assertThat(home.resolve("data")).isNotEmptyDirectory();
     }
