@@ -204,7 +204,8 @@ public final class ParticipantAgent implements AutoCloseable {
 
     /**
      * Waits until the registered resources have no prepared or unfinished branch of this embedded ledger. Call it
-     * before you give the ledger up, while the application runs no transactions.
+     * before you give the ledger up, while the application runs no transactions. It does not wait for a branch with a
+     * {@code LOST_BRANCH} incident, for which the ledger can do nothing more, but logs a warning that names it.
      *
      * @return the resources that may still have such branches, because the time is over, or because the ledger has used
      *     them and they are not registered; empty if the ledger's folder is no longer needed

@@ -3,17 +3,24 @@ package io.nemcon.agent;
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.AnswerCodec;
+import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Query;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Waits until the agents of a process have nothing left to finish. See {@link ParticipantAgent#awaitRecovery}. */
 final class RecoveryWait {
 
-    private static final int RESOURCES_PER_PAGE = 100;
+    private static final Logger LOG = LoggerFactory.getLogger(RecoveryWait.class);
+    private static final int ROWS_PER_PAGE = 100;
 
     private RecoveryWait() {}
 
@@ -21,30 +28,81 @@ final class RecoveryWait {
             throws GroupUnreachableException, InterruptedException {
         AskedGroup group = new AskedGroup(port);
         long beganNanos = port.host().nanoTime();
-        List<VitalSigns> signs = agents.get();
-        while (!signs.stream().allMatch(RecoveryWait::isRecovered)
-                && timeout.compareTo(Duration.ofNanos(port.host().nanoTime() - beganNanos)) > 0) {
-            group.pause();
-            signs = agents.get();
-        }
-        Set<ResourceName> left = knownResources(group);
-        for (VitalSigns resource : signs) {
-            if (isRecovered(resource)) {
-                left.remove(resource.resource());
-            } else {
-                left.add(resource.resource());
+        while (true) {
+            List<VitalSigns> signs = agents.get();
+            List<Answer.IncidentInfo> incidents = openIncidents(group);
+            Set<ResourceName> recovered = new TreeSet<>();
+            for (VitalSigns resource : signs) {
+                if (hasNothingPrepared(resource) && hasOnlyLostBranches(group, resource.resource(), incidents)) {
+                    recovered.add(resource.resource());
+                }
             }
+            if (recovered.size() == signs.size()
+                    || timeout.compareTo(Duration.ofNanos(port.host().nanoTime() - beganNanos)) <= 0) {
+                incidents.stream()
+                        .filter(one -> one.kind() == IncidentKind.LOST_BRANCH && recovered.contains(one.resource()))
+                        .forEach(RecoveryWait::warnOfLostBranch);
+                Set<ResourceName> left = knownResources(group);
+                signs.forEach(resource -> left.add(resource.resource()));
+                left.removeAll(recovered);
+                return left;
+            }
+            group.pause();
         }
-        return left;
     }
 
-    private static boolean isRecovered(VitalSigns resource) {
+    private static boolean hasNothingPrepared(VitalSigns resource) {
         return resource.active()
                 && resource.resourceAnswers()
                 && resource.work().rounds() > 0
                 && resource.scannedAgoMs() != VitalSigns.NEVER
-                && resource.unfinished() == 0
                 && resource.oldestPreparedMs() == VitalSigns.NEVER;
+    }
+
+    /**
+     * A lost branch stays unfinished until an operator closes its incident, which nobody can do in an embedded ledger.
+     * It is not prepared, so the ledger can do nothing more for it. That does not hold for a restored database, whose
+     * newer state may come back with the branch.
+     */
+    private static boolean hasOnlyLostBranches(
+            AskedGroup group, ResourceName resource, List<Answer.IncidentInfo> incidents)
+            throws GroupUnreachableException, InterruptedException {
+        Set<String> lost = new HashSet<>();
+        boolean restored = false;
+        for (Answer.IncidentInfo incident : incidents) {
+            if (incident.resource().equals(resource) && incident.kind() == IncidentKind.LOST_BRANCH) {
+                lost.add(incident.branch());
+            }
+            restored |= incident.resource().equals(resource) && incident.kind() == IncidentKind.RESOURCE_SET_BACK;
+        }
+        List<Answer.UnfinishedBranch> unfinished = group.query(new Query.Unfinished(resource), Answer.Unfinished.class)
+                .branches();
+        return unfinished.isEmpty()
+                || (!restored
+                        && unfinished.size() < AnswerCodec.ROWS_MAX
+                        && unfinished.stream()
+                                .allMatch(one -> lost.contains(one.branch().toString())));
+    }
+
+    private static void warnOfLostBranch(Answer.IncidentInfo incident) {
+        LOG.warn(
+                "resource {}: branch {} had to commit and is no longer prepared, but nothing proves that it has"
+                        + " committed. The ledger can do nothing more for it: check whether its changes or messages"
+                        + " are there",
+                incident.resource(),
+                incident.branch());
+    }
+
+    private static List<Answer.IncidentInfo> openIncidents(AskedGroup group)
+            throws GroupUnreachableException, InterruptedException {
+        List<Answer.IncidentInfo> open = new ArrayList<>();
+        Answer.Incidents page;
+        do {
+            long after = open.isEmpty() ? 0 : open.get(open.size() - 1).incident();
+            page = group.query(new Query.Incidents(after, ROWS_PER_PAGE, false), Answer.Incidents.class);
+            open.addAll(page.incidents());
+        } while (page.more());
+        return open;
     }
 
     private static Set<ResourceName> knownResources(AskedGroup group)
@@ -52,7 +110,7 @@ final class RecoveryWait {
         TreeSet<ResourceName> known = new TreeSet<>();
         Answer.Resources page;
         do {
-            Query next = new Query.Resources(known.isEmpty() ? null : known.last(), RESOURCES_PER_PAGE);
+            Query next = new Query.Resources(known.isEmpty() ? null : known.last(), ROWS_PER_PAGE);
             page = group.query(next, Answer.Resources.class);
             page.resources().forEach(row -> known.add(row.resource()));
         } while (page.more());

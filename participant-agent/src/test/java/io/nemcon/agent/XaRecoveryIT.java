@@ -142,6 +142,20 @@ class XaRecoveryIT {
         assertThat(queue.heard).hasSize(1);
     }
 
+    @Test
+    void theWaitForRecoveryEndsAlthoughALostBranchStaysUnfinished() throws Exception {
+        queue.spoiled.add(new FakeResourceManager.Spoiled(XAException.XAER_RMFAIL, true));
+        orphan(Decision.COMMIT);
+        assertThat(RecoveryWait.await(other, agent::vitals, Duration.ZERO)).containsExactly(QUEUE);
+        recover();
+
+        assertThat(RecoveryWait.await(other, agent::vitals, Duration.ofMinutes(1)))
+                .isEmpty();
+
+        assertThat(incidents()).containsExactly(IncidentKind.LOST_BRANCH);
+        assertThat(other.unfinished(QUEUE)).hasSize(1);
+    }
+
     @ParameterizedTest
     @CsvSource({"-3", "-4", "-7", "0", "999"})
     void aRollbackThatWasCarriedOutAndToldOtherwiseIsFinished(int code) throws Exception {

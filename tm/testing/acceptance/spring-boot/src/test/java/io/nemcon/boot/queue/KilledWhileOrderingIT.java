@@ -185,8 +185,10 @@ class KilledWhileOrderingIT {
         try (TmServer group = new TmServer(NodeConfig.read(null, Map.of(), node), "test")) {
             group.start();
             Path said = folder.resolve("moved.log");
-            application(said, setting, "--nemcon.group=" + address);
+            application(said, setting, "--nemcon.group=" + address, "--logging.level.io.nemcon.spring=INFO");
 
+            await().atMost(TIMEOUT).until(() -> Files.readString(said).contains("can be deleted"));
+            assertThat(preparedInDatabase() + preparedInBroker()).isZero();
             seeThatEachOrderIsInBothOrInNone();
         }
     }
