@@ -307,6 +307,10 @@ public final class LockClaims {
             } else {
                 claim.session().claims().remove(claim.number());
                 claim.refused(result);
+                if (result instanceof Result.Refused) {
+                    // A refusal for lack of memory is not in the log, so the next leader would grant a late copy.
+                    releaseLater(claim);
+                }
                 onSessionEnded(result);
             }
         }

@@ -1,12 +1,15 @@
 package io.nemcon.client.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.LockQuery;
+import io.nemcon.core.protocol.Result;
+import io.nemcon.node.ForwardingGroupChannel;
 import io.nemcon.node.GroupChannel;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -16,10 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A client asks for a claim that the group does not know yet, and hears the answer after the claim was made: that
- * answer means nothing.
- */
+/** Requests for locks, and the answers to them, arrive later than those that followed them. */
 class LateAnswerTest {
 
     @TempDir
@@ -75,6 +75,28 @@ class LateAnswerTest {
             held.unlock();
 
             assertThat(token.get(60, TimeUnit.SECONDS)).isPositive();
+        }
+    }
+
+    @Test
+    void aLateCopyOfARequestThatALeaderRefusedWithoutLoggingItKeepsNoLock() throws Exception {
+        try (LockGroup group = new LockGroup(folder)) {
+            CompletableFuture<Command> refused = new CompletableFuture<>();
+            Nemcon client = group.client("client", channel -> new ForwardingGroupChannel(channel) {
+                @Override
+                public CompletableFuture<Result> propose(Command command) {
+                    if (command instanceof Command.FromSession from && from.body() instanceof LockCommand.Acquire) {
+                        refused.complete(command);
+                        return CompletableFuture.completedFuture(new Result.Refused("no room"));
+                    }
+                    return super.propose(command);
+                }
+            });
+            assertThatThrownBy(client.locks().lock("x")::lock).hasMessageContaining("no room");
+
+            group.outside().propose(refused.get()).get(60, TimeUnit.SECONDS);
+
+            await().untilAsserted(() -> assertThat(group.locks()).isEmpty());
         }
     }
 }
