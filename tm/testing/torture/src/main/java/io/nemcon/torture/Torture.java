@@ -178,7 +178,10 @@ final class Torture {
         long committed = history.count(ObservedOutcome.COMMITTED);
         List<String> failures = new ArrayList<>(faults.failures());
         failures.addAll(world.brokenReplicas());
-        failures.addAll(Coverage.gaps(plan, faults.done().keySet(), seconds, committed));
+        Map<PlannedFaultKind, Integer> done = faults.done();
+        // Other faults can keep an attempt from filling the budget, and then it does not count.
+        done.computeIfPresent(PlannedFaultKind.BUDGET_FULL, (kind, attempts) -> world.fullBudgets());
+        failures.addAll(Coverage.gaps(plan, done.keySet(), seconds, committed));
         return new TortureResult(
                 plan.seed(),
                 seconds,
@@ -186,7 +189,7 @@ final class Torture {
                 history.count(ObservedOutcome.ROLLED_BACK),
                 history.count(ObservedOutcome.UNKNOWN),
                 holds.size(),
-                faults.done(),
+                done,
                 LocalTime.ofInstant(Instant.ofEpochMilli(faults.beganMs()), ZoneId.systemDefault()),
                 anomalies,
                 stories(anomalies, prepared, stories),

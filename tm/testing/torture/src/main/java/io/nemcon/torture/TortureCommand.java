@@ -383,6 +383,7 @@ public final class TortureCommand implements Callable<Integer> {
                     Locale.ROOT,
                     "%s: %,d committed, %,d rolled back, %,d unknown; %d faults, of which %d switchovers,"
                             + " %d failovers and %d restores%n"
+                            + "Lost disks: %d. Partial partitions: %d. Full memory budgets: %d.%n"
                             + "Money wrong: %d. Told and not so: %d. No order of all transactions: %d. "
                             + "Locks wrong: %d, of %d grants. Left prepared: %d. "
                             + "Left unfinished: %d. Incidents: %d. Idle apps: %d. Locks left: %d. "
@@ -397,6 +398,9 @@ public final class TortureCommand implements Callable<Integer> {
                     result.switchovers(),
                     result.failovers(),
                     result.restores(),
+                    result.lostDisks(),
+                    result.partialPartitions(),
+                    result.fullBudgets(),
                     result.bankSum(),
                     result.toldVersusThere(),
                     result.cycles(),

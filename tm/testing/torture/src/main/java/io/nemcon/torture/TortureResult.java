@@ -94,6 +94,18 @@ record TortureResult(
                 .sum();
     }
 
+    int fullBudgets() {
+        return faults.getOrDefault(PlannedFaultKind.BUDGET_FULL, 0);
+    }
+
+    int lostDisks() {
+        return faults.getOrDefault(PlannedFaultKind.NODE_DISK_LOST, 0);
+    }
+
+    int partialPartitions() {
+        return faults.getOrDefault(PlannedFaultKind.NODE_PARTLY_ISOLATE, 0);
+    }
+
     int restores() {
         return faults.getOrDefault(PlannedFaultKind.BACKUP_RESTORED, 0);
     }

@@ -36,11 +36,14 @@ final class BudgetFiller {
     private static final String PREFIX = "z";
 
     private final GroupChannel group;
+    private final Runnable onFull;
     private @Nullable SessionId session;
     private long number;
 
-    BudgetFiller(GroupChannel group) {
+    /** @param onFull is run when even a single lock has been refused */
+    BudgetFiller(GroupChannel group, Runnable onFull) {
         this.group = group;
+        this.onFull = onFull;
     }
 
     void fill() throws InterruptedException {
@@ -51,8 +54,12 @@ final class BudgetFiller {
             return;
         }
         session = opened.session();
-        for (int locks = LockCommand.Acquire.LOCKS_MAX; locks > 0 && System.nanoTime() < deadline; ) {
+        int locks = LockCommand.Acquire.LOCKS_MAX;
+        while (locks > 0 && System.nanoTime() < deadline) {
             locks /= isRefused(opened.session(), locks) ? 8 : 1;
+        }
+        if (locks == 0) {
+            onFull.run();
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /** An operator of the group, who takes locks away from working processes, and closes incidents. Thread-safe. */
@@ -43,6 +44,7 @@ final class Operator implements AutoCloseable {
     private final GroupChannel group;
     private final Predicate<String> runs;
     private final Set<Long> taken = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger fullBudgets = new AtomicInteger();
 
     /**
      * Creates the operator. Sends nothing yet.
@@ -90,8 +92,12 @@ final class Operator implements AutoCloseable {
 
     /** Returns a fault that fills the memory budget through this operator's connection. */
     Blow fillBudget() {
-        BudgetFiller filler = new BudgetFiller(group);
+        BudgetFiller filler = new BudgetFiller(group, fullBudgets::incrementAndGet);
         return new Blow("whoever wants a lock", filler::fill, filler::release);
+    }
+
+    int fullBudgets() {
+        return fullBudgets.get();
     }
 
     /** Returns locks that somebody holds or waits for. */

@@ -295,6 +295,11 @@ public final class TortureWorld {
         return Objects.requireNonNull(operator);
     }
 
+    /** Returns how often the memory budget was filled until the leader refused a single lock. */
+    public int fullBudgets() {
+        return operator == null ? 0 : operator.fullBudgets();
+    }
+
     /** Returns the tokens of locks that an operator took away, or may have. */
     public Set<Long> locksTaken() {
         return operator == null ? Set.of() : operator.taken();
