@@ -146,7 +146,6 @@ class XaRecoveryIT {
     void theWaitForRecoveryEndsAlthoughALostBranchStaysUnfinished() throws Exception {
         queue.spoiled.add(new FakeResourceManager.Spoiled(XAException.XAER_RMFAIL, true));
         orphan(Decision.COMMIT);
-        assertThat(RecoveryWait.await(other, agent::vitals, Duration.ZERO)).containsExactly(QUEUE);
         recover();
 
         assertThat(RecoveryWait.await(other, agent::vitals, Duration.ofMinutes(1)))

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.nemcon.agent.ParticipantAgent;
+import io.nemcon.agent.XaRecoverableResource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.lock.DistributedLock;
+import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.endtoend.EndToEnd;
 import io.nemcon.endtoend.NemconShell;
@@ -14,13 +17,20 @@ import io.nemcon.fixtures.proxy.LinkState;
 import io.nemcon.harness.TransactionCalls;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
+import io.nemcon.xa.twophase.BranchXid;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.sql.XAConnection;
+import javax.sql.XADataSource;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 
 /** Nodes lose their disks. No second group may take the place of the first one unnoticed. */
@@ -220,5 +230,47 @@ class GroupIdentityIT extends EndToEnd {
         eventually().until(() -> !TransactionCalls.newId(shop).group().equals(before.group()));
         assertThat(TransactionCalls.newId(shop).session()).isNotEqualTo(before.session());
         assertThat(nextToken(shop)).isPositive();
+    }
+
+    @Test
+    void anAgentFollowsItsClientIntoANewGroupAndLeavesTheBranchesOfTheFormerOne() throws Exception {
+        createNodes(1);
+        nodes.start(0);
+        nodes.awaitLeader();
+        JdbcDataSource orders = new JdbcDataSource();
+        orders.setURL("jdbc:h2:" + folder.resolve("orders"));
+        Nemcon shop = connect(nodes.addresses(), "shop");
+        XaRecoverableResource resource = XaRecoverableResource.of("orders", orders);
+        ParticipantAgent agent = ParticipantAgent.of(shop);
+        agent.register(resource);
+        eventually().until(() -> agent.vitals().get(0).work().rounds() > 0);
+        Gtrid former = TransactionCalls.newId(shop);
+
+        nodes.loseDisk(0);
+        XAResource database = prepare(orders, BranchId.of(former, resource.name(), 0));
+        nodes.start(0);
+        nodes.awaitLeader();
+        try (Nemcon ended = Nemcon.open(NemconConfig.group(nodes.addresses()))) {
+            prepare(orders, BranchId.of(TransactionCalls.newId(ended), resource.name(), 0));
+        }
+
+        eventually().until(() -> agent.vitals().get(0).work().rolledBack() > 0);
+        assertThat(database.recover(XAResource.TMSTARTRSCAN))
+                .extracting(Xid::getGlobalTransactionId)
+                .containsExactly(new BranchXid(BranchId.of(former, resource.name(), 0)).getGlobalTransactionId());
+    }
+
+    private XAResource prepare(XADataSource database, BranchId branch) throws Exception {
+        XAConnection connection = database.getXAConnection();
+        teardown.<AutoCloseable>add(connection::close);
+        Statement statement = connection.getConnection().createStatement();
+        statement.execute("create table if not exists item (id int)");
+        XAResource resource = connection.getXAResource();
+        Xid xid = new BranchXid(branch);
+        resource.start(xid, XAResource.TMNOFLAGS);
+        statement.execute("insert into item values (1)");
+        resource.end(xid, XAResource.TMSUCCESS);
+        resource.prepare(xid);
+        return resource;
     }
 }
