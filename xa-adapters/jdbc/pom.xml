@@ -16,6 +16,8 @@
     <module.name>io.nemcon.xa</module.name>
     <!-- Its tests mostly wait for databases, and most other modules wait for it. -->
     <test.forks>3</test.forks>
+    <!-- The conformance tests take longest, so they start first. Otherwise one of them runs alone at the end. -->
+    <failsafe.runOrder>alphabetical</failsafe.runOrder>
     <derby.version>10.16.1.1</derby.version>
     <jaybird.version>6.0.1</jaybird.version>
     <!-- The types that applications use. Javadoc covers these, and they go on linking from release to release. -->

@@ -3,6 +3,7 @@ package io.nemcon.samples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.harness.CommandRun;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The samples as a newcomer runs them. Each judges for itself whether all was as promised. */
@@ -13,6 +14,7 @@ class SamplesIT {
     }
 
     @Test
+    @Tag("release")
     void everyCallIsAnsweredWhileInstancesComeDrainAndDie() {
         assertThat(play("discovery"))
                 .contains("bob is DRAINING", "cid is gone", "dan is UP")
@@ -20,6 +22,7 @@ class SamplesIT {
     }
 
     @Test
+    @Tag("release")
     void aLeaderThatOversleptItsTermCannotPublish() {
         assertThat(play("election"))
                 .contains("By its own clock: no.", "refused: ")

@@ -85,6 +85,7 @@ class DemoEndToEndIT {
     }
 
     @Test
+    @Tag("release")
     void aGroupThatOneHasIsTestedAndLeftAsItWas(@TempDir Path folder) throws Exception {
         try (TmGroup group = TmGroup.start(folder, 1)) {
             int exit =

@@ -24,6 +24,7 @@ import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.server.JournalType;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
  * way.
  */
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
+@Tag("release")
 class HeuristicQueueIT extends EndToEnd {
 
     private static final Pattern IN_BASE64 = Pattern.compile("base64: (\\S+)");

@@ -61,6 +61,7 @@ class PlantedFaultsIT {
     /** This bug needs no fault, so the shortest run finds it with any seed. */
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    @Tag("release")
     void aCommitThatRollsBackItsBranchIsFound() throws IOException {
         List<String> bug = List.of(WovenBug.ROLLS_BACK_IN_PHASE_TWO.jvmOption(folder));
         CommandRun torture = new CommandRun(() -> new CommandLine(new TortureCommand(bug)), "--json");

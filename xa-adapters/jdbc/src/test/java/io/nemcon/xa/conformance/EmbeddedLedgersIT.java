@@ -138,7 +138,7 @@ class EmbeddedLedgersIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"POSTGRES_LOCAL", "MYSQL_TWO_PHASE", "MARIADB_UNDO"})
+    @EnumSource(names = "MYSQL_TWO_PHASE")
     void theIncidentsOfALostLedgerAgreeWithItsDecisions(Combination combination) throws Exception {
         createDatabase(combination);
         StoppedApplication.runAndKill(test);
@@ -172,7 +172,7 @@ class EmbeddedLedgersIT {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.MATCH_NONE,
-            names = {"(DERBY|FIREBIRD).*", "POSTGRES_LOCAL", "(MYSQL|H2)_TWO_PHASE", "MARIADB_UNDO"})
+            names = {"(DERBY|FIREBIRD).*", "(MYSQL|H2)_TWO_PHASE"})
     void theIncidentsOfALostLedgerAgreeWithItsDecisionsInTheOtherModes(Combination combination) throws Exception {
         theIncidentsOfALostLedgerAgreeWithItsDecisions(combination);
     }

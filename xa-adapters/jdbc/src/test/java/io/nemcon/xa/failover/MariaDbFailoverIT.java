@@ -2,8 +2,10 @@ package io.nemcon.xa.failover;
 
 import io.nemcon.fixtures.database.InnoDbServer;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 
 /** Failovers of MariaDB. */
+@Tag("release")
 class MariaDbFailoverIT extends FailoverConformance {
 
     private static final String[] OPTIONS = {"--binlog-format=ROW", "--log-slave-updates=ON"};

@@ -41,6 +41,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the consumer and the providers of {@code samples/dubbo} as processes, with a node and a PostgreSQL server for
  * each side. Only addresses, timeouts, load balancing and the log's file differ from the sample's properties.
  */
+@Tag("release")
 class DubboSampleIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     /** A killed provider stays in the registry for this long. */

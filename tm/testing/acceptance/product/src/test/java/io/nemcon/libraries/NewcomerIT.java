@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +100,7 @@ class NewcomerIT {
 
     @ParameterizedTest
     @CsvSource({"shop, 8080", "three-services, 8081"})
+    @Tag("release")
     void aSampleAnswersAsItsPageSays(String name, String port) throws Exception {
         copy(ReadmePage.CHECKOUT.resolve("samples").resolve(name));
         String page = Files.readString(folder.resolve("README.md"));

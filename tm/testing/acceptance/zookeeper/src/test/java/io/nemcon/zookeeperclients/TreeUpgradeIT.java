@@ -16,10 +16,12 @@ import jakarta.transaction.SystemException;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.curator.framework.CuratorFramework;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two rolling upgrades while transactions go on: one that brings the tree, and one while the tree is in use. */
+@Tag("release")
 class TreeUpgradeIT {
 
     @Test

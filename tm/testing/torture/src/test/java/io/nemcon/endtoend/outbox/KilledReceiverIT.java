@@ -34,10 +34,12 @@ import java.util.Set;
 import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Broker and applications are killed again and again while messages are sent. */
+@Tag("release")
 class KilledReceiverIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

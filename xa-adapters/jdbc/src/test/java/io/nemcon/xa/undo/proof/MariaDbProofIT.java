@@ -19,6 +19,7 @@ class MariaDbProofIT {
     }
 
     @Test
+    @Tag("release")
     void othersMeetNoRowThatMayHaveToComeBack() throws Exception {
         Map<String, Integer> seen = new TreeMap<>();
         ProofSeeds.each(4, seed -> crowd(seed, 12, seen));

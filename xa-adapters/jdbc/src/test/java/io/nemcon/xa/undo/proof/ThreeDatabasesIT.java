@@ -77,6 +77,7 @@ class ThreeDatabasesIT {
     }
 
     @Test
+    @Tag("release")
     void whatKilledOwnersLeftIsEndedTheSameWayEverywhere() throws Exception {
         killOften(2);
     }

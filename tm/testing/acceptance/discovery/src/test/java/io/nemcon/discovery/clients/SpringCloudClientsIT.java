@@ -23,6 +23,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.springframework.web.client.RestTemplate;
 
 /** Spring Cloud's own clients for Eureka and Consul, with three node processes as their server. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("release")
 class SpringCloudClientsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String LOGIN = "shop:a-long-password";
