@@ -37,9 +37,7 @@ final class GroupFoundCommand extends GroupTask {
         } else {
             MemberTable.print(founding.members(), out);
         }
-        if (!founding.changed()) {
-            say("the group exists already; nothing was changed");
-        }
+        say(founding.changed() ? "the group is founded" : "the group exists already; nothing was changed");
         return ExitCodes.DONE;
     }
 }

@@ -121,7 +121,7 @@ class GroupIdentityIT extends EndToEnd {
         nodes.startAll(MANUAL, NO_WAIT);
         eventually().untilAsserted(() -> assertThat(status()).contains("nemcon group found"));
 
-        assertThat(operator().expect(0, "group", "found")).doesNotContain("nothing was changed");
+        assertThat(operator().expect(0, "group", "found")).contains("the group is founded");
         assertThat(operator().expect(0, "group", "found")).contains("exists already");
 
         int leader = nodes.awaitLeader();
