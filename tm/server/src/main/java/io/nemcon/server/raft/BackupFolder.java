@@ -106,7 +106,9 @@ final class BackupFolder {
             ByteBuffer data = entry.sliceData();
             byte[] bytes = new byte[data.remaining()];
             data.get(bytes);
-            state.apply(index, entry.getId().getTerm(), bytes);
+            if (GroupStateMachine.hasCommands(bytes)) {
+                state.apply(index, entry.getId().getTerm(), bytes);
+            }
         }
     }
 }

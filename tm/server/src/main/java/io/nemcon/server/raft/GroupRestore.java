@@ -57,6 +57,7 @@ public final class GroupRestore {
      *     copy it was made from
      */
     public static Restored run(RaftLogConfig config, Path copy) throws LogException {
+        ProtobufWarning.silence();
         Path folder = config.folder();
         Path making = folder.resolve(MAKING); // inside, for a volume's root can't be replaced by another folder
         try {

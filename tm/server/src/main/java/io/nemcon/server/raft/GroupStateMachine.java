@@ -102,13 +102,18 @@ final class GroupStateMachine extends StateMachineAdapter {
                 handedOn = index;
                 reached.committed(index, entries.getTerm());
                 byte[] entry = bytesOf(entries.getData());
-                if (entry.length > 0) {
+                if (hasCommands(entry)) {
                     batch.add(new Committed.Entry(index, entries.getTerm(), entry, (Proposal) entries.done()));
                 }
                 entries.next();
             }
             apply.feed(batch);
         }
+    }
+
+    /** Returns false for {@link #NOTHING}. */
+    static boolean hasCommands(byte[] entry) {
+        return entry.length > 0;
     }
 
     private static byte[] bytesOf(@Nullable ByteBuffer data) {
