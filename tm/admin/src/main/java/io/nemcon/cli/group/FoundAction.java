@@ -52,9 +52,18 @@ public record FoundAction(boolean changed, Members members) {
 
     private static Members members(GroupClient client, boolean changed)
             throws AskFailedException, InterruptedException {
-        return GroupClient.askAfter(
-                changed ? "the nodes were told to found the group" : "",
-                () -> Members.ask(client, client.members(MemberRequest.list())));
+        try {
+            return GroupClient.askAfter(
+                    changed ? "the nodes were told to found the group" : "",
+                    () -> Members.ask(client, client.members(MemberRequest.list())));
+        } catch (AskFailedException failed) {
+            throw changed
+                    ? failed
+                    : new AskFailedException(
+                            failed.exitCode(),
+                            "the group exists already, and nothing was changed; 'nemcon status' says what to do about"
+                                    + " this: " + failed.getMessage());
+        }
     }
 
     private static boolean isRefusal(Throwable failure) {

@@ -43,9 +43,13 @@ public final class PeerRules {
                             + " nodes or restore a backup instead.",
                     "Run 'nemcon group found' once"));
         }
+        List<String> survivors = nodes.stream()
+                .filter(node -> node.report.founding() == Founding.DONE && !hasLostItsDisk(node, nodes, hasLeader))
+                .map(Node::address)
+                .toList();
         for (Node node : nodes) {
             if (hasLostItsDisk(node, nodes, hasLeader)) {
-                found.add(diskLost(node.address, hasLeader));
+                found.add(diskLost(node.address, hasLeader, survivors));
             }
             partitions(node, nodes, found);
         }
@@ -53,8 +57,8 @@ public final class PeerRules {
     }
 
     /**
-     * Leaves out that a node does not answer the leader if its lost disk is the reason, because that advice would
-     * mislead.
+     * Corrects the problems that are effects of another one, because their usual advice would mislead. A node that has
+     * lost its disk does not answer the leader, and waiting brings no leader to empty nodes.
      */
     public static List<Problem> withoutEffects(List<Problem> problems) {
         Set<String> withoutDisk = problems.stream()
@@ -64,7 +68,21 @@ public final class PeerRules {
         return problems.stream()
                 .filter(problem -> (problem.rule() != Rule.QUORUM_AT_RISK && problem.rule() != Rule.NODE_UNREACHABLE)
                         || !withoutDisk.contains(problem.subject()))
+                .map(problem -> problem.rule() == Rule.NO_LEADER ? withCause(problem, problems) : problem)
                 .toList();
+    }
+
+    private static Problem withCause(Problem noLeader, List<Problem> problems) {
+        return problems.stream()
+                .filter(cause -> cause.rule() == Rule.DISK_LOST || cause.rule() == Rule.NOT_FOUNDED)
+                .findFirst()
+                .map(cause -> problem(
+                        Rule.NO_LEADER,
+                        "",
+                        noLeader.summary(),
+                        "An election needs a majority of the voters that have the group's log.",
+                        cause.advice()))
+                .orElse(noLeader);
     }
 
     private static boolean waitsForAnOperator(Node node) {
@@ -98,7 +116,7 @@ public final class PeerRules {
                         .anyMatch(fault -> fault.peer().equalsIgnoreCase(node.address));
     }
 
-    private static Problem diskLost(String address, boolean hasLeader) {
+    private static Problem diskLost(String address, boolean hasLeader, List<String> survivors) {
         return problem(
                 Rule.DISK_LOST,
                 address,
@@ -106,8 +124,12 @@ public final class PeerRules {
                 "Its vote does not count, because it may have forgotten log entries and earlier votes.",
                 hasLeader
                         ? "Run 'nemcon member replace " + address + "'"
-                        : "Start the nodes that still have their folders. If they are no majority, rebuild the group"
-                                + " from one of them with 'nemcon server --restore-from'");
+                        : "Start the nodes that still have their folders. If they are no majority, stop all nodes, and"
+                                + " rebuild the group from "
+                                + (survivors.size() == 1
+                                        ? "the data folder of " + survivors.get(0)
+                                        : "one of the folders")
+                                + " with 'nemcon server --restore-from FOLDER'");
     }
 
     private static void partitions(Node node, List<Node> nodes, List<Problem> found) {

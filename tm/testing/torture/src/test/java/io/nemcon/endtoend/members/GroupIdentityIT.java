@@ -71,6 +71,12 @@ class GroupIdentityIT extends EndToEnd {
         nodes.startAll();
         nodes.awaitLeader();
         Nemcon shop = connect(nodes.addresses(), "shop");
+        // The survivor's log also has the entries of changes of the members.
+        int emptied = nodes.awaitLeader() == 0 ? 1 : 0;
+        nodes.loseDisk(emptied);
+        nodes.start(emptied);
+        eventually().untilAsserted(() -> assertThat(status()).contains("nemcon member replace"));
+        operator().expect(0, "member", "replace", nodes.address(emptied));
         long before = nextToken(shop);
         long index = nodes.node(nodes.awaitLeader()).ledgerNode().appliedIndex();
         eventually().until(() -> nodes.node(2).ledgerNode().appliedIndex() >= index);
@@ -82,7 +88,10 @@ class GroupIdentityIT extends EndToEnd {
         eventually().untilAsserted(() -> assertThat(status())
                 .contains(
                         nodes.address(0) + " has lost its data folder", nodes.address(1) + " has lost its data folder")
-                .contains("--restore-from"));
+                .contains("from the data folder of " + nodes.address(2), "--restore-from")
+                .doesNotContain("Nothing is lost", "Wait a few seconds"));
+        assertThat(new NemconShell("--nodes", nodes.address(2), "--timeout", "2s").expect(3, "group", "found"))
+                .contains("the group exists already");
 
         // They remember what the survivor has told them.
         Path survivor = nodes.loseDisk(2);
