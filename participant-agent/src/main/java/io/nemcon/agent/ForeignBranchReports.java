@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Holds back the incidents about another ledger's branches in one resource until the databases have been asked, and
- * then reports them with the evidence. Agent thread only.
+ * then reports them with the evidence. Agent thread only, except for {@link #hasAny}.
  */
 final class ForeignBranchReports {
 
@@ -38,6 +38,8 @@ final class ForeignBranchReports {
     private final ForeignBranches branches;
     private final Map<BranchId, Report> reports = new LinkedHashMap<>();
 
+    private volatile boolean hasAny;
+
     ForeignBranchReports(AskedGroup group, RecoverableResource resource, ForeignBranches branches) {
         this.group = group;
         this.resource = resource;
@@ -58,6 +60,7 @@ final class ForeignBranchReports {
                 Report report = reports.computeIfAbsent(id, first -> new Report(incident));
                 report.incident = incident;
                 report.due = true;
+                hasAny = true;
                 return true;
             }
         }
@@ -66,7 +69,7 @@ final class ForeignBranchReports {
 
     /** Whether another ledger's branch has been prepared here for long. */
     boolean hasAny() {
-        return !reports.isEmpty();
+        return hasAny;
     }
 
     /**
@@ -87,6 +90,7 @@ final class ForeignBranchReports {
             if (prepared.stream().noneMatch(listed -> id.equals(listed.branch()))) {
                 reports.remove(id);
                 branches.remove(id);
+                hasAny = !reports.isEmpty();
             } else if (report != null && found != null && (report.due || report.outcome != found.outcome())) {
                 send(report, found);
             }

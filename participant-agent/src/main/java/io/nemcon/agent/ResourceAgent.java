@@ -375,7 +375,13 @@ final class ResourceAgent implements AutoCloseable {
 
     /** See {@link ParticipantAgent#warnings}. */
     String warning() {
-        return otherLedgers.warning();
+        String warning = otherLedgers.warning();
+        if (!foreign.hasAny()) {
+            return warning;
+        }
+        return (warning.isEmpty() ? "" : warning + "; ")
+                + "another group or ledger has left a branch prepared, which holds its locks until it is finished:"
+                + " see the FOREIGN_BRANCH incident";
     }
 
     private void takeNews() throws GroupUnreachableException {

@@ -34,7 +34,7 @@ public final class Advice {
                 "the resource completed the branch heuristically: it is partly committed and partly rolled back, or"
                         + " its outcome is unknown";
             case FOREIGN_BRANCH ->
-                "the branch was prepared by another transaction manager or another group, and holds" + " its locks";
+                "the branch was prepared by another transaction manager or another group, and holds its locks";
             case RESOURCE_NOT_SCANNED ->
                 "no recovery agent has scanned the resource for a long time, so the group has to keep old transaction"
                         + " outcomes";
@@ -99,6 +99,8 @@ public final class Advice {
                         + " If that manager is gone, such as a ledger that lost its disk, finish the branch in SQL in"
                         + " the same way as the other branches of its transaction, which may have committed. For a"
                         + " branch of Nemcon, the evidence says what the databases prove, and gives the statement."
+                        + " If no database has committed its part, go by what the application was told, and finish all"
+                        + " branches of the transaction in the same way."
                         + " Then:");
                 steps.add(close);
             }

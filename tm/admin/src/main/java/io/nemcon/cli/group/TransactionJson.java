@@ -213,8 +213,8 @@ public final class TransactionJson {
                     info.reports(),
                     closing == null ? null : Note.of(closing.who(), closing.why(), closing.closedMs()),
                     Advice.meaning(info),
-                    IncidentRules.summary(info.kind()),
-                    IncidentRules.ruleOf(info.kind()).severity(),
+                    IncidentRules.summary(info),
+                    IncidentRules.ruleOf(info).severity(),
                     Advice.whatToDo(info));
         }
     }

@@ -115,6 +115,14 @@ public sealed interface Answer
         /** Prefix of the evidence where a branch's work could not be undone. */
         public static final String NOT_UNDONE = "not undone: ";
 
+        /** Part of the evidence where a foreign branch may be that of a ledger that was lost. */
+        public static final String OTHER_LEDGER = "Nemcon group or embedded ledger that uses the same resource name";
+
+        /** Whether another ledger has left the branch. If that one is lost, nobody but an operator will finish it. */
+        public boolean isOfOtherLedger() {
+            return kind == IncidentKind.FOREIGN_BRANCH && evidence.contains(OTHER_LEDGER);
+        }
+
         /**
          * Whether a branch in undo mode can't be undone before a person has settled something in its database. It has
          * no kind of its own, because clients of the first release read it too: the branch is committed, and was to be

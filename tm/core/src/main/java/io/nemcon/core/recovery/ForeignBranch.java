@@ -3,6 +3,7 @@ package io.nemcon.core.recovery;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.text.Durations;
 import java.util.HashMap;
@@ -58,9 +59,8 @@ final class ForeignBranch {
         String since = "the branch was prepared at least " + Durations.rounded(ageMs) + " ago by another ";
         return since
                 + (maybeOfLostGroup
-                        ? "Nemcon group or embedded ledger that uses the same resource name; if that one has"
-                                + " lost its log, for example with a container's disk, an operator must finish the"
-                                + " branch"
+                        ? IncidentInfo.OTHER_LEDGER + "; if that one has lost its log, for example with a container's"
+                                + " disk, an operator must finish the branch"
                         : "transaction manager or group, which must commit or roll it back; it holds its locks"
                                 + " until then");
     }

@@ -2,7 +2,6 @@ package io.nemcon.node.health;
 
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
-import io.nemcon.core.protocol.IncidentKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,14 +15,15 @@ public final class IncidentRules {
     /** More incidents of one kind in one database are one problem. */
     static final int SINGLE_MAX = 3;
 
-    private record Similar(IncidentKind kind, ResourceName resource) {}
+    private record Similar(String summary, ResourceName resource) {}
 
     private IncidentRules() {}
 
-    /** Returns the rule for a kind of incident. Minor ones leave the data of this group's transactions intact. */
-    public static Rule ruleOf(IncidentKind kind) {
-        return switch (kind) {
-            case FOREIGN_BRANCH, RESOURCE_NOT_SCANNED -> Rule.MINOR_INCIDENT;
+    /** Returns the rule for an incident. Minor ones leave the data of Nemcon's transactions intact. */
+    public static Rule ruleOf(IncidentInfo incident) {
+        return switch (incident.kind()) {
+            case FOREIGN_BRANCH -> incident.isOfOtherLedger() ? Rule.INCIDENT : Rule.MINOR_INCIDENT;
+            case RESOURCE_NOT_SCANNED -> Rule.MINOR_INCIDENT;
             case FORGOTTEN_BRANCH,
                     LOST_BRANCH,
                     HEURISTIC_COMMIT,
@@ -33,15 +33,18 @@ public final class IncidentRules {
         };
     }
 
-    /** Returns the headline for a kind of incident. */
-    public static String summary(IncidentKind kind) {
-        return switch (kind) {
+    /** Returns the headline for an incident. */
+    public static String summary(IncidentInfo incident) {
+        return switch (incident.kind()) {
             case FORGOTTEN_BRANCH -> "A prepared branch whose outcome is unknown";
             case LOST_BRANCH -> "A commit that cannot be proved";
             case HEURISTIC_COMMIT -> "Committed by hand, against the decision";
             case HEURISTIC_ROLLBACK -> "Rolled back by hand or lost, against the decision";
             case HEURISTIC_MIXED -> "Mixed or unknown heuristic outcome";
-            case FOREIGN_BRANCH -> "Prepared by another transaction manager";
+            case FOREIGN_BRANCH ->
+                incident.isOfOtherLedger()
+                        ? "Left prepared by another group or ledger"
+                        : "Prepared by another transaction manager";
             case RESOURCE_NOT_SCANNED -> "No agent has scanned the database";
             case RESOURCE_SET_BACK -> "A database restored to an earlier state";
         };
@@ -59,7 +62,7 @@ public final class IncidentRules {
             Function<IncidentInfo, String> application) {
         Map<Similar, List<IncidentInfo>> groups = open.stream()
                 .collect(Collectors.groupingBy(
-                        one -> new Similar(one.kind(), one.resource()), LinkedHashMap::new, Collectors.toList()));
+                        one -> new Similar(summary(one), one.resource()), LinkedHashMap::new, Collectors.toList()));
         List<Problem> found = new ArrayList<>();
         for (List<IncidentInfo> similar : groups.values()) {
             if (similar.size() > SINGLE_MAX) {
@@ -73,10 +76,10 @@ public final class IncidentRules {
 
     private static Problem single(IncidentInfo incident, String meaning, String application) {
         return new Problem(
-                ruleOf(incident.kind()),
+                ruleOf(incident),
                 String.valueOf(incident.incident()),
                 incident.resource().value(),
-                summary(incident.kind()),
+                summary(incident),
                 Phrases.sentence(meaning),
                 incident.openedMs(),
                 "database " + incident.resource() + (application.isEmpty() ? "" : ", application " + application),
@@ -86,10 +89,10 @@ public final class IncidentRules {
     private static Problem many(List<IncidentInfo> similar, String meaning) {
         IncidentInfo oldest = similar.get(0);
         return new Problem(
-                ruleOf(oldest.kind()),
+                ruleOf(oldest),
                 "",
                 oldest.resource().value(),
-                summary(oldest.kind()) + ": " + Phrases.count(similar.size(), "incident", "incidents"),
+                summary(oldest) + ": " + Phrases.count(similar.size(), "incident", "incidents"),
                 Phrases.sentence(meaning),
                 oldest.openedMs(),
                 "database " + oldest.resource(),

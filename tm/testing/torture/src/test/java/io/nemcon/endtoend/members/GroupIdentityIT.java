@@ -267,6 +267,8 @@ class GroupIdentityIT extends EndToEnd {
         assertThat(database.recover(XAResource.TMSTARTRSCAN))
                 .extracting(Xid::getGlobalTransactionId)
                 .containsExactly(new BranchXid(BranchId.of(former, resource.name(), 0)).getGlobalTransactionId());
+        eventually().untilAsserted(() -> assertThat(status()).contains("CRITICAL", "Left prepared by another group"));
+        assertThat(agent.warnings().get(resource.name())).contains("has left a branch prepared");
     }
 
     private XAResource prepare(XADataSource database, BranchId branch) throws Exception {
