@@ -43,6 +43,12 @@ public class DatabaseProperties {
     private boolean enlist = true;
 
     /**
+     * Whether this is the database that JPA and each DataSource without a qualifier use. Default: spring.datasource, or
+     * else the first named database.
+     */
+    private boolean primary;
+
+    /**
      * Tables that undo mode guards, or * for all. The undo log is then installed at startup, after the migrations of
      * this database's Flyway or Liquibase. That takes the rights of the tables' owner.
      */
@@ -116,6 +122,14 @@ public class DatabaseProperties {
 
     public void setMode(@Nullable Mode mode) {
         this.mode = mode;
+    }
+
+    public boolean isPrimary() {
+        return primary;
+    }
+
+    public void setPrimary(boolean primary) {
+        this.primary = primary;
     }
 
     public boolean isEnlist() {

@@ -1,16 +1,23 @@
 package io.nemcon.spring.boot;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.xa.NemconDataSource;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionBuilder;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
@@ -20,7 +27,7 @@ import org.springframework.core.type.AnnotationMetadata;
 
 /**
  * Registers each database below {@code nemcon.datasource} as a bean of its name. The primary one is that of
- * {@code spring.datasource}; if there is none, the first of these.
+ * {@code spring.datasource}; if there is none, {@link PrimaryDatabase} chooses one of these.
  */
 final class NamedDatabases implements ImportBeanDefinitionRegistrar {
 
@@ -39,29 +46,65 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
 
     @Override
     public void registerBeanDefinitions(AnnotationMetadata importing, BeanDefinitionRegistry registry) {
-        boolean primary = !hasPrimary(registry);
+        List<String> names = new ArrayList<>();
         for (String name : names()) {
-            if (registry.containsBeanDefinition(name)) {
-                if (!beans.isTypeMatch(name, DataSource.class)) {
-                    throw new NameTakenException(name, registry.getBeanDefinition(name));
-                }
-                continue; // the application has made it itself
+            if (!registry.containsBeanDefinition(name)) {
+                names.add(name);
+            } else if (!beans.isTypeMatch(name, DataSource.class)) { // else the application has made it itself
+                throw new NameTakenException(name, registry.getBeanDefinition(name));
             }
-            boolean enlisted = Binder.get(environment)
-                    .bind(prefixOf(name) + ".enlist", Boolean.class)
-                    .orElse(true);
+        }
+        String primary = primaryAmong(names, registry);
+        // A DataSource of the application's own may be made from connection details, as it would be without Nemcon.
+        boolean alone = !names.isEmpty() && beans.getBeanNamesForType(DataSource.class, true, false).length == 0;
+        if (alone) {
+            registry.registerBeanDefinition(
+                    UnusedConnectionDetails.BEAN, new RootBeanDefinition(UnusedConnectionDetails.class));
+        }
+        for (String name : names) {
+            boolean enlisted = isEnlisted(name);
             // a factory method, because Spring AOT can't generate code for a supplier
             BeanDefinitionBuilder definition = BeanDefinitionBuilder.rootBeanDefinition(
                             enlisted ? NemconDataSource.class : HikariDataSource.class)
                     .setFactoryMethodOnBean(enlisted ? "open" : "openOutside", NemconAutoConfiguration.DATABASES)
                     .addConstructorArgValue(name)
                     .addConstructorArgValue(prefixOf(name))
-                    .setPrimary(primary && enlisted)
+                    .setPrimary(name.equals(primary))
                     .addDependsOn(NemconAutoConfiguration.CLIENT)
                     .setDestroyMethodName(""); // ClosedLast does it
+            if (alone) {
+                definition.addDependsOn(UnusedConnectionDetails.BEAN);
+            }
             registry.registerBeanDefinition(name, definition.getBeanDefinition());
-            primary &= !enlisted;
         }
+    }
+
+    private boolean isEnlisted(String name) {
+        return Binder.get(environment)
+                .bind(prefixOf(name) + ".enlist", Boolean.class)
+                .orElse(true);
+    }
+
+    /** Returns null if none of these is to be the primary one. */
+    private @Nullable String primaryAmong(List<String> names, BeanDefinitionRegistry registry) {
+        PrimaryDatabase choice = new PrimaryDatabase(environment, arguments());
+        Optional<String> declared = choice.declaredAmong(names);
+        Optional<String> own = ownPrimary(registry);
+        if (declared.isPresent() && own.isPresent()) {
+            throw new UnsafeBeanException(
+                    PrimaryDatabase.propertyOf(declared.get()) + " is true, but the bean '" + own.get()
+                            + "' is the primary DataSource.",
+                    "Remove that property, or configure the other database by a name too.");
+        }
+        List<String> enlisted = names.stream().filter(this::isEnlisted).toList();
+        return own.isPresent() || enlisted.isEmpty()
+                ? declared.orElse(null)
+                : declared.orElseGet(() -> choice.firstOf(enlisted));
+    }
+
+    private @Nullable ApplicationArguments arguments() {
+        String[] found = beans.getBeanNamesForType(ApplicationArguments.class, false, false);
+        return found.length > 0 && beans.getSingleton(found[0]) instanceof ApplicationArguments given ? given : null;
     }
 
     /**
@@ -80,20 +123,20 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
     }
 
     /**
-     * Whether there is a primary DataSource already. Makes Spring Boot's own one primary, so that injection by type
+     * Returns the DataSource that is primary already. Makes Spring Boot's own one primary, so that injection by type
      * always finds the same one.
      */
-    private boolean hasPrimary(BeanDefinitionRegistry registry) {
+    private Optional<String> ownPrimary(BeanDefinitionRegistry registry) {
         for (String there : beans.getBeanNamesForType(DataSource.class, true, false)) {
             BeanDefinition known = registry.getBeanDefinition(there);
             if (there.equals(OnlyDatabase.BEAN)) {
                 known.setPrimary(true);
             }
             if (known.isPrimary()) {
-                return true;
+                return Optional.of(there);
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     /** Returns the prefix of a database's properties. A bean name may have capital letters, and a prefix may not. */

@@ -65,8 +65,7 @@ public class NemconProperties {
     private DecidedBy decidedBy = DecidedBy.AUTO;
 
     /**
-     * Databases by name. Each is a DataSource bean of that name. The first one is primary if there is no
-     * spring.datasource.
+     * Databases by name. Each is a DataSource bean of that name.
      */
     private Map<String, DatabaseProperties> datasource = new LinkedHashMap<>();
 

@@ -1,0 +1,111 @@
+package io.nemcon.spring.boot;
+
+import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
+import org.springframework.core.env.CommandLinePropertySource;
+import org.springframework.core.env.Environment;
+
+/**
+ * Chooses the named database that JPA and injection by type use. Configuration files and command-line arguments have an
+ * order, but environment variables and system properties have none.
+ *
+ * @param arguments null if the application has none
+ */
+record PrimaryDatabase(Environment environment, @Nullable ApplicationArguments arguments) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PrimaryDatabase.class);
+
+    /**
+     * Returns the database whose property {@code primary} is true.
+     *
+     * @throws UnsafeBeanException if there are several
+     */
+    Optional<String> declaredAmong(List<String> names) {
+        List<String> declared = names.stream()
+                .filter(name -> Binder.get(environment)
+                        .bind(propertyOf(name), Boolean.class)
+                        .orElse(false))
+                .toList();
+        if (declared.size() > 1) {
+            throw new UnsafeBeanException(
+                    "The databases " + declared + " are all declared primary.", "Keep primary=true for one of them.");
+        }
+        return declared.stream().findFirst();
+    }
+
+    /** @param names in the order of {@link PropertyNames#below}, and at least one */
+    String firstOf(List<String> names) {
+        ConfigurationPropertySource source = lowestSourceOf(names.get(0));
+        List<String> rivals =
+                names.stream().filter(name -> defines(source, name)).toList();
+        Object underlying = source.getUnderlyingSource();
+        if (rivals.size() == 1 || underlying instanceof OriginTrackedMapPropertySource) {
+            return names.get(0);
+        }
+        boolean ordered = underlying instanceof CommandLinePropertySource && arguments != null;
+        String first = ordered
+                ? rivals.stream().min(Comparator.comparingLong(this::position)).orElseThrow()
+                : names.get(0);
+        if (!ordered) {
+            LOG.warn(
+                    "the databases {} are configured in no particular order, so '{}' is the primary one by chance; JPA"
+                            + " and each DataSource without a qualifier use it. Set {}=true, or that of another one",
+                    rivals,
+                    first,
+                    propertyOf(first));
+        } else if (!first.equals(names.get(0))) {
+            LOG.warn(
+                    "'{}' is the primary database, because its argument comes first, but earlier releases chose '{}'."
+                            + " Set {}=true, or that of another one",
+                    first,
+                    names.get(0),
+                    propertyOf(first));
+        }
+        return first;
+    }
+
+    static String propertyOf(String name) {
+        return NamedDatabases.prefixOf(name) + ".primary";
+    }
+
+    private ConfigurationPropertySource lowestSourceOf(String name) {
+        List<ConfigurationPropertySource> sources = new ArrayList<>();
+        ConfigurationPropertySources.get(environment).forEach(source -> sources.add(0, source));
+        return sources.stream()
+                .filter(source -> defines(source, name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static boolean defines(ConfigurationPropertySource source, String name) {
+        return source instanceof IterableConfigurationPropertySource properties
+                && properties.stream().anyMatch(prefixOf(name)::isAncestorOf);
+    }
+
+    /** Returns the number of arguments before the first one about this database. */
+    private long position(String name) {
+        return Stream.of(arguments == null ? new String[0] : arguments.getSourceArgs())
+                .map(argument ->
+                        argument.startsWith("--") ? argument.substring(2).split("=", 2)[0] : "")
+                .takeWhile(key -> !prefixOf(name).isAncestorOf(ConfigurationPropertyName.adapt(key, '.')))
+                .count();
+    }
+
+    private static ConfigurationPropertyName prefixOf(String name) {
+        return ConfigurationPropertyName.of(NamedDatabases.prefixOf(name));
+    }
+}

@@ -1,0 +1,81 @@
+package io.nemcon.spring.boot;
+
+import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Refuses to open the named databases if a test or Docker Compose has started a database that nothing would use. Spring
+ * Boot gives such connection details only to a DataSource that it creates, and it creates none beside named databases.
+ * The application would then work in the databases of its properties, which a test may empty.
+ */
+final class UnusedConnectionDetails {
+
+    static final String BEAN = "nemconUnusedConnectionDetails";
+
+    private static final Pattern SERVER = Pattern.compile("jdbc:([^/]*)//([^/:?;,]+|\\[[^]]+])(?::(\\d+))?.*");
+    private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
+    private static final Map<String, String> DEFAULT_PORTS =
+            Map.of("postgresql:", "5432", "mysql:", "3306", "mariadb:", "3306", "sqlserver:", "1433");
+
+    UnusedConnectionDetails(ListableBeanFactory beans, Environment environment) {
+        Set<String> configured = configuredServers(environment);
+        ClassLoader loader = UnusedConnectionDetails.class.getClassLoader();
+        for (String name : List.of(BootTypes.CONNECTION_DETAILS_3, BootTypes.CONNECTION_DETAILS_4)) {
+            if (ClassUtils.isPresent(name, loader)) {
+                Class<?> type = ClassUtils.resolveClassName(name, loader);
+                beans.getBeansOfType(type).forEach((bean, details) -> {
+                    Object url = ReflectionUtils.invokeMethod(ClassUtils.getMethod(type, "getJdbcUrl"), details);
+                    if (!configured.contains(serverOf(String.valueOf(url)))) {
+                        throw refusal(bean);
+                    }
+                });
+            }
+        }
+    }
+
+    private static UnsafeBeanException refusal(String bean) {
+        return new UnsafeBeanException(
+                "The connection details '" + bean + "', as from @ServiceConnection or Docker Compose, would be ignored,"
+                        + " and the application would use the databases of " + NamedDatabases.PREFIX + ".* instead.",
+                "Set " + NamedDatabases.PREFIX + ".NAME.url, username and password to those of the container, for"
+                        + " example in a @DynamicPropertySource method. Give a service of Docker Compose that the"
+                        + " application does not use the label org.springframework.boot.ignore.");
+    }
+
+    private static Set<String> configuredServers(Environment environment) {
+        Set<String> servers = new HashSet<>();
+        for (ConfigurationPropertyName property : PropertyNames.below(environment, NamedDatabases.PREFIX)) {
+            if (Set.of("url", "jdbcurl").contains(property.getLastElement(Form.UNIFORM))) {
+                Binder.get(environment)
+                        .bind(property, Bindable.of(String.class))
+                        .ifBound(url -> servers.add(serverOf(url)));
+            }
+        }
+        return servers;
+    }
+
+    /** Returns the host and port of a URL, because one container may have several of the databases. */
+    private static String serverOf(String url) {
+        Matcher server = SERVER.matcher(url);
+        if (!server.matches()) {
+            return url;
+        }
+        String host = server.group(2).toLowerCase(Locale.ROOT);
+        String port = server.group(3) == null ? DEFAULT_PORTS.getOrDefault(server.group(1), "") : server.group(3);
+        return (LOOPBACK.contains(host) ? "localhost" : host) + ":" + port;
+    }
+}

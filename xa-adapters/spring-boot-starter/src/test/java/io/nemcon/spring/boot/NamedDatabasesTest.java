@@ -1,0 +1,108 @@
+package io.nemcon.spring.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.Banner;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
+import org.springframework.boot.autoconfigure.jdbc.JdbcConnectionDetails;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Which of the named databases an application uses is never a guess that nobody is told of. */
+@ExtendWith(OutputCaptureExtension.class)
+class NamedDatabasesTest {
+
+    @ImportAutoConfiguration(NemconAutoConfiguration.class)
+    static class Shop {}
+
+    private final ApplicationContextRunner application = new ApplicationContextRunner()
+            .withConfiguration(AutoConfigurations.of(NemconAutoConfiguration.class, DataSourceAutoConfiguration.class))
+            .withPropertyValues("nemcon.in-memory=true", url("orders"));
+
+    private static String url(String name) {
+        return "nemcon.datasource." + name + ".url=jdbc:h2:mem:named_" + name + ";DB_CLOSE_DELAY=-1";
+    }
+
+    private static JdbcConnectionDetails container(String url) {
+        JdbcConnectionDetails details = mock(JdbcConnectionDetails.class);
+        when(details.getJdbcUrl()).thenReturn(url);
+        return details;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"orders, stock", "stock, orders"})
+    void theFirstArgumentNamesThePrimaryDatabase(String first, String second) {
+        try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Shop.class)
+                .web(WebApplicationType.NONE)
+                .bannerMode(Banner.Mode.OFF)
+                .run("--nemcon.in-memory=true", "input.csv", "--" + url(first), "--" + url(second))) {
+            assertThat(context.getBean(DataSource.class)).isSameAs(context.getBean(first));
+        }
+    }
+
+    @Test
+    void propertiesWithoutAnOrderCauseAWarning(CapturedOutput output) {
+        application.withPropertyValues(url("stock")).run(context -> assertThat(context)
+                .hasNotFailed());
+
+        assertThat(output).contains("in no particular order", ".primary=true");
+    }
+
+    @Test
+    void thePropertyChoosesThePrimaryDatabase(CapturedOutput output) {
+        application
+                .withPropertyValues(url("stock"), "nemcon.datasource.stock.primary=true")
+                .run(context -> assertThat(context.getBean(DataSource.class)).isSameAs(context.getBean("stock")));
+
+        assertThat(output).doesNotContain("in no particular order");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nemcon.datasource.orders.primary=true, are all declared primary",
+        "spring.datasource.url=jdbc:h2:mem:not_opened, the bean 'dataSource' is the primary DataSource"
+    })
+    void twoPrimaryDatabasesAreRefused(String other, String message) {
+        application
+                .withPropertyValues(url("stock"), "nemcon.datasource.stock.primary=true", other)
+                .run(context -> assertThat(context).getFailure().hasMessageContaining(message));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unrelated=true", "spring.datasource.url=jdbc:h2:mem:not_opened"})
+    void aContainerThatWouldBeIgnoredIsRefusedBeforeADatabaseIsOpened(String property) {
+        application
+                .withPropertyValues("nemcon.datasource.orders.url=jdbc:h2:mem:real;IFEXISTS=TRUE", property)
+                .withBean(
+                        "postgres",
+                        JdbcConnectionDetails.class,
+                        () -> container("jdbc:postgresql://localhost:32768/test"))
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContainingAll("'postgres'", "would be ignored", "@DynamicPropertySource"));
+    }
+
+    @Test
+    void aContainerThatHasOneOfTheDatabasesIsAccepted() {
+        application
+                .withPropertyValues(
+                        "nemcon.datasource.reports.url=jdbc:postgresql://localhost/reports",
+                        "nemcon.datasource.reports.enlist=false") // so that nothing connects to it
+                .withBean(JdbcConnectionDetails.class, () -> container("jdbc:postgresql://127.0.0.1:5432/postgres?a=b"))
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+}
