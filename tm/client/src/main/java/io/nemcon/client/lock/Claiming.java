@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Makes claims on locks, and blocks the calling thread until they are granted. Thread-safe. */
 public final class Claiming {
 
+    /** A longer list of names would hide the reason that follows it in a message. */
+    private static final int NAMES_SHOWN_MAX = 8;
+
     /** Makes a claim. */
     @FunctionalInterface
     public interface Maker {
@@ -169,8 +172,13 @@ public final class Claiming {
     }
 
     static String names(List<LockWant> wants) {
+        List<String> shown = wants.stream()
+                .limit(NAMES_SHOWN_MAX)
+                .map(want -> want.lock().value())
+                .toList();
+        int others = wants.size() - shown.size();
         return (wants.size() == 1 ? "lock " : "locks ")
-                + String.join(
-                        ", ", wants.stream().map(want -> want.lock().value()).toList());
+                + String.join(", ", shown)
+                + (others > 0 ? " and " + others + " more" : "");
     }
 }

@@ -2,6 +2,7 @@ package io.nemcon.node.budget;
 
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
+import io.nemcon.core.text.Sizes;
 
 /**
  * How much of the memory budget is in use, as one node sees it.
@@ -27,6 +28,15 @@ public record BudgetStatus(
     public double usedRatio() {
         long share = StateBudget.share(budgetBytes, usedBytes - largestOwnerBytes);
         return Math.max((double) usedBytes / budgetBytes, share > 0 ? (double) largestOwnerBytes / share : 0);
+    }
+
+    /** Says in sentences what takes the memory. */
+    public String describe() {
+        return "The group's state takes " + Sizes.rounded(usedBytes) + " of " + Sizes.rounded(budgetBytes)
+                + ", and its largest part is " + largestKind + "."
+                + (largestOwner.isEmpty()
+                        ? ""
+                        : " The largest user is " + largestOwner + ", with " + Sizes.rounded(largestOwnerBytes) + ".");
     }
 
     public void writeTo(ByteWriter out) {

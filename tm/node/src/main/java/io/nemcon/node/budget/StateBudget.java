@@ -40,6 +40,9 @@ public final class StateBudget {
     /** How long the status shows a refusal, and the least time between two warnings in the log. */
     private static final long REFUSAL_SHOWN_NS = TimeUnit.MINUTES.toNanos(1);
 
+    /** The warning at {@link BudgetStatus#WARNING_RATIO} is repeated only after the use has been below this. */
+    private static final double WARN_AGAIN_BELOW_RATIO = 0.7;
+
     private static final String TREE_OWNER = LedgerUsage.ownerOf(Source.ZOOKEEPER);
 
     /** Bytes in total, by kind and by owner. */
@@ -81,6 +84,7 @@ public final class StateBudget {
     private long refusals;
     private long refusedNs;
     private long warnedNs;
+    private boolean warnedOfLevel;
 
     /** Creates a budget that refuses nothing until it is {@linkplain #deriveFrom given a heap}. */
     public StateBudget(LongSupplier nanoTime) {
@@ -107,6 +111,17 @@ public final class StateBudget {
     synchronized void ledgerMeasured(LedgerUsage usage) {
         measured = Tally.of(usage);
         unmeasured = new Tally();
+        warnIfNearlyFull();
+    }
+
+    private void warnIfNearlyFull() {
+        BudgetStatus now = status();
+        if (!warnedOfLevel && now.usedRatio() >= BudgetStatus.WARNING_RATIO) {
+            warnedOfLevel = true;
+            LOG.warn("the memory budget is nearly used up. {}", now.describe());
+        } else if (now.usedRatio() < WARN_AGAIN_BELOW_RATIO) {
+            warnedOfLevel = false;
+        }
     }
 
     public synchronized void treeMeasured(long bytes) {
@@ -221,9 +236,11 @@ public final class StateBudget {
                 : growth.owner() + " uses " + Sizes.rounded(own) + " of its share of "
                         + Sizes.rounded(share(budgetBytes, usedBytes() - own)) + ", and ";
         StateKind largest = largestKind();
+        boolean hasOwnRemedy = largest != growth.kind() && !growth.owner().isEmpty();
         return "the memory budget has no room for more " + growth.kind().description() + ": " + share
                 + "the group's state takes " + Sizes.rounded(usedBytes()) + " of " + Sizes.rounded(budgetBytes)
                 + ". The largest part is " + largest.description() + ", so " + remedy(largest)
+                + (hasOwnRemedy ? ", " + remedy(growth.kind()) : "")
                 + ", or raise the heap (-Xmx) of the nodes, beginning with " + smallestNode;
     }
 

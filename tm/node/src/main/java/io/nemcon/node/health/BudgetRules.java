@@ -1,6 +1,5 @@
 package io.nemcon.node.health;
 
-import io.nemcon.core.text.Sizes;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.node.budget.BudgetStatus;
 import java.util.Comparator;
@@ -33,11 +32,7 @@ public final class BudgetRules {
                 "",
                 "",
                 budget.refusing() ? "The memory budget refuses requests" : "The memory budget is nearly used up",
-                "The group's state takes " + Sizes.rounded(budget.usedBytes()) + " of "
-                        + Sizes.rounded(budget.budgetBytes()) + ", and its largest part is " + budget.largestKind()
-                        + ". "
-                        + Phrases.sentence(
-                                owner.isEmpty() ? "" : owner + " uses " + Sizes.rounded(budget.largestOwnerBytes()))
+                budget.describe()
                         + " Whoever has used up its share gets no more locks, service instances or ZooKeeper nodes.",
                 0,
                 owner.isEmpty() ? "the whole group" : "the clients of " + owner,

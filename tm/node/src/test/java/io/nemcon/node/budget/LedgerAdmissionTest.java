@@ -147,6 +147,14 @@ class LedgerAdmissionTest {
     }
 
     @Test
+    void aRefusalNamesTheRemedyForTheRefusedKindOfStateToo() {
+        fill(next -> lock(ads, next));
+
+        assertThat(budget.reserveOrRefuse(new Growth(StateKind.TREE, "the ZooKeeper port", BUDGET / 4)))
+                .contains("release the locks", "delete the ZooKeeper nodes");
+    }
+
+    @Test
     void twoCredentialsThatFillTheirSharesLeaveRoomForAThird() {
         fill(next -> lock(ads, next));
         fill(next -> lock(shop, next));

@@ -29,7 +29,7 @@ class BudgetRulesTest {
                 .containsExactly(Rule.MEMORY_BUDGET_NEARLY_FULL);
         assertThat(BudgetRules.of(List.of(node(600, 600, false))))
                 .singleElement()
-                .satisfies(problem -> assertThat(problem.detail()).contains("The credential 'ads' uses 600 bytes"));
+                .satisfies(problem -> assertThat(problem.detail()).contains("the credential 'ads', with 600 bytes"));
     }
 
     @Test

@@ -201,6 +201,9 @@ class MemoryBudgetIT {
 
         assertThat(fill(this::locks)).contains("no room for more locks");
         assertReportedAndBackedUp();
+        eventually()
+                .untilAsserted(
+                        () -> assertThat(group.nodes().get(0).process().tail()).contains("nearly used up"));
         assertCommits();
         endSession();
 
