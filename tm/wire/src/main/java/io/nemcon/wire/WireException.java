@@ -3,6 +3,9 @@ package io.nemcon.wire;
 /** Thrown when a call, or the start of a server or client, has failed. The status says what is known. */
 public final class WireException extends RuntimeException {
 
+    /** Part of the message if the peer was refused because of the dates in its certificate. */
+    public static final String CERTIFICATE_NOT_VALID = "its certificate has expired or is not valid yet";
+
     private static final long serialVersionUID = 1L;
 
     private final WireStatus status;

@@ -22,7 +22,8 @@ public final class Advice {
         }
         return switch (incident.kind()) {
             case FORGOTTEN_BRANCH ->
-                "the branch is prepared and holds its locks; the decision is so old that the group no longer has it";
+                "the branch is prepared and holds its locks; the group no longer has the decision, because that is very"
+                        + " old, or because the group was restored";
             case LOST_BRANCH ->
                 "decided COMMIT, but the branch is no longer prepared in its resource, and nothing there proves that"
                         + " it committed";
@@ -64,8 +65,8 @@ public final class Advice {
                         ? "This database was restored or failed over, or its decision table was dropped. Check"
                                 + " whether the transaction's changes are in this database, not in the others, where"
                                 + " they are only prepared,"
-                        : "This database was unreachable for a very long time, or was restored. Check in the"
-                                + " transaction's other"
+                        : "This database was unreachable for a very long time, or it or the group was restored."
+                                + " Check in the transaction's other"
                                 + " databases, which 'nemcon tx show " + tx(incident) + "' names, whether it committed"
                                 + " there,";
                 steps.add(check

@@ -2,6 +2,7 @@ package io.nemcon.cli.group;
 
 import io.nemcon.node.NodeStatus;
 import io.nemcon.node.health.BudgetRules;
+import io.nemcon.node.health.CertificateRules;
 import io.nemcon.node.health.NodeRules;
 import io.nemcon.node.health.PeerReport;
 import io.nemcon.node.health.PeerRules;
@@ -10,6 +11,7 @@ import io.nemcon.node.log.Role;
 import io.nemcon.server.members.MemberList;
 import io.nemcon.server.raft.RaftMembers.Member;
 import io.nemcon.wire.WireEndpoint;
+import io.nemcon.wire.WireException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -155,6 +157,11 @@ public record GroupNodes(List<Row> rows, @Nullable MemberList members, Map<WireE
         List<Problem> found = new ArrayList<>(PeerRules.of(reportingNodes(), hasLeader()));
         found.addAll(NodeRules.of(nodes, hasLeader(), seen != null && seen.spare() <= 0));
         found.addAll(BudgetRules.of(nodes));
+        for (NodeRules.Node node : nodes) {
+            if (node.error().contains(WireException.CERTIFICATE_NOT_VALID)) {
+                found.add(CertificateRules.ofRefused(node.address(), node.error()));
+            }
+        }
         return PeerRules.withoutEffects(found);
     }
 

@@ -14,6 +14,7 @@ import io.nemcon.cli.group.NodeJson;
 import io.nemcon.cli.operator.ProblemText;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.NodeStatus;
+import io.nemcon.node.health.Rule;
 import io.nemcon.wire.WireException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -104,11 +105,15 @@ public class StatusCommand implements Callable<Integer> {
         return nodes.rows().stream().anyMatch(row -> row.status() != null);
     }
 
+    private static boolean hasInvalidCertificate(HealthReport health) {
+        return health.problems().stream().anyMatch(problem -> problem.rule() == Rule.CERTIFICATE_INVALID);
+    }
+
     private static void printProblems(GroupNodes nodes, HealthReport health, PrintWriter out) {
         if (health.isHealthy()) {
             out.println();
             out.println("Nothing is wrong.");
-        } else if (anyAnswers(nodes)) { // otherwise nothing is known about the group
+        } else if (anyAnswers(nodes) || hasInvalidCertificate(health)) { // otherwise nothing is known about the group
             out.println();
             ProblemText.print(health, out);
         }

@@ -132,6 +132,31 @@ class NodeWarningsIT {
     }
 
     @Test
+    void aClientThatRefusesTheExpiredCertificateOfANodeSaysSoAndAdvisesNoRestart() throws Exception {
+        keytool(
+                "-genkeypair -keyalg EC -alias ca -dname CN=ca -ext bc:c -validity 900 -startdate -500d -keystore ca.p12");
+        Path store = Files.copy(folder.resolve("ca.p12"), folder.resolve("node.p12"));
+        keytool("-genkeypair -keyalg EC -alias node -signer ca -dname CN=node -ext san=ip:127.0.0.1 -validity 365"
+                + " -startdate -400d -keystore node.p12");
+        keytool("-delete -alias ca -keystore node.p12");
+        Files.writeString(folder.resolve("node.p12.password"), "changeit");
+        Files.writeString(folder.resolve("ca.p12.password"), "changeit");
+        NodeConfig node = start(
+                "node.listen=" + FreePorts.address(),
+                "security.certificate=" + store,
+                "security.privateKey=" + store,
+                "security.trust=" + folder.resolve("ca.p12"));
+
+        try (GroupClient client = new GroupClient(List.of(node.address()), node.security(), TIMEOUT)) {
+            List<Problem> problems = problemsSeenBy(client);
+
+            assertThat(problems).extracting(Problem::rule).containsOnly(Rule.NO_LEADER, Rule.CERTIFICATE_INVALID);
+            assertThat(problems)
+                    .allSatisfy(problem -> assertThat(problem.advice()).contains("Do not restart"));
+        }
+    }
+
+    @Test
     void twoVotersAreAWarningAndThreeAreNot() throws Exception {
         List<String> addresses =
                 FreePorts.find(3).stream().map(port -> "127.0.0.1:" + port).toList();

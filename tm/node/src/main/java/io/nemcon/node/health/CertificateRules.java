@@ -13,6 +13,20 @@ public final class CertificateRules {
         return warnings.stream().map(warning -> problem(address, warning)).toList();
     }
 
+    /** Returns the problem of a node that could not be asked, because its certificate was refused with this error. */
+    public static Problem ofRefused(String address, String error) {
+        return new Problem(
+                Rule.CERTIFICATE_INVALID,
+                address,
+                "",
+                "A certificate of " + address + " is not valid",
+                Phrases.sentence(error),
+                0,
+                "new connections to node " + address,
+                "Replace the file with a renewed certificate. Do not restart a node before that, because its open"
+                        + " connections still work");
+    }
+
     private static Problem problem(String address, CertificateWarning warning) {
         return new Problem(
                 warning.valid() ? Rule.CERTIFICATE_EXPIRING : Rule.CERTIFICATE_INVALID,

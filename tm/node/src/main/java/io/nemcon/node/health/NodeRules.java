@@ -134,7 +134,7 @@ public final class NodeRules {
         return problem(
                 quorumAtRisk ? Rule.QUORUM_AT_RISK : Rule.NODE_UNREACHABLE,
                 node.address,
-                "Node " + node.address + " does not answer",
+                "Node " + node.address + (node.status == null ? " does not answer" : " does not answer the leader"),
                 quorumAtRisk ? "If one more fails, the group can't decide transactions." : cause,
                 node.status == null
                         ? "Start it, or read in its log why it stopped"

@@ -58,31 +58,32 @@ public final class PeerRules {
 
     /**
      * Corrects the problems that are effects of another one, because their usual advice would mislead. A node that has
-     * lost its disk does not answer the leader, and waiting brings no leader to empty nodes.
+     * lost its disk or whose certificate is refused is running, and waiting brings no leader to empty nodes.
      */
     public static List<Problem> withoutEffects(List<Problem> problems) {
-        Set<String> withoutDisk = problems.stream()
-                .filter(problem -> problem.rule() == Rule.DISK_LOST)
+        Set<String> explained = problems.stream()
+                .filter(problem -> problem.rule() == Rule.DISK_LOST || problem.rule() == Rule.CERTIFICATE_INVALID)
                 .map(Problem::subject)
                 .collect(Collectors.toSet());
         return problems.stream()
                 .filter(problem -> (problem.rule() != Rule.QUORUM_AT_RISK && problem.rule() != Rule.NODE_UNREACHABLE)
-                        || !withoutDisk.contains(problem.subject()))
+                        || !explained.contains(problem.subject()))
                 .map(problem -> problem.rule() == Rule.NO_LEADER ? withCause(problem, problems) : problem)
                 .toList();
     }
 
     private static Problem withCause(Problem noLeader, List<Problem> problems) {
-        return problems.stream()
-                .filter(cause -> cause.rule() == Rule.DISK_LOST || cause.rule() == Rule.NOT_FOUNDED)
-                .findFirst()
-                .map(cause -> problem(
-                        Rule.NO_LEADER,
-                        "",
-                        noLeader.summary(),
-                        "An election needs a majority of the voters that have the group's log.",
-                        cause.advice()))
-                .orElse(noLeader);
+        for (Problem cause : problems) {
+            if (cause.rule() == Rule.DISK_LOST || cause.rule() == Rule.NOT_FOUNDED) {
+                String detail = "An election needs a majority of the voters that have the group's log.";
+                return problem(Rule.NO_LEADER, "", noLeader.summary(), detail, cause.advice());
+            }
+            if (cause.rule() == Rule.CERTIFICATE_INVALID) {
+                String detail = "There may be one that accepts no new connections because of its certificate.";
+                return problem(Rule.NO_LEADER, "", "No leader answers", detail, cause.advice());
+            }
+        }
+        return noLeader;
     }
 
     private static boolean waitsForAnOperator(Node node) {

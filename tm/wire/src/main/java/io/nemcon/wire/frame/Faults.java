@@ -1,8 +1,11 @@
 package io.nemcon.wire.frame;
 
+import io.nemcon.wire.WireException;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.io.IOException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import javax.net.ssl.SSLException;
 
 /** Describes the errors of a channel. */
@@ -25,7 +28,13 @@ public final class Faults {
             return TLS_ON_ONE_SIDE;
         }
         if (cause instanceof SSLException) {
-            return "TLS failed: " + innermost(cause).getMessage();
+            Throwable inner = innermost(cause);
+            boolean outOfDate =
+                    inner instanceof CertificateExpiredException || inner instanceof CertificateNotYetValidException;
+            return "TLS failed: "
+                    + (outOfDate
+                            ? WireException.CERTIFICATE_NOT_VALID + " (" + inner.getMessage() + ")"
+                            : inner.getMessage());
         }
         if (cause instanceof IOException) {
             return "connection lost: " + cause.getMessage();
