@@ -162,7 +162,7 @@ public record GroupNodes(List<Row> rows, @Nullable MemberList members, Map<WireE
                 found.add(CertificateRules.ofRefused(node.address(), node.error()));
             }
         }
-        return PeerRules.withoutEffects(found);
+        return PeerRules.withoutEffects(found, reportingNodes());
     }
 
     private List<PeerRules.Node> reportingNodes() {

@@ -133,8 +133,8 @@ class NodeWarningsIT {
 
     @Test
     void aClientThatRefusesTheExpiredCertificateOfANodeSaysSoAndAdvisesNoRestart() throws Exception {
-        keytool(
-                "-genkeypair -keyalg EC -alias ca -dname CN=ca -ext bc:c -validity 900 -startdate -500d -keystore ca.p12");
+        keytool("-genkeypair -keyalg EC -alias ca -dname CN=ca -ext bc:c -validity 900 -startdate -500d"
+                + " -keystore ca.p12");
         Path store = Files.copy(folder.resolve("ca.p12"), folder.resolve("node.p12"));
         keytool("-genkeypair -keyalg EC -alias node -signer ca -dname CN=node -ext san=ip:127.0.0.1 -validity 365"
                 + " -startdate -400d -keystore node.p12");
@@ -148,11 +148,12 @@ class NodeWarningsIT {
                 "security.trust=" + folder.resolve("ca.p12"));
 
         try (GroupClient client = new GroupClient(List.of(node.address()), node.security(), TIMEOUT)) {
-            List<Problem> problems = problemsSeenBy(client);
-
-            assertThat(problems).extracting(Problem::rule).containsOnly(Rule.NO_LEADER, Rule.CERTIFICATE_INVALID);
-            assertThat(problems)
-                    .allSatisfy(problem -> assertThat(problem.advice()).contains("Do not restart"));
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(new HealthCheck(client)
+                            .ofGroup(GroupNodes.ask(client, List.of(), Duration.ofSeconds(1)))
+                            .problems())
+                    .allSatisfy(problem -> assertThat(problem.advice()).contains("Do not restart"))
+                    .extracting(Problem::rule)
+                    .containsOnly(Rule.NO_LEADER, Rule.CERTIFICATE_INVALID));
         }
     }
 

@@ -13,9 +13,17 @@ import java.util.List;
  * @param manual whether it founds a group only at an operator's request
  * @param faults the members that it cannot use
  * @param forwardedClients some clients that have been reaching the leader through it for a while
+ * @param lastTerm the term of the last entry in its log; 0 if there is none
+ * @param lastIndex the index of that entry
  */
 public record PeerReport(
-        long group, Founding founding, boolean manual, List<PeerFault> faults, List<String> forwardedClients) {
+        long group,
+        Founding founding,
+        boolean manual,
+        List<PeerFault> faults,
+        List<String> forwardedClients,
+        long lastTerm,
+        long lastIndex) {
 
     /** The service that answers with a report. Nodes of earlier releases do not have it. */
     public static final int SERVICE = 1003;
@@ -45,7 +53,7 @@ public record PeerReport(
     }
 
     public PeerReport withForwardedClients(List<String> clients) {
-        return new PeerReport(group, founding, manual, faults, clients);
+        return new PeerReport(group, founding, manual, faults, clients, lastTerm, lastIndex);
     }
 
     public byte[] toBytes() {
@@ -58,7 +66,7 @@ public record PeerReport(
         }
         out.writeVar(forwardedClients.size());
         forwardedClients.forEach(out::writeString);
-        return out.toByteArray();
+        return out.writeVar(lastTerm).writeVar(lastIndex).toByteArray();
     }
 
     /** Ignores what a later release adds at the end. */
@@ -75,6 +83,6 @@ public record PeerReport(
         for (int left = in.readCount(ROWS_MAX); left > 0; left--) {
             clients.add(in.readString());
         }
-        return new PeerReport(group, founding, manual, faults, clients);
+        return new PeerReport(group, founding, manual, faults, clients, in.readVar(), in.readVar());
     }
 }

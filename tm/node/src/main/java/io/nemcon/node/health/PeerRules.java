@@ -1,7 +1,11 @@
 package io.nemcon.node.health;
 
+import io.nemcon.core.id.GroupId;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,7 +34,9 @@ public final class PeerRules {
                     "",
                     "The nodes belong to more than one group",
                     "They disagree with " + Phrases.some(strangers) + " about the group's id. Each group has its own"
-                            + " decisions and locks, so two processes can hold the same lock.",
+                            + " decisions and locks, so two processes can hold the same lock." + groupsOf(nodes)
+                            + " The newer group is that of the nodes that were started with empty folders, and usually"
+                            + " has the shorter log.",
                     "Stop the nodes of the newer group, and rebuild the group from a node of the older one"));
             return found;
         }
@@ -41,15 +47,11 @@ public final class PeerRules {
                     "The group has not been founded",
                     "The nodes that answer have empty data folders. If the group has existed before, start its other"
                             + " nodes or restore a backup instead.",
-                    "Run 'nemcon group found' once"));
+                    "If the group is new, run 'nemcon group found' once"));
         }
-        List<String> survivors = nodes.stream()
-                .filter(node -> node.report.founding() == Founding.DONE && !hasLostItsDisk(node, nodes, hasLeader))
-                .map(Node::address)
-                .toList();
         for (Node node : nodes) {
             if (hasLostItsDisk(node, nodes, hasLeader)) {
-                found.add(diskLost(node.address, hasLeader, survivors));
+                found.add(diskLost(node.address, hasLeader, nodes));
             }
             partitions(node, nodes, found);
         }
@@ -60,21 +62,24 @@ public final class PeerRules {
      * Corrects the problems that are effects of another one, because their usual advice would mislead. A node that has
      * lost its disk or whose certificate is refused is running, and waiting brings no leader to empty nodes.
      */
-    public static List<Problem> withoutEffects(List<Problem> problems) {
+    public static List<Problem> withoutEffects(List<Problem> problems, List<Node> nodes) {
         Set<String> explained = problems.stream()
                 .filter(problem -> problem.rule() == Rule.DISK_LOST || problem.rule() == Rule.CERTIFICATE_INVALID)
                 .map(Problem::subject)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        if (problems.stream().anyMatch(problem -> problem.rule() == Rule.TWO_GROUPS)) {
+            nodes.forEach(node -> explained.add(node.address));
+        }
         return problems.stream()
                 .filter(problem -> (problem.rule() != Rule.QUORUM_AT_RISK && problem.rule() != Rule.NODE_UNREACHABLE)
                         || !explained.contains(problem.subject()))
-                .map(problem -> problem.rule() == Rule.NO_LEADER ? withCause(problem, problems) : problem)
+                .map(problem -> problem.rule() == Rule.NO_LEADER ? withCause(problem, problems, nodes) : problem)
                 .toList();
     }
 
-    private static Problem withCause(Problem noLeader, List<Problem> problems) {
+    private static Problem withCause(Problem noLeader, List<Problem> problems, List<Node> nodes) {
         for (Problem cause : problems) {
-            if (cause.rule() == Rule.DISK_LOST || cause.rule() == Rule.NOT_FOUNDED) {
+            if (cause.rule() == Rule.DISK_LOST || cause.rule() == Rule.NOT_FOUNDED || cause.rule() == Rule.TWO_GROUPS) {
                 String detail = "An election needs a majority of the voters that have the group's log.";
                 return problem(Rule.NO_LEADER, "", noLeader.summary(), detail, cause.advice());
             }
@@ -83,7 +88,19 @@ public final class PeerRules {
                 return problem(Rule.NO_LEADER, "", "No leader answers", detail, cause.advice());
             }
         }
-        return noLeader;
+        String rebuild = mostRecent(nodes)
+                .map(node -> " If a majority is lost for good, rebuild the group from " + node
+                        + ", which has the most recent log of those that answer.")
+                .orElse("");
+        return new Problem(
+                Rule.NO_LEADER,
+                "",
+                "",
+                noLeader.summary(),
+                noLeader.detail() + rebuild,
+                0,
+                noLeader.affects(),
+                noLeader.advice());
     }
 
     private static boolean waitsForAnOperator(Node node) {
@@ -117,7 +134,7 @@ public final class PeerRules {
                         .anyMatch(fault -> fault.peer().equalsIgnoreCase(node.address));
     }
 
-    private static Problem diskLost(String address, boolean hasLeader, List<String> survivors) {
+    private static Problem diskLost(String address, boolean hasLeader, List<Node> nodes) {
         return problem(
                 Rule.DISK_LOST,
                 address,
@@ -127,10 +144,27 @@ public final class PeerRules {
                         ? "Run 'nemcon member replace " + address + "'"
                         : "Start the nodes that still have their folders. If they are no majority, stop all nodes, and"
                                 + " rebuild the group from "
-                                + (survivors.size() == 1
-                                        ? "the data folder of " + survivors.get(0)
-                                        : "one of the folders")
+                                + mostRecent(nodes)
+                                        .map(node -> "the data folder of " + node)
+                                        .orElse("one of the folders")
                                 + " with 'nemcon server --restore-from FOLDER'");
+    }
+
+    /** Returns the node with the most recent log (Raft 5.4.1). A node that has no leader applies none of it. */
+    private static Optional<String> mostRecent(List<Node> nodes) {
+        return nodes.stream()
+                .filter(node -> node.report.founding() == Founding.DONE && !hasLostItsDisk(node, nodes, false))
+                .max(Comparator.<Node>comparingLong(node -> node.report.lastTerm())
+                        .thenComparingLong(node -> node.report.lastIndex()))
+                .map(Node::address);
+    }
+
+    private static String groupsOf(List<Node> nodes) {
+        return nodes.stream()
+                .filter(node -> node.report.group() != 0)
+                .map(node -> " Node " + node.address + " is in group " + new GroupId(node.report.group())
+                        + ", and its log ends at entry " + node.report.lastIndex() + ".")
+                .collect(Collectors.joining());
     }
 
     private static void partitions(Node node, List<Node> nodes, List<Problem> found) {

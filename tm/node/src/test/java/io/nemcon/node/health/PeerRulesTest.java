@@ -12,7 +12,7 @@ class PeerRulesTest {
     private static final long LONG = PeerRules.CONNECT_MS;
 
     private static PeerRules.Node node(String address, long upMs, PeerFault... faults) {
-        PeerReport report = new PeerReport(7, Founding.DONE, false, List.of(faults), List.of());
+        PeerReport report = new PeerReport(7, Founding.DONE, false, List.of(faults), List.of(), 1, 1);
         return new PeerRules.Node(address, PeerReport.fromBytes(report.toBytes()), upMs);
     }
 
@@ -41,7 +41,7 @@ class PeerRulesTest {
     @Test
     void anEmptyNodeThatNobodyHasMetIsAProblemOnlyWithoutALeader() {
         PeerRules.Node empty =
-                new PeerRules.Node("tm2", new PeerReport(0, Founding.EMPTY, false, List.of(), List.of()), LONG);
+                new PeerRules.Node("tm2", new PeerReport(0, Founding.EMPTY, false, List.of(), List.of(), 0, 0), LONG);
 
         assertThat(rules(true, node("tm1", LONG), empty)).isEmpty();
         assertThat(rules(false, node("tm1", LONG), empty)).containsExactly(Rule.DISK_LOST);
@@ -50,9 +50,26 @@ class PeerRulesTest {
     @Test
     void nodesWithDifferentIdsAreTwoGroupsEvenIfTheyHaveNotMet() {
         PeerRules.Node other =
-                new PeerRules.Node("tm2", new PeerReport(8, Founding.DONE, false, List.of(), List.of()), LONG);
+                new PeerRules.Node("tm2", new PeerReport(8, Founding.DONE, false, List.of(), List.of(), 0, 0), LONG);
 
         assertThat(rules(true, node("tm1", LONG), other)).containsExactly(Rule.TWO_GROUPS);
+    }
+
+    @Test
+    void theSurvivorToRebuildFromHasTheLatestTermEvenIfItsLogIsShorter() {
+        List<PeerRules.Node> nodes = List.of(
+                withLog("tm1", Founding.DONE, 2, 900),
+                withLog("tm2", Founding.DONE, 3, 800),
+                withLog("tm3", Founding.DONE, 3, 700),
+                withLog("tm4", Founding.EMPTY, 0, 0));
+
+        assertThat(PeerRules.of(nodes, false)).singleElement().satisfies(problem -> assertThat(problem.advice())
+                .contains("the data folder of tm2"));
+    }
+
+    private static PeerRules.Node withLog(String address, Founding founding, long term, long index) {
+        PeerReport report = new PeerReport(7, founding, false, List.of(), List.of(), term, index);
+        return new PeerRules.Node(address, PeerReport.fromBytes(report.toBytes()), LONG);
     }
 
     @Test

@@ -163,12 +163,15 @@ final class RunningLog {
         List<WireEndpoint> members = new ArrayList<>(known.isEmpty() ? config.voters() : endpoints(known.listPeers()));
         members.addAll(known.isEmpty() ? config.observers() : endpoints(known.listLearners()));
         members.remove(config.self());
+        Reached.Place end = reached.end();
         return new PeerReport(
                 founder.groupId(),
                 founder.founding(),
                 config.foundingConfig().manual(),
                 transport.faultsOf(members),
-                List.of());
+                List.of(),
+                end.term(),
+                end.index());
     }
 
     /** Does the periodic work. An exception must not escape, because it would cancel all later rounds. */

@@ -25,7 +25,7 @@ public final class Reached implements Closeable {
     private static final int SECTOR_BYTES = 4096;
 
     /** A position in the log. Two logs with the same entry there are the same up to it (Raft 5.3). */
-    private record Place(long index, long term) {
+    public record Place(long index, long term) {
 
         static final Place NONE = new Place(0, 0);
 
@@ -87,6 +87,13 @@ public final class Reached implements Closeable {
     /** Called when every entry up to this one is committed. */
     public void committed(long index, long term) {
         committed = new Place(index, term);
+    }
+
+    /** Returns where the log ends. After a snapshot it may have no entry, and then ends with that snapshot. */
+    public Place end() {
+        Place onDisk = forced;
+        Place known = committed;
+        return onDisk.has(known) ? onDisk : known;
     }
 
     /** Called when the log on this disk ends with this entry. The term is 0 if it is not known. */

@@ -190,6 +190,7 @@ class GroupIdentityIT extends EndToEnd {
             eventually().untilAsserted(() -> {
                 assertThat(shell.run("status", "--check")).isNotZero();
                 assertThat(shell.said()).contains("The nodes belong to more than one group");
+                assertThat(shell.said().replaceAll("\\s+", " ")).containsPattern("its log ends at entry [1-9]");
             });
         }
         assertThat(operator().expect(1, "member", "replace", nodes.address(2))).contains("more than one group");
