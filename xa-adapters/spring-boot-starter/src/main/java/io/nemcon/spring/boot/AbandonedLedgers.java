@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +32,9 @@ final class AbandonedLedgers implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedLedgers.class);
     private static final long LOOK_EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
+
+    /** A branch may depend on a resource that is opened later, so the start does not wait for long. */
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(5);
 
     /** Longest wait for a call of a driver, which is never interrupted. */
     private static final long STOP_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -60,10 +64,62 @@ final class AbandonedLedgers implements SmartLifecycle {
         this.recoverables = recoverables;
     }
 
+    /**
+     * Recovers the resources that are open so far, while the application starts. Otherwise a script or a migration
+     * would wait for the locks of a prepared branch, and the start would fail before the branch is looked at.
+     */
+    void recoverAtStartup() {
+        if (isRunning() || !looksForLedgers()) {
+            return;
+        }
+        try {
+            Set<Path> seen = new HashSet<>();
+            for (Held next = folders.abandonedExcept(seen); next != null; next = folders.abandonedExcept(seen)) {
+                try (Held left = next) {
+                    seen.add(left.folder());
+                    recoverBriefly(left.folder());
+                }
+            }
+            Path named = namedFolder;
+            if (named != null && LedgerFolders.holdsLedger(named)) {
+                recoverBriefly(named);
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } catch (IOException | ResourceUnreachableException | RuntimeException failed) {
+            LOG.debug("a ledger could not be recovered at startup, and is tried again after it", failed);
+        }
+    }
+
+    private void recoverBriefly(Path folder) throws ResourceUnreachableException, InterruptedException {
+        try (Nemcon other = open(folder)) {
+            ParticipantAgent agent = ParticipantAgent.of(other);
+            if (!Collections.disjoint(agent.awaitRecovery(Duration.ZERO), ownResources())) {
+                registerAll(agent);
+                agent.awaitRecovery(STARTUP_TIMEOUT);
+            }
+        }
+    }
+
+    /** Returns false if the ledger is elsewhere, and so are those of other instances. */
+    private boolean looksForLedgers() {
+        return folders.isTaken() || hasGroup;
+    }
+
+    private static Nemcon open(Path folder) {
+        return Nemcon.open(NemconConfig.embedded(folder).name("recovery").standingAgent());
+    }
+
+    private void registerAll(ParticipantAgent agent) throws ResourceUnreachableException {
+        for (Recoverables.Opening one : recoverables.all()) {
+            agent.register(one.open());
+        }
+    }
+
     @Override
     public void start() {
-        if (!folders.isTaken() && !hasGroup) {
-            return; // the ledger is elsewhere, and so are those of other instances
+        if (!looksForLedgers()) {
+            return;
         }
         AtomicBoolean stopped = new AtomicBoolean();
         stopping = stopped;
@@ -132,8 +188,7 @@ final class AbandonedLedgers implements SmartLifecycle {
 
     /** Opens the ledger and has an agent finish its branches. Returns false if that has to be tried again. */
     private boolean finish(Path folder) throws ResourceUnreachableException, InterruptedException {
-        try (Nemcon other =
-                Nemcon.open(NemconConfig.embedded(folder).name("recovery").standingAgent())) {
+        try (Nemcon other = open(folder)) {
             ParticipantAgent agent = ParticipantAgent.of(other);
             Set<ResourceName> used = agent.awaitRecovery(Duration.ZERO);
             if (!used.isEmpty() && Collections.disjoint(used, ownResources())) {
@@ -143,9 +198,7 @@ final class AbandonedLedgers implements SmartLifecycle {
                         used);
                 return true;
             }
-            for (Recoverables.Opening one : recoverables.all()) {
-                agent.register(one.open());
-            }
+            registerAll(agent);
             Set<ResourceName> left = agent.awaitRecovery(RECOVERY_TIMEOUT);
             if (!left.isEmpty()) {
                 LOG.warn(

@@ -13,6 +13,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.util.FileSystemUtils;
@@ -68,10 +69,16 @@ final class LedgerFolders implements DisposableBean {
     }
 
     /** Takes a folder that another instance has left and that may have unfinished work; null if there is none. */
-    synchronized @Nullable Held abandoned() {
+    @Nullable
+    Held abandoned() {
+        return abandonedExcept(Set.of());
+    }
+
+    synchronized @Nullable Held abandonedExcept(Set<Path> others) {
         for (int number = 1; number <= INSTANCES_MAX; number++) {
             Path folder = folder(number);
             if (holdsLedger(folder)
+                    && !others.contains(folder)
                     && (own == null || !folder.equals(own.folder()))
                     && !taken(folder).equals(settled.get(folder))) {
                 Held held = hold(folder);

@@ -26,6 +26,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
@@ -84,7 +85,9 @@ public class NemconAutoConfiguration {
     @Bean
     AbandonedLedgers nemconAbandonedLedgers(
             LedgerFolders folders, Recoverables recoverables, Nemcon nemcon, NemconProperties properties) {
-        return new AbandonedLedgers(folders, recoverables, nemcon, properties);
+        AbandonedLedgers ledgers = new AbandonedLedgers(folders, recoverables, nemcon, properties);
+        recoverables.onAdded(ledgers::recoverAtStartup);
+        return ledgers;
     }
 
     /** @param closedLast is closed after the client, because the client depends on it */
@@ -108,6 +111,7 @@ public class NemconAutoConfiguration {
     }
 
     @Bean(name = DATABASES)
+    @DependsOn("nemconAbandonedLedgers")
     ConfiguredDatabases nemconDatabases(
             Nemcon nemcon,
             Environment environment,

@@ -15,8 +15,16 @@ public final class Recoverables {
 
     private final List<Opening> all = new CopyOnWriteArrayList<>();
 
+    private volatile Runnable listener = () -> {};
+
+    /** Adds a resource before the application can use it. May block for some seconds, to recover it first. */
     public void add(Opening opening) {
         all.add(opening);
+        listener.run();
+    }
+
+    void onAdded(Runnable action) {
+        listener = action;
     }
 
     List<Opening> all() {

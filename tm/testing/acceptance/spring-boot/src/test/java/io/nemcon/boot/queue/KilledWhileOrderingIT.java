@@ -178,14 +178,23 @@ class KilledWhileOrderingIT {
     @ParameterizedTest
     @ValueSource(strings = {"--nemcon.name=shop", "--nemcon.folder=named-ledger"})
     void anApplicationThatMovesToAGroupAfterACrashFinishesWhatItsEmbeddedLedgerLeft(String setting) throws Exception {
-        killWhileOrdering(1, setting);
+        for (int kill = 1; preparedInDatabase() == 0; kill++) {
+            killWhileOrdering(kill, setting, "--nemcon.decided-by=group");
+        }
+        // A script at startup needs the locks of the prepared branch.
+        Path script = Files.writeString(folder.resolve("data.sql"), "ALTER TABLE ordered ADD note TEXT");
 
         String address = FreePorts.address();
         List<String> node = List.of("node.listen=" + address, "data.folder=" + folder.resolve("node"));
         try (TmServer group = new TmServer(NodeConfig.read(null, Map.of(), node), "test")) {
             group.start();
             Path said = folder.resolve("moved.log");
-            application(said, setting, "--nemcon.group=" + address, "--logging.level.io.nemcon.spring=INFO");
+            application(
+                    said,
+                    setting,
+                    "--nemcon.group=" + address,
+                    "--logging.level.io.nemcon.spring=INFO",
+                    "--spring.sql.init.data-locations=file:" + script);
 
             await().atMost(TIMEOUT).until(() -> Files.readString(said).contains("can be deleted"));
             assertThat(preparedInDatabase() + preparedInBroker()).isZero();
