@@ -31,8 +31,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -175,9 +173,18 @@ class KilledWhileOrderingIT {
         seeThatEachOrderIsInBothOrInNone();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"--nemcon.name=shop", "--nemcon.folder=named-ledger"})
-    void anApplicationThatMovesToAGroupAfterACrashFinishesWhatItsEmbeddedLedgerLeft(String setting) throws Exception {
+    @Test
+    void anApplicationThatMovesToAGroupAfterACrashFinishesWhatItsEmbeddedLedgerLeft() throws Exception {
+        moveToAGroupAfterACrash("--nemcon.name=shop");
+    }
+
+    @Test
+    @Tag("release")
+    void theSameHoldsForALedgerInAConfiguredFolder() throws Exception {
+        moveToAGroupAfterACrash("--nemcon.folder=named-ledger");
+    }
+
+    private void moveToAGroupAfterACrash(String setting) throws Exception {
         for (int kill = 1; preparedInDatabase() == 0; kill++) {
             killWhileOrdering(kill, setting, "--nemcon.decided-by=group");
         }
