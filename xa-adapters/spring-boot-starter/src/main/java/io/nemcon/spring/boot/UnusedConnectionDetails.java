@@ -1,7 +1,10 @@
 package io.nemcon.spring.boot;
 
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import java.lang.reflect.Method;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,27 +36,33 @@ final class UnusedConnectionDetails {
 
     UnusedConnectionDetails(ListableBeanFactory beans, Environment environment) {
         Set<String> configured = configuredServers(environment);
+        Map<String, String> started = startedServers(beans);
+        // Docker Compose may also start the database of another program, so one that is used is enough.
+        if (!started.isEmpty() && Collections.disjoint(started.values(), configured)) {
+            throw new UnsafeBeanException(
+                    "The connection details " + started.keySet() + ", as from @ServiceConnection or Docker Compose,"
+                            + " would be ignored, and the application would use the databases of "
+                            + NamedDatabases.PREFIX + ".* instead.",
+                    "Set " + NamedDatabases.PREFIX + ".NAME.url, username and password to those of the container, for"
+                            + " example in a @DynamicPropertySource method. If the application does not use a service"
+                            + " of Docker Compose, give that service the label org.springframework.boot.ignore.");
+        }
+    }
+
+    /** Returns the server of each bean with connection details, by the bean's name. */
+    private static Map<String, String> startedServers(ListableBeanFactory beans) {
+        Map<String, String> servers = new LinkedHashMap<>();
         ClassLoader loader = UnusedConnectionDetails.class.getClassLoader();
         for (String name : List.of(BootTypes.CONNECTION_DETAILS_3, BootTypes.CONNECTION_DETAILS_4)) {
             if (ClassUtils.isPresent(name, loader)) {
                 Class<?> type = ClassUtils.resolveClassName(name, loader);
-                beans.getBeansOfType(type).forEach((bean, details) -> {
-                    Object url = ReflectionUtils.invokeMethod(ClassUtils.getMethod(type, "getJdbcUrl"), details);
-                    if (!configured.contains(serverOf(String.valueOf(url)))) {
-                        throw refusal(bean);
-                    }
-                });
+                Method url = ClassUtils.getMethod(type, "getJdbcUrl");
+                beans.getBeansOfType(type)
+                        .forEach((bean, details) -> servers.put(
+                                bean, serverOf(String.valueOf(ReflectionUtils.invokeMethod(url, details)))));
             }
         }
-    }
-
-    private static UnsafeBeanException refusal(String bean) {
-        return new UnsafeBeanException(
-                "The connection details '" + bean + "', as from @ServiceConnection or Docker Compose, would be ignored,"
-                        + " and the application would use the databases of " + NamedDatabases.PREFIX + ".* instead.",
-                "Set " + NamedDatabases.PREFIX + ".NAME.url, username and password to those of the container, for"
-                        + " example in a @DynamicPropertySource method. Give a service of Docker Compose that the"
-                        + " application does not use the label org.springframework.boot.ignore.");
+        return servers;
     }
 
     private static Set<String> configuredServers(Environment environment) {

@@ -93,16 +93,20 @@ class NamedDatabasesTest {
                 .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
-                        .hasMessageContainingAll("'postgres'", "would be ignored", "@DynamicPropertySource"));
+                        .hasMessageContainingAll("[postgres]", "would be ignored", "@DynamicPropertySource"));
     }
 
     @Test
-    void aContainerThatHasOneOfTheDatabasesIsAccepted() {
+    void aContainerThatHasOneOfTheDatabasesIsAcceptedBesideThatOfAnotherProgram() {
         application
                 .withPropertyValues(
                         "nemcon.datasource.reports.url=jdbc:postgresql://localhost/reports",
                         "nemcon.datasource.reports.enlist=false") // so that nothing connects to it
-                .withBean(JdbcConnectionDetails.class, () -> container("jdbc:postgresql://127.0.0.1:5432/postgres?a=b"))
+                .withBean("other", JdbcConnectionDetails.class, () -> container("jdbc:postgresql://localhost:5433/b"))
+                .withBean(
+                        "own",
+                        JdbcConnectionDetails.class,
+                        () -> container("jdbc:postgresql://127.0.0.1:5432/postgres?a=b"))
                 .run(context -> assertThat(context).hasNotFailed());
     }
 }
