@@ -239,8 +239,8 @@ public final class StateBudget {
         boolean hasOwnRemedy = largest != growth.kind() && !growth.owner().isEmpty();
         return "the memory budget has no room for more " + growth.kind().description() + ": " + share
                 + "the group's state takes " + Sizes.rounded(usedBytes()) + " of " + Sizes.rounded(budgetBytes)
-                + ". The largest part is " + largest.description() + ", so " + remedy(largest)
-                + (hasOwnRemedy ? ", " + remedy(growth.kind()) : "")
+                + ". The largest part is " + largest.description() + ". To make room, "
+                + (hasOwnRemedy ? remedy(growth.kind()) + ", " : "") + remedy(largest)
                 + ", or raise the heap (-Xmx) of the nodes, beginning with " + smallestNode;
     }
 

@@ -120,7 +120,7 @@ public final class NodeRules {
                 "",
                 "",
                 "The group has no leader",
-                "Nothing is lost. Transactions that depend on a lock or span several services wait, most others go on.",
+                "Nothing is lost. Transactions that the group decides wait, and those that a database decides go on.",
                 0,
                 silent.isEmpty() ? "all nodes" : "node " + Phrases.some(silent),
                 silent.isEmpty()

@@ -181,7 +181,7 @@ public final class PeerRules {
                     "Node " + node.address + " cannot reach " + Phrases.some(unreachable),
                     "These nodes are running, so the network is partitioned, perhaps in one direction only. The next"
                             + " election may fail.",
-                    "Check the network and the firewalls between the nodes"));
+                    "Check the network and the firewalls between the nodes, and that they have the same group.name"));
         }
         if (!node.report.forwardedClients().isEmpty()) {
             found.add(problem(
