@@ -123,14 +123,14 @@ class MariaDbLostWorkIT extends LostWorkConformance {
     @Test
     void anApplicationThatMayNotCopyItsChangesDoesNotStart() throws Exception {
         dba(
-                "drop user if exists clerk",
-                "create user clerk",
-                "grant select, insert, delete, execute on redo_lost.* to clerk",
-                "grant update on redo_lost.account to clerk");
-        grantForTwoPhaseCommit("clerk");
+                "drop user if exists redo_clerk",
+                "create user redo_clerk",
+                "grant select, insert, delete, execute on redo_lost.* to redo_clerk",
+                "grant update on redo_lost.account to redo_clerk");
+        grantForTwoPhaseCommit("redo_clerk");
 
         assertThatThrownBy(() -> builder("orders")
-                        .url(url().replace("user=root", "user=clerk"))
+                        .url(url().replace("user=root", "user=redo_clerk"))
                         .property(RedoSettings.PREFIX + "folder", folder.toString())
                         .build())
                 .hasMessageContainingAll("redo.folder is set", "may not read the captured changes", "nemcon_branch");
