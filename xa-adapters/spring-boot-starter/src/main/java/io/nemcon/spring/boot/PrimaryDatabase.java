@@ -50,6 +50,9 @@ record PrimaryDatabase(Environment environment, @Nullable ApplicationArguments a
     /** @param names in the order of {@link PropertyNames#below}, and at least one */
     String firstOf(List<String> names) {
         ConfigurationPropertySource source = lowestSourceOf(names.get(0));
+        if (source == null) {
+            return names.get(0); // it has no properties, which is refused when it is opened
+        }
         List<String> rivals =
                 names.stream().filter(name -> defines(source, name)).toList();
         Object underlying = source.getUnderlyingSource();
@@ -82,13 +85,13 @@ record PrimaryDatabase(Environment environment, @Nullable ApplicationArguments a
         return NamedDatabases.prefixOf(name) + ".primary";
     }
 
-    private ConfigurationPropertySource lowestSourceOf(String name) {
+    private @Nullable ConfigurationPropertySource lowestSourceOf(String name) {
         List<ConfigurationPropertySource> sources = new ArrayList<>();
         ConfigurationPropertySources.get(environment).forEach(source -> sources.add(0, source));
         return sources.stream()
                 .filter(source -> defines(source, name))
                 .findFirst()
-                .orElseThrow();
+                .orElse(null);
     }
 
     private static boolean defines(ConfigurationPropertySource source, String name) {

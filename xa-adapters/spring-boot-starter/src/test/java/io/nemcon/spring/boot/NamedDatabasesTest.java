@@ -54,6 +54,14 @@ class NamedDatabasesTest {
     }
 
     @Test
+    void aDatabaseWithoutPropertiesIsNamedInTheFailure() {
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(NemconAutoConfiguration.class))
+                .withPropertyValues("nemcon.in-memory=true", "nemcon.datasource.stock=")
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("stock"));
+    }
+
+    @Test
     void propertiesWithoutAnOrderCauseAWarning(CapturedOutput output) {
         application.withPropertyValues(url("stock")).run(context -> assertThat(context)
                 .hasNotFailed());
