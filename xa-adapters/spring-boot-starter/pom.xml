@@ -40,6 +40,8 @@
     <spring-cloud-commons.version>4.3.0</spring-cloud-commons.version>
     <shedlock.version>6.6.1</shedlock.version>
     <spring-integration.version>6.5.10</spring-integration.version>
+    <mybatis.version>3.5.19</mybatis.version>
+    <mybatis-spring.version>3.0.5</mybatis-spring.version>
     <derby.version>10.16.1.1</derby.version>
   </properties>
 
@@ -76,6 +78,8 @@
       <groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>${hibernate.oldest.version}</version><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>org.mybatis</groupId><artifactId>mybatis</artifactId><version>${mybatis.version}</version><optional>true</optional></dependency>
+    <dependency><groupId>org.mybatis</groupId><artifactId>mybatis-spring</artifactId><version>${mybatis-spring.version}</version><optional>true</optional></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-webflux</artifactId><version>${spring.version}</version><optional>true</optional></dependency>
     <dependency><groupId>jakarta.servlet</groupId><artifactId>jakarta.servlet-api</artifactId><optional>true</optional></dependency>
     <dependency>
