@@ -467,6 +467,7 @@
         <module>tm/testing/acceptance/discovery-boot-4</module>
         <module>tm/testing/acceptance/dubbo</module>
         <module>tm/testing/acceptance/spring-cloud-zookeeper</module>
+        <module>tm/testing/acceptance/shardingsphere</module>
         <module>tm/testing/acceptance/zookeeper</module>
       </modules>
     </profile>

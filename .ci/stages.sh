@@ -12,7 +12,7 @@ simulation_modules=(tm/testing/simulation)
 clients_modules=(
     xa-adapters/{curator,kafka,messages,services,servlet,spring-boot-starter} samples samples/frameworks
     tm/{protocols,distribution} tm/testing/benchmarks
-    "$acceptance"/{product,zookeeper,services,spring-boot,discovery,dubbo,spring-cloud-zookeeper}
+    "$acceptance"/{product,zookeeper,services,spring-boot,discovery,dubbo,spring-cloud-zookeeper,shardingsphere}
 )
 
 fail() {

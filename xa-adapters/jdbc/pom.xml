@@ -40,6 +40,7 @@
       io/nemcon/xa/spi/Adapters.java,
       io/nemcon/xa/spi/BorrowedConnection.java,
       io/nemcon/xa/spi/BranchLog.java,
+      io/nemcon/xa/spi/ConnectionPool.java,
       io/nemcon/xa/spi/DatabaseAdapter.java,
       io/nemcon/xa/spi/Deadline.java,
       io/nemcon/xa/spi/DriverCalls.java,

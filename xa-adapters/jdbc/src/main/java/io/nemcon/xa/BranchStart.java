@@ -34,7 +34,7 @@ final class BranchStart {
         }
         WorkBranch branch = database.begin(id, context, borrowed);
         if (inTransaction) {
-            setIsolation(branch, settings.isolation());
+            setIsolation(branch, borrowed.connection(), settings.isolation());
         }
         return branch;
     }
@@ -50,9 +50,9 @@ final class BranchStart {
         }
     }
 
-    private static void setIsolation(WorkBranch branch, int level) throws SQLException {
-        try (Connection handle = branch.newHandle();
-                Statement statement = handle.createStatement()) {
+    /** Bypasses the filters of an application's pool, because Druid's firewall refuses this statement. */
+    private static void setIsolation(WorkBranch branch, Connection connection, int level) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
             statement.execute("set transaction isolation level " + nameOf(level));
         } catch (SQLException e) {
             branch.rollback();

@@ -1,8 +1,6 @@
 package io.nemcon.xa;
 
 import com.zaxxer.hikari.HikariDataSource;
-import com.zaxxer.hikari.HikariPoolMXBean;
-import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.branch.Branch;
@@ -10,9 +8,9 @@ import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
-import io.nemcon.core.text.Durations;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.BorrowedConnection;
+import io.nemcon.xa.spi.ConnectionPool;
 import io.nemcon.xa.spi.WorkBranch;
 import java.io.PrintWriter;
 import java.sql.Connection;
@@ -45,7 +43,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
     private final Enlister enlister;
     private final RecoveryRegistrar registrar;
     private final AdaptedDatabase database;
-    private final HikariDataSource pool;
+    private final ConnectionPool pool;
     private final Admission admission;
     private final Intactness intactness;
     private final boolean transactionRequired;
@@ -55,7 +53,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
             Enlister enlister,
             RecoveryRegistrar registrar,
             AdaptedDatabase database,
-            HikariDataSource pool,
+            ConnectionPool pool,
             Admission admission,
             Intactness intactness,
             boolean transactionRequired) {
@@ -136,7 +134,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
      * tried: after a restart of the database they all are.
      */
     private Branch begin(BranchId id, BranchContext context) throws SQLException {
-        for (int left = pool.getMaximumPoolSize(); ; left--) {
+        for (int left = pool.maximumSize(); ; left--) {
             BorrowedConnection borrowed = new BorrowedConnection(pool, borrowIntact());
             try {
                 WorkBranch branch = BranchStart.begin(database, id, context, borrowed);
@@ -159,7 +157,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
             if (Admission.REFUSED.equals(e.getSQLState())) {
                 connection.close(); // there is nothing wrong with it
             } else {
-                pool.evictConnection(connection);
+                pool.evict(connection);
             }
             throw e;
         }
@@ -169,28 +167,25 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         Connection connection = borrow();
         try {
             database.useAlone(connection);
-            return connection;
+            return pool.handOver(connection);
         } catch (SQLException e) {
-            pool.evictConnection(connection);
+            pool.evict(connection);
             throw e;
         }
     }
 
     /** Tries the next connection if one is dead or leads to a former primary: after a failover they all do. */
     private Connection borrow() throws SQLException {
-        for (int left = pool.getMaximumPoolSize(); ; left--) {
+        for (int left = pool.maximumSize(); ; left--) {
             Connection connection = borrowUnchecked();
             try {
                 if (admission.check(connection) || left <= 0) {
                     return connection;
                 }
-                pool.evictConnection(connection);
-                HikariPoolMXBean others = pool.getHikariPoolMXBean();
-                if (others != null) {
-                    others.softEvictConnections(); // Otherwise each of them would fail transactions in its turn.
-                }
+                pool.evict(connection);
+                pool.evictOthers(); // Otherwise each of them would fail transactions in its turn.
             } catch (SQLException e) {
-                pool.evictConnection(connection);
+                pool.evict(connection);
                 if (left <= 0 || !String.valueOf(e.getSQLState()).startsWith(CONNECTION_LOST)) {
                     throw e;
                 }
@@ -200,39 +195,22 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
 
     private Connection borrowUnchecked() throws SQLException {
         try {
-            return pool.getConnection();
+            return pool.borrow();
         } catch (SQLTransientConnectionException e) {
-            SQLException told = JdbcPasswords.masked(e, String.valueOf(pool.getJdbcUrl()));
             throw new SQLTransientConnectionException(
-                    "resource " + name + ": " + whyNoConnection(told), e.getSQLState(), told);
+                    "resource " + name + ": " + e.getMessage(), e.getSQLState(), e.getCause());
         }
+    }
+
+    /** Returns the pool, whose connections take part in no transaction. */
+    DataSource plainPool() {
+        return pool.dataSource();
     }
 
     /**
-     * Explains why the pool gave no connection. A larger pool is suggested only if every connection is in use; else the
-     * database's error comes first.
+     * Closes the pool unless it is the application's, and ends recovery of the database by this client's agent.
+     * Idempotent.
      */
-    private String whyNoConnection(SQLException e) {
-        String waited = "the pool provided no connection within " + Durations.exact(pool.getConnectionTimeout());
-        HikariPoolMXBean now = pool.getHikariPoolMXBean();
-        if (now == null) {
-            return waited;
-        }
-        String occupancy = now.getActiveConnections() + " of " + pool.getMaximumPoolSize() + " in use, "
-                + now.getThreadsAwaitingConnection() + " threads waiting";
-        if (now.getActiveConnections() < pool.getMaximumPoolSize()) {
-            Throwable cause = e.getCause();
-            return (cause == null
-                            ? "its database did not answer in time"
-                            : "its database refuses connections: " + cause.getMessage())
-                    + "; " + waited + ", " + occupancy;
-        }
-        return waited + ", " + occupancy
-                + "; a transaction keeps its connection until it has ended: shorten transactions, or raise"
-                + " maximumPoolSize";
-    }
-
-    /** Closes the pool, and ends recovery of the database by this client's agent. Idempotent. */
     @Override
     public void close() {
         if (!pool.isClosed()) {
@@ -261,41 +239,41 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
 
     @Override
     public @Nullable PrintWriter getLogWriter() throws SQLException {
-        return pool.getLogWriter();
+        return pool.dataSource().getLogWriter();
     }
 
     @Override
     public void setLogWriter(@Nullable PrintWriter out) throws SQLException {
-        pool.setLogWriter(out);
+        pool.dataSource().setLogWriter(out);
     }
 
     @Override
     public void setLoginTimeout(int seconds) throws SQLException {
-        pool.setLoginTimeout(seconds);
+        pool.dataSource().setLoginTimeout(seconds);
     }
 
     @Override
     public int getLoginTimeout() throws SQLException {
-        return pool.getLoginTimeout();
+        return pool.dataSource().getLoginTimeout();
     }
 
     @Override
     public Logger getParentLogger() throws SQLFeatureNotSupportedException {
-        return pool.getParentLogger();
+        return pool.dataSource().getParentLogger();
     }
 
     /**
-     * Returns this object, or the pool underneath as {@link HikariDataSource}. Connections taken from the pool itself
-     * take part in no transaction.
+     * Returns this object, or the pool underneath: a {@link HikariDataSource}, or the pool that was given to {@link
+     * NemconDataSourceBuilder#borrowFrom}. Connections taken from the pool itself take part in no transaction.
      */
     @Override
     public <T> T unwrap(Class<T> type) throws SQLException {
-        return type.isInstance(this) ? type.cast(this) : pool.unwrap(type);
+        return type.isInstance(this) ? type.cast(this) : pool.dataSource().unwrap(type);
     }
 
     @Override
     public boolean isWrapperFor(Class<?> type) throws SQLException {
-        return type.isInstance(this) || pool.isWrapperFor(type);
+        return type.isInstance(this) || pool.dataSource().isWrapperFor(type);
     }
 
     @Override

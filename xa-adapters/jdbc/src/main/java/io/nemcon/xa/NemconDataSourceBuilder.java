@@ -2,6 +2,7 @@ package io.nemcon.xa;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.Credentials;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.client.branch.Enlister;
@@ -10,10 +11,15 @@ import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.decision.ServerState;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.doctor.Doctor;
+import io.nemcon.xa.local.LocalDatabase;
+import io.nemcon.xa.mysql.MySqlAdapter;
+import io.nemcon.xa.pool.ApplicationPool;
+import io.nemcon.xa.pool.LendingDataSource;
 import io.nemcon.xa.redo.RedoShipping;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
+import io.nemcon.xa.spi.ConnectionPool;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.vendor.VendorAdapter;
@@ -24,6 +30,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import javax.sql.XADataSource;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds a {@link NemconDataSource}. Required is {@link #url}, {@link #xaDataSource} or {@link #dataSource}; all else
- * has a default. Not thread-safe.
+ * Builds a {@link NemconDataSource}. Required is {@link #url}, {@link #xaDataSource}, {@link #borrowFrom} or {@link
+ * #dataSource}; all else has a default. Not thread-safe.
  */
 public final class NemconDataSourceBuilder {
 
@@ -47,6 +54,8 @@ public final class NemconDataSourceBuilder {
     private final HikariConfig poolConfig = new HikariConfig();
     private final Map<String, String> properties = new HashMap<>();
     private @Nullable DataSource source;
+    private @Nullable DataSource applicationPool;
+    private @Nullable Supplier<Credentials> login;
     private @Nullable XADataSource vendor;
     private @Nullable String url;
     private @Nullable String user;
@@ -79,12 +88,27 @@ public final class NemconDataSourceBuilder {
      * database's own commit decides the transaction. So a transaction can have one such database at most, beside others
      * that are given by their URL and prepare.
      *
-     * @param given returns plain connections; it is not closed with the data source that is built. One of its
-     *     connections is kept for decisions and recovery, so a pool needs at least two
+     * @param given returns plain connections, which Nemcon pools; give a pool to {@link #borrowFrom} instead. It is not
+     *     closed with the data source that is built. One of its connections is kept for decisions and recovery
      */
     public NemconDataSourceBuilder dataSource(DataSource given) {
         this.source = given;
         return mode(Mode.LOCAL);
+    }
+
+    /**
+     * Borrows the connection of each branch from a pool of the application, in place of a pool of Nemcon's. The pool
+     * keeps its settings, filters and monitoring, so the pool settings of this builder have no effect.
+     *
+     * <p>Set {@link #url} and the login to those of the pool. Recovery connects with them outside the pool, where the
+     * application's load can't block it. Without a URL the database is in {@link Mode#LOCAL}, and one connection of the
+     * pool is kept for decisions and recovery.
+     *
+     * @param pool is not closed with the data source that is built
+     */
+    public NemconDataSourceBuilder borrowFrom(DataSource pool) {
+        this.applicationPool = pool;
+        return this;
     }
 
     /**
@@ -115,6 +139,15 @@ public final class NemconDataSourceBuilder {
     /** Sets the password of the database user. Default: the one in the URL, if there is one. */
     public NemconDataSourceBuilder password(String secret) {
         this.password = secret;
+        return this;
+    }
+
+    /**
+     * Sets where the connections outside a {@link #borrowFrom borrowed pool} get their login, if that may change.
+     * Default: {@link #user} and {@link #password}.
+     */
+    public NemconDataSourceBuilder login(Supplier<Credentials> current) {
+        this.login = current;
         return this;
     }
 
@@ -238,8 +271,15 @@ public final class NemconDataSourceBuilder {
      * @throws IllegalStateException if there is no URL, or the agent already has a database of this name
      */
     public NemconDataSource build() throws SQLException {
-        DataSource source = plainSource();
-        PoolSettings given = new PoolSettings(name, poolConfig, source == null ? urlOrNone() : urlOf(source));
+        LendingDataSource lender = applicationPool == null ? null : lender(applicationPool);
+        DataSource source = lender == null ? plain(this.source) : url == null ? lender : null;
+        if (source != null && lender != null) {
+            mode(Mode.LOCAL);
+        }
+        PoolSettings given = new PoolSettings(name, poolConfig, source == null ? urlOrNone() : urlOf(source), login);
+        if (lender != null && lender.pool() instanceof HikariDataSource hikari) {
+            given.readLoginFrom(hikari);
+        }
         boolean local = Mode.of(properties.get(Mode.PROPERTY)) == Mode.LOCAL;
         DatabaseAdapter adapter = source == null ? adapter(given.url()) : null;
         if (adapter == null && !local) {
@@ -249,6 +289,9 @@ public final class NemconDataSourceBuilder {
                     + " URL belongs to a wrapping driver, use the database's own URL, and wrap this data source"
                     + " instead. A database without an adapter can also take part through its driver's XADataSource:"
                     + " pass it to xaDataSource(...)");
+        }
+        if (lender != null && adapter != null) {
+            requireFitFor(lender, adapter, given.url());
         }
         if (enlister.databasesDecide()) {
             properties.put(AdapterSettings.MAY_DECIDE, "true");
@@ -262,7 +305,7 @@ public final class NemconDataSourceBuilder {
                 answerTimeout,
                 onePhaseWitness);
         AdaptedDatabase database = Databases.open(adapter, settings, source);
-        HikariDataSource pool = given.open(database);
+        ConnectionPool pool = lender == null ? ConnectionPool.of(given.open(database)) : borrowing(lender, database);
         Admission admission;
         Intactness intactness = new Intactness(name, settings.url(), database);
         try {
@@ -283,11 +326,38 @@ public final class NemconDataSourceBuilder {
                 name, enlister, registrar, database, pool, admission, intactness, transactionRequired);
     }
 
+    private LendingDataSource lender(DataSource pool) throws SQLException {
+        try {
+            return new LendingDataSource(Objects.requireNonNull(plain(pool)));
+        } catch (SQLException e) {
+            throw noConnection(e);
+        }
+    }
+
+    private void requireFitFor(LendingDataSource lender, DatabaseAdapter adapter, String there) throws SQLException {
+        if (!adapter.worksOnApplicationPool(Adapters.direct(there))) {
+            throw new SQLException("resource " + name + ": the adapter for " + JdbcPasswords.masked(there)
+                    + " has to open its connections itself; remove borrowFrom(...), or remove url(...) for local mode");
+        }
+        if (lender.usesConnectorJ()) {
+            properties.put(MySqlAdapter.USE_CONNECTOR_J, "true");
+        }
+    }
+
+    private ConnectionPool borrowing(LendingDataSource lender, AdaptedDatabase database) {
+        DataSource reserving = database instanceof LocalDatabase local ? local.reservingSource() : null;
+        return new ApplicationPool(
+                name.toString(),
+                lender,
+                reserving == null ? lender : reserving,
+                database,
+                poolConfig.getMaximumPoolSize());
+    }
+
     /** The Spring Boot starter may have enlisted the given pool already. Then the pool underneath is used. */
-    private @Nullable DataSource plainSource() throws SQLException {
-        DataSource given = source;
+    private static @Nullable DataSource plain(@Nullable DataSource given) throws SQLException {
         return given != null && wrapsOneOfOurs(given)
-                ? given.unwrap(NemconDataSource.class).unwrap(HikariDataSource.class)
+                ? given.unwrap(NemconDataSource.class).plainPool()
                 : given;
     }
 
@@ -339,16 +409,21 @@ public final class NemconDataSourceBuilder {
         try (Connection connection = given.getConnection()) {
             return String.valueOf(connection.getMetaData().getURL());
         } catch (SQLException e) {
-            throw new SQLException(
-                    "resource " + name + ": could not get a connection from the given DataSource: " + e.getMessage(),
-                    e.getSQLState(),
-                    e);
+            throw noConnection(e);
         }
     }
 
+    private SQLException noConnection(SQLException cause) {
+        return new SQLException(
+                "resource " + name + ": could not get a connection from the given DataSource: "
+                        + JdbcPasswords.masked(String.valueOf(cause.getMessage())),
+                cause.getSQLState(),
+                cause);
+    }
+
     /** Refuses a database whose undo log is damaged now, and not at its first transaction. */
-    private static void seeWhetherIntact(HikariDataSource pool, Intactness intactness) throws SQLException {
-        try (Connection connection = pool.getConnection()) {
+    private static void seeWhetherIntact(ConnectionPool pool, Intactness intactness) throws SQLException {
+        try (Connection connection = pool.borrow()) {
             intactness.check(connection);
         }
     }
@@ -358,9 +433,9 @@ public final class NemconDataSourceBuilder {
      * there. A suspended database is accepted with a warning: its agent has work to do, and each use is refused with
      * the reason.
      */
-    private Admission admit(HikariDataSource pool, AdapterSettings settings, AdaptedDatabase database)
+    private Admission admit(ConnectionPool pool, AdapterSettings settings, AdaptedDatabase database)
             throws SQLException {
-        try (Connection connection = pool.getConnection()) {
+        try (Connection connection = pool.borrow()) {
             Admission admission = Admission.of(settings, database, registrar, connection);
             try {
                 admission.check(connection);

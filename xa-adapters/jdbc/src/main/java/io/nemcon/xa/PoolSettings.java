@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,8 +40,17 @@ final class PoolSettings {
      */
     private volatile HikariConfig live;
 
-    /** @param url null to take that of the pool's configuration */
-    PoolSettings(ResourceName name, HikariConfig config, @Nullable String url) {
+    private final @Nullable Supplier<Credentials> changingLogin;
+
+    /**
+     * @param url null to take that of the pool's configuration
+     * @param changingLogin null to read the login from the pool's configuration
+     */
+    PoolSettings(
+            ResourceName name,
+            HikariConfig config,
+            @Nullable String url,
+            @Nullable Supplier<Credentials> changingLogin) {
         requireHikari6(name, HikariConfig.class.getClassLoader());
         String there = url == null ? config.getJdbcUrl() : url;
         if (there == null) {
@@ -50,6 +60,7 @@ final class PoolSettings {
         this.config = config;
         this.url = there;
         this.live = config;
+        this.changingLogin = changingLogin;
     }
 
     /** A framework's dependency management may have replaced the HikariCP that Nemcon asks for by an older one. */
@@ -98,7 +109,12 @@ final class PoolSettings {
                 verifyTimeout,
                 answerTimeout,
                 onePhaseWitness,
-                this::login);
+                changingLogin == null ? this::login : changingLogin);
+    }
+
+    /** Follows the login of a pool that the application has opened. */
+    void readLoginFrom(HikariConfig pool) {
+        live = pool;
     }
 
     private Credentials login() {

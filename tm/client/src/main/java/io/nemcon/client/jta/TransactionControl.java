@@ -79,6 +79,12 @@ public final class TransactionControl {
         return !branches.all().isEmpty();
     }
 
+    /** Whether the transaction has been stopped by its timeout. */
+    public boolean hasTimedOut() {
+        RollbackCause cause = lifecycle.cause();
+        return cause != null && cause.reason() == Reason.TIMEOUT;
+    }
+
     /** Whether the transaction is marked for rollback only because the application asked for that. */
     public boolean isMarkedByApplication() {
         return lifecycle.isMarkedByApplication();

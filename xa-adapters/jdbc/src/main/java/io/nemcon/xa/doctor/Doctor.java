@@ -11,6 +11,7 @@ import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.ConnectionPool;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
@@ -93,7 +94,7 @@ public final class Doctor {
      * @throws SQLException if something has to be fixed first; the message says what and how
      */
     public static void admit(
-            AdapterSettings settings, DatabaseAdapter adapter, AdaptedDatabase database, HikariDataSource pool)
+            AdapterSettings settings, DatabaseAdapter adapter, AdaptedDatabase database, ConnectionPool pool)
             throws SQLException {
         TimeLeft timeLeft = new TimeLeft(LIMIT);
         AdapterSettings patient =
@@ -126,7 +127,8 @@ public final class Doctor {
             AdaptedDatabase database = adapter.open(settings);
             database.configure(config);
             try (HikariDataSource pool = new HikariDataSource(config)) {
-                List<Finding> found = new ArrayList<>(new Trial(settings, probe, database, pool, timeLeft).run());
+                List<Finding> found =
+                        new ArrayList<>(new Trial(settings, probe, database, ConnectionPool.of(pool), timeLeft).run());
                 DatabaseLockWaits waits = database instanceof DatabaseLockWaits.Owner owner ? owner.lockWaits() : null;
                 if (waits != null && timeLeft.millis() > 0) {
                     waits.check(settings.mode()).ifPresent(found::add);

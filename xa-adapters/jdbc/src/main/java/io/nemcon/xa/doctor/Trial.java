@@ -1,6 +1,5 @@
 package io.nemcon.xa.doctor;
 
-import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.client.branch.BranchEnd;
@@ -17,6 +16,7 @@ import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
+import io.nemcon.xa.spi.ConnectionPool;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Trials;
 import io.nemcon.xa.spi.WorkBranch;
@@ -46,17 +46,12 @@ final class Trial {
 
     private final Examinee probe;
     private final AdaptedDatabase database;
-    private final HikariDataSource pool;
+    private final ConnectionPool pool;
     private final TimeLeft timeLeft;
     private final TrialBranches ids;
     private final List<Finding> found = new ArrayList<>();
 
-    Trial(
-            AdapterSettings settings,
-            Examinee probe,
-            AdaptedDatabase database,
-            HikariDataSource pool,
-            TimeLeft timeLeft) {
+    Trial(AdapterSettings settings, Examinee probe, AdaptedDatabase database, ConnectionPool pool, TimeLeft timeLeft) {
         this.probe = probe;
         this.database = database;
         this.pool = pool;
@@ -132,7 +127,7 @@ final class Trial {
 
     private void prepareAndResolve(RecoverableResource another) throws SQLException, ResourceUnreachableException {
         BranchId id = ids.next();
-        Connection pooled = pool.getConnection();
+        Connection pooled = pool.borrow();
         WorkBranch branch = begin(id, pooled);
         boolean resolved = false;
         try {
@@ -343,11 +338,12 @@ final class Trial {
     }
 
     private WorkBranch begin(BranchId id) throws SQLException {
-        return begin(id, pool.getConnection());
+        return begin(id, pool.borrow());
     }
 
     private WorkBranch begin(BranchId id, Connection pooled) throws SQLException {
-        return database.begin(id, new TrialBranches.Context(timeLeft), new BorrowedConnection(pool, pooled));
+        return database.begin(
+                id, new TrialBranches.Context(timeLeft), new BorrowedConnection(pool, pooled).withoutFilters());
     }
 
     private static @Nullable Listed find(RecoverableResource another, BranchId id) throws ResourceUnreachableException {

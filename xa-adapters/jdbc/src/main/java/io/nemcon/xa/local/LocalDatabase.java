@@ -203,12 +203,17 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
         pool.setIdleTimeout(LENT_IDLE_MS);
     }
 
+    /** Returns the data source that it was opened with, which now keeps one connection back; null if it has none. */
+    public @Nullable DataSource reservingSource() {
+        return source;
+    }
+
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         Connection own = borrowed.connection();
         Session session = identify(borrowed);
         WatchedLocalWork work = new WatchedLocalWork(own, rules, dialect.workListener(own));
-        WorkGate gate = new WorkGate(id, own, context, work);
+        WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work);
         return new TwoPhaseBranch(
                         id,
                         settings,

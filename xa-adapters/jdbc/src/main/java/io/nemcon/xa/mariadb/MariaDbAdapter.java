@@ -7,6 +7,7 @@ import io.nemcon.xa.local.ServerSessions;
 import io.nemcon.xa.mariadb.undo.BranchNumbers;
 import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
 import io.nemcon.xa.redo.RedoDialect;
+import io.nemcon.xa.socket.ServerList;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DatabaseAdapter;
@@ -26,6 +27,12 @@ public final class MariaDbAdapter
     @Override
     public boolean accepts(String url) {
         return Drivers.isMariaDb(url);
+    }
+
+    /** The drivers move a connection between the servers of a list, even in the middle of a branch. */
+    @Override
+    public boolean worksOnApplicationPool(String url) {
+        return ServerList.split(url).size() == 1;
     }
 
     @Override

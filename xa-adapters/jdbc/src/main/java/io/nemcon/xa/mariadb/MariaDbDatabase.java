@@ -104,7 +104,7 @@ final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner 
             MariaDbSession session = new MariaDbSession(connection, owner, table, id, settings.answerTimeout(), kept);
             session.start(readOnly);
             MariaDbWork work = new MariaDbWork(readOnly, readsMayWrite);
-            WorkGate gate = new WorkGate(id, borrowed.connection(), context, work);
+            WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work);
             MariaDbCommands commands = new MariaDbCommands(
                     id,
                     settings,

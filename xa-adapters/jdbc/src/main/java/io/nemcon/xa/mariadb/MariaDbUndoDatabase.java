@@ -107,7 +107,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, DatabaseLockWaits.Ow
                     log.triggersCount(),
                     () -> !showsDecidedRows && !isolatesSnapshots && !triggersLock);
             session.begin();
-            WorkGate gate = new WorkGate(id, borrowed.connection(), context, work);
+            WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work);
             return new TwoPhaseBranch(
                             id, settings, borrowed, gate, new UndoCommands(id, settings, session, log, settler))
                     .on(ConnectionOwners.isDirect(connection, owner) ? owner.seenBy(lockWaits) : null, false);
@@ -129,6 +129,11 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, DatabaseLockWaits.Ow
         rowLogging.prefer(own);
         MariaDbUndoSession.leave(own, place);
         connection.setAutoCommit(true);
+    }
+
+    @Override
+    public void cleanSession(Connection connection) throws SQLException {
+        MariaDbUndoSession.leave(Drivers.own(connection, settings.url()), place);
     }
 
     @Override

@@ -75,7 +75,7 @@ final class MySqlDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
             MySqlCommands commands = new MySqlCommands(
                     id, settings, connection, owner, work, markers, departures, captured ? keeping : null);
             commands.start();
-            WorkGate gate = new WorkGate(id, borrowed.connection(), context, work);
+            WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work);
             return new TwoPhaseBranch(id, settings, borrowed, gate, commands)
                     .on(ConnectionOwners.isDirect(connection, owner) ? owner.seenBy(lockWaits) : null, false);
         } catch (SQLException e) {

@@ -47,6 +47,11 @@ public final class MySqlAdapter
     }
 
     @Override
+    public boolean worksOnApplicationPool(String url) {
+        return shared.worksOnApplicationPool(url);
+    }
+
+    @Override
     public AdaptedDatabase open(AdapterSettings settings) throws SQLException {
         Optional<Finding> problem = problem(settings);
         if (problem.isPresent()) {

@@ -28,18 +28,26 @@ final class CaptureOption {
         return ";SET LOCAL nemcon.capture = '" + (captured ? "on" : "") + "'";
     }
 
-    /** Remembers the sessions whose capture was turned off; all others capture, by their login. Thread-safe. */
+    /** Remembers the sessions whose capture is not as it was at their login. Thread-safe. */
     static final class Sessions {
 
-        private final Set<Connection> silent =
+        private final Set<Connection> changed =
                 Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+        private volatile boolean capturedAtLogin = true;
+
+        /** Says that the sessions log in without the option. To be called before the first of them is used. */
+        void assumeOffByDefault() {
+            capturedAtLogin = false;
+        }
 
         /**
          * Turns capture on or off. To be called outside of a transaction; sends a statement only if that is a change.
          */
         void set(Connection pooled, boolean captured) throws SQLException {
             Connection session = pooled.unwrap(BaseConnection.class);
-            if (captured != silent.contains(session)) {
+            boolean asAtLogin = captured == capturedAtLogin;
+            if (asAtLogin != changed.contains(session)) {
                 return;
             }
             pooled.setAutoCommit(true);
@@ -47,10 +55,10 @@ final class CaptureOption {
                 statement.execute("set nemcon.capture = '" + (captured ? "on" : "") + "'");
             }
             pooled.setAutoCommit(false);
-            if (captured) {
-                silent.remove(session);
+            if (asAtLogin) {
+                changed.remove(session);
             } else {
-                silent.add(session);
+                changed.add(session);
             }
         }
     }

@@ -27,6 +27,11 @@ public final class PostgresAdapter implements DatabaseAdapter, RedoDialect.Provi
     }
 
     @Override
+    public boolean worksOnApplicationPool(String url) {
+        return true;
+    }
+
+    @Override
     public AdaptedDatabase open(AdapterSettings settings) throws SQLException {
         return settings.mode() == Mode.UNDO ? new PostgresUndoDatabase(settings) : PostgresDatabase.check(settings);
     }

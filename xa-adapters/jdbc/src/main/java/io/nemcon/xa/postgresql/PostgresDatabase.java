@@ -148,6 +148,11 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
         }
     }
 
+    @Override
+    public boolean configureForApplicationPool() {
+        return false;
+    }
+
     /** Keeps pool and driver from setting anything for a session. */
     private void avoidSessionState(HikariConfig pool) {
         if (pool.getSchema() != null) {
@@ -231,7 +236,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
             PostgresSession session = session(connection.connection(), "");
             PostgresWork work = new PostgresWork(session);
             long timeline = timelines.of(connection.connection());
-            WorkGate gate = new WorkGate(id, connection.connection(), context, work);
+            WorkGate gate = new WorkGate(id, connection.forApplication(), context, work);
             return withLockWaits(
                     session,
                     new TwoPhaseBranch(

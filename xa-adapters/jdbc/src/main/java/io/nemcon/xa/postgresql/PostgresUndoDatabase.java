@@ -3,6 +3,7 @@ package io.nemcon.xa.postgresql;
 import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
+import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.Decision;
@@ -81,6 +82,19 @@ final class PostgresUndoDatabase implements DatabaseLockWaits.Owner, AdaptedData
         }
     }
 
+    /** The application's connections lack that option, so capture is turned on for each branch. */
+    @Override
+    public boolean configureForApplicationPool() {
+        plain.detectPooler();
+        capturing.assumeOffByDefault();
+        return false;
+    }
+
+    @Override
+    public void cleanSession(Connection connection) throws SQLException {
+        capturing.set(connection, false);
+    }
+
     @Override
     public boolean hasServerChanged(Connection connection) throws SQLException {
         return plain.hasServerChanged(connection);
@@ -88,8 +102,8 @@ final class PostgresUndoDatabase implements DatabaseLockWaits.Owner, AdaptedData
 
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection connection) throws SQLException {
-        if (context.reliesOnLocks()) {
-            settler.settle();
+        if (context.reliesOnLocks() || context.settings().isolation() != BranchSettings.DEFAULT_ISOLATION) {
+            settler.settle(); // The branch may keep its first snapshot.
         }
         try {
             Decision decision = plain.decisions().of(id.gtrid());
@@ -99,7 +113,7 @@ final class PostgresUndoDatabase implements DatabaseLockWaits.Owner, AdaptedData
             }
             PostgresSession session = plain.session(connection.connection(), CaptureOption.forTransaction(captured));
             PostgresWork work = new PostgresWork(session, settler::settle);
-            WorkGate gate = new WorkGate(id, connection.connection(), context, work);
+            WorkGate gate = new WorkGate(id, connection.forApplication(), context, work);
             if (!captured) {
                 return plain.withLockWaits(
                         session,

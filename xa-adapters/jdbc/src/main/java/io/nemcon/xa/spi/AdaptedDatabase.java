@@ -24,6 +24,19 @@ public interface AdaptedDatabase {
     void configure(HikariConfig pool);
 
     /**
+     * Called in place of {@link #configure} if the connections are borrowed from a pool of the application. Returns the
+     * auto-commit mode that they are to have.
+     */
+    default boolean configureForApplicationPool() {
+        HikariConfig wanted = new HikariConfig();
+        configure(wanted);
+        return wanted.isAutoCommit();
+    }
+
+    /** Removes what a branch has left in the session, before its connection goes back to a pool of the application. */
+    default void cleanSession(Connection connection) throws SQLException {}
+
+    /**
      * Starts a branch on a connection of the pool. The branch owns the connection from here on, even if this throws.
      *
      * @throws SQLException if the branch could not be started; nothing is left behind

@@ -1,7 +1,6 @@
 package io.nemcon.xa.spi;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.nemcon.xa.socket.OverlappingSockets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.slf4j.Logger;
@@ -15,17 +14,35 @@ public final class BorrowedConnection {
 
     private static final Logger LOG = LoggerFactory.getLogger(BorrowedConnection.class);
 
-    private final HikariDataSource pool;
+    private final ConnectionPool pool;
     private final Connection connection;
+    private boolean filtered = true;
     private boolean settled;
 
     public BorrowedConnection(HikariDataSource pool, Connection connection) {
+        this(ConnectionPool.of(pool), connection);
+    }
+
+    public BorrowedConnection(ConnectionPool pool, Connection connection) {
         this.pool = pool;
         this.connection = connection;
     }
 
+    /** Returns the connection for the adapter's own statements, which bypass the filters of an application's pool. */
     public Connection connection() {
         return connection;
+    }
+
+    /** Returns the same connection for the application's statements, which pass those filters. */
+    public Connection forApplication() {
+        Connection ofPool = pool.forBranch(connection);
+        return filtered ? ofPool : connection;
+    }
+
+    /** Has all statements bypass those filters, for a branch that tries the database out. Returns this object. */
+    public BorrowedConnection withoutFilters() {
+        filtered = false;
+        return this;
     }
 
     /**
@@ -42,7 +59,7 @@ public final class BorrowedConnection {
         } catch (SQLException broken) {
             LOG.warn(
                     "{}: a connection failed while it was being returned to the pool, and is discarded",
-                    pool.getPoolName(),
+                    pool.name(),
                     broken);
         }
     }
@@ -54,7 +71,7 @@ public final class BorrowedConnection {
 
     /** Whether its thread can begin another call while it waits for the database. */
     public boolean overlaps() {
-        return OverlappingSockets.areUsedIn(pool);
+        return pool.overlaps();
     }
 
     /** Whether the driver knows that the connection is closed. Sends nothing. */
@@ -78,7 +95,7 @@ public final class BorrowedConnection {
             Connection physical = connection.unwrap(Connection.class);
             Connecting.inBackground(() -> abort(physical)); // Some drivers wait for the call even then.
         } catch (SQLException closed) {
-            LOG.debug("{}: a connection was closed before it could be aborted", pool.getPoolName(), closed);
+            LOG.debug("{}: a connection was closed before it could be aborted", pool.name(), closed);
         }
     }
 
@@ -86,7 +103,7 @@ public final class BorrowedConnection {
         try {
             physical.abort(Runnable::run);
         } catch (SQLException | RuntimeException | AbstractMethodError unsupported) {
-            LOG.debug("{}: a connection could not be aborted", pool.getPoolName(), unsupported);
+            LOG.debug("{}: a connection could not be aborted", pool.name(), unsupported);
         }
     }
 
@@ -96,6 +113,6 @@ public final class BorrowedConnection {
             return;
         }
         settled = true;
-        pool.evictConnection(connection);
+        pool.evict(connection);
     }
 }

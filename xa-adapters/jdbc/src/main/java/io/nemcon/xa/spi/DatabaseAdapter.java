@@ -31,6 +31,11 @@ public interface DatabaseAdapter {
         return false;
     }
 
+    /** Whether its branches can run on the driver's plain connections to this URL, as an application's pool has them. */
+    default boolean worksOnApplicationPool(String url) {
+        return false;
+    }
+
     /**
      * Whether its driver gets the properties that an application set on the pool. It always gets those set on the data
      * source builder.

@@ -21,6 +21,7 @@ import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.BorrowedConnection;
+import io.nemcon.xa.spi.ConnectionPool;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Trials;
 import io.nemcon.xa.spi.WorkBranch;
@@ -73,7 +74,9 @@ class TrialIT {
     }
 
     private List<Finding> tryOut(Liar liar) {
-        return new Trial(settings, adapter.examinee(settings), liar, pool, new TimeLeft(Doctor.LIMIT)).run();
+        return new Trial(
+                        settings, adapter.examinee(settings), liar, ConnectionPool.of(pool), new TimeLeft(Doctor.LIMIT))
+                .run();
     }
 
     private static List<Finding> problems(List<Finding> found) {
@@ -139,8 +142,13 @@ class TrialIT {
 
     @Test
     void whatTimeDidNotSufficeForIsSkippedInWords() {
-        List<Finding> found =
-                new Trial(settings, adapter.examinee(settings), database, pool, new TimeLeft(Duration.ZERO)).run();
+        List<Finding> found = new Trial(
+                        settings,
+                        adapter.examinee(settings),
+                        database,
+                        ConnectionPool.of(pool),
+                        new TimeLeft(Duration.ZERO))
+                .run();
         assertThat(found).isNotEmpty().allSatisfy(one -> {
             assertThat(one.verdict()).isEqualTo(Verdict.SKIPPED);
             assertThat(one.words()).contains("was reached");

@@ -13,6 +13,7 @@ import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -153,24 +154,62 @@ final class ConfiguredDatabases {
         });
     }
 
-    /** Opens a database that takes its connections from a pool of the application, and so can't prepare. */
-    NemconDataSource over(DataSource pool, String resource, String prefix) {
+    /** Opens a database whose branches borrow from a pool of the application, and whose recovery uses its login. */
+    NemconDataSource borrowingFrom(DataSource pool, HikariConfig login, String resource, String prefix) {
+        NemconDataSourceBuilder builder = builder(resource, prefix).borrowFrom(pool);
+        if (login != pool) { // the login of a HikariCP pool is followed anyway
+            builder.login(
+                    () -> Objects.requireNonNullElse(PoolLogin.of(pool), login).getCredentials());
+        }
+        return create(resource, prefix, propertiesOf(prefix), login::copyStateTo, builder);
+    }
+
+    /** Opens a database that has no other connections than those of a pool of the application, and can't prepare. */
+    NemconDataSource borrowingInLocalMode(DataSource pool, String resource, String prefix) {
         return build(
                 resource,
                 prefix,
-                builder(resource, prefix).dataSource(pool).pool(own -> PoolSettingsReader.copyLimits(pool, own)));
+                builder(resource, prefix).borrowFrom(pool).pool(own -> PoolLogin.copyLimits(pool, own)));
+    }
+
+    /** Opens a database that pools the connections of a data source of the application, and can't prepare. */
+    NemconDataSource pooling(DataSource source, String resource, String prefix) {
+        return build(
+                resource,
+                prefix,
+                builder(resource, prefix).dataSource(source).pool(own -> PoolLogin.copyLimits(source, own)));
+    }
+
+    /** Has something closed at shutdown, after the databases that are opened later. */
+    void closeLast(AutoCloseable resource) {
+        closedLast.add(resource);
     }
 
     private NemconDataSource create(
             String resource, String prefix, DatabaseProperties wanted, Consumer<HikariConfig> settings) {
+        return create(resource, prefix, wanted, settings, builder(resource, prefix));
+    }
+
+    private NemconDataSource create(
+            String resource,
+            String prefix,
+            DatabaseProperties wanted,
+            Consumer<HikariConfig> settings,
+            NemconDataSourceBuilder builder) {
         Map<String, String> properties = new HashMap<>(wanted.getProperties());
         if (wanted.getXaDataSource() != null) {
             properties.put(ResourceAddress.DRIVER_CLASS, wanted.getXaDataSource());
         }
         HikariConfig pool = new HikariConfig();
-        NemconDataSourceBuilder builder =
-                builder(resource, prefix).pool(settings).pool(set -> set.copyStateTo(pool));
+        builder.pool(settings).pool(set -> set.copyStateTo(pool));
         String url = pool.getJdbcUrl();
+        if (ShardedDataSource.isItsUrl(url)) {
+            throw new DatabaseRefusedException(
+                    resource,
+                    prefix,
+                    new IllegalArgumentException("the URL of ShardingSphere stands for several databases; put it into "
+                            + OnlyDatabase.PREFIX + ".url, or declare a DataSource bean with it"));
+        }
         if (url != null) {
             builder.url(url);
         }

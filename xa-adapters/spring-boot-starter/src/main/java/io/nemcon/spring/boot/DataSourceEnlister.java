@@ -1,10 +1,15 @@
 package io.nemcon.spring.boot;
 
 import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import io.nemcon.spring.boot.routing.LazyProxies;
+import io.nemcon.spring.boot.routing.RouteTargets;
+import io.nemcon.spring.boot.routing.RoutedDataSource;
+import io.nemcon.spring.boot.routing.Router;
+import io.nemcon.spring.boot.routing.Routers;
+import io.nemcon.spring.boot.routing.Routing;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
 import jakarta.transaction.InvalidTransactionException;
@@ -19,35 +24,32 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.beans.FatalBeanException;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
 /**
  * Finds for a data source of the application one that behaves the same and takes part in transactions. Thread-safe.
  *
- * <p>A pool whose settings can all be read is replaced by one of Nemcon's, which can prepare. Another known pool is
- * used in local mode. Wrappers and routers keep their logic, and their targets are enlisted. Anything else is refused:
- * it may choose its database by the calling thread, and a pool above it would hand that connection to other threads.
+ * <p>A known pool lends its connections to the branches. A driver's data source gets a pool of Nemcon's. Wrappers,
+ * routers and ShardingSphere keep their logic, and their targets are enlisted. Anything else is refused: it may choose
+ * its database by the calling thread, and a pool above it would hand that connection to other threads.
  */
 final class DataSourceEnlister {
-
-    private static final Logger LOG = LoggerFactory.getLogger(DataSourceEnlister.class);
 
     private final Nemcon nemcon;
     private final ConfiguredDatabases databases;
     private final ResourceNames names;
+    private final Routers routers;
     private final ReentrantLock enlisting = new ReentrantLock();
 
     /** What stands in for each data source that was seen; the data source itself if it stays as it is. */
     private final Map<DataSource, DataSource> known = Collections.synchronizedMap(new IdentityHashMap<>());
 
-    DataSourceEnlister(Nemcon nemcon, ConfiguredDatabases databases, ResourceNames names) {
+    DataSourceEnlister(Nemcon nemcon, ConfiguredDatabases databases, ResourceNames names, Routers routers) {
         this.nemcon = nemcon;
         this.databases = databases;
         this.names = names;
+        this.routers = routers;
     }
 
     /**
@@ -79,8 +81,7 @@ final class DataSourceEnlister {
         }
         Router router = Router.of(source);
         if (router != null) {
-            router.targets().forEach((key, target) -> enlistTarget(router, target, name + "-" + key));
-            return DataSourceProxies.routing(source, () -> route(router, name));
+            return route(source, router, name, wanted.getRouting());
         }
         try {
             return isEnlisted(source) ? source : replace(source, name, wanted.getMode() == Mode.LOCAL);
@@ -94,7 +95,27 @@ final class DataSourceEnlister {
         if (target != null) {
             wrapper.setTargetDataSource(enlist(target, name));
         }
+        if (wrapper instanceof LazyConnectionDataSourceProxy lazy) {
+            LazyProxies.adapt(lazy);
+        }
         return wrapper;
+    }
+
+    private DataSource route(DataSource source, Router router, String name, Routing routing) {
+        RoutedDataSource routed = new RoutedDataSource(
+                nemcon, router, name, NamedDatabases.prefixOf(name), routing, new RouteTargets.Enlister() {
+                    @Override
+                    public DataSource enlist(DataSource target, String key) {
+                        return enlistTarget(router, target, name + "-" + key);
+                    }
+
+                    @Override
+                    public boolean takesPart(DataSource enlisted) {
+                        return isEnlisted(enlisted);
+                    }
+                });
+        routers.add(routed);
+        return DataSourceProxies.intercepting(source, routed, routed::connect);
     }
 
     private DataSource enlistTarget(Router router, DataSource target, String name) {
@@ -109,35 +130,24 @@ final class DataSourceEnlister {
         return enlisted;
     }
 
-    /** Returns the enlisted target of the calling thread; null to let the router connect as it always does. */
-    private @Nullable DataSource route(Router router, String name) throws SQLException {
-        if (!nemcon.enlister().inTransaction()) {
-            return null;
-        }
-        DataSource target = router.target();
-        DataSource enlisted = known.get(target);
-        try {
-            if (enlisted == null || enlisted != target && router.changesConnections()) {
-                enlisted = enlistTarget(router, target, name + "-" + router.keyOf(target));
-            }
-        } catch (FatalBeanException refused) {
-            throw new SQLException(refused.getMessage(), "25000", refused);
-        }
-        return router.changesConnections() ? null : enlisted;
-    }
-
     /** @param local whether the application asks for local mode, and so vouches for the data source */
     private DataSource replace(DataSource source, String name, boolean local) throws SQLException {
         String resource = names.ofDataSource(name);
         String prefix = NamedDatabases.prefixOf(name);
-        HikariConfig settings = settingsOf(source, name);
+        ShardedDataSource sharded =
+                ShardedDataSource.of(source, nemcon, databases, (shard, key) -> enlist(shard, name + "-" + key));
+        if (sharded != null) {
+            return DataSourceProxies.intercepting(source, sharded, sharded::connect);
+        }
+        if (PoolLogin.isPool(source)) {
+            return new OwnPools(databases).enlist(source, name, resource);
+        }
+        HikariConfig settings = PoolSettingsReader.ofUnpooled(source);
         if (settings != null) {
-            NemconDataSource database = databases.inPlaceOf(settings, resource, prefix);
-            return DataSourceProxies.of(
-                    source instanceof HikariDataSource pool ? retire(pool, database) : source, database);
+            return DataSourceProxies.of(source, databases.inPlaceOf(settings, resource, prefix));
         }
         if (local || PoolSettingsReader.isPlain(source)) {
-            return DataSourceProxies.of(source, databases.over(source, resource, prefix));
+            return DataSourceProxies.of(source, databases.pooling(source, resource, prefix));
         }
         if (connectsThroughNemcon(source)) {
             return source;
@@ -148,30 +158,6 @@ final class DataSourceEnlister {
                 "Nemcon can't determine which database it connects to",
                 "Declare the pool behind it as a bean. If all its connections go to one database and may be shared"
                         + " between threads, set " + prefix + ".mode=local instead.");
-    }
-
-    private static @Nullable HikariConfig settingsOf(DataSource source, String name) throws SQLException {
-        try {
-            return PoolSettingsReader.settingsOf(source);
-        } catch (PoolSettingsReader.UnsupportedSettingException e) {
-            LOG.warn(
-                    "The data source '{}' takes part in local mode, without two-phase commit, because of its setting {}."
-                            + " If transactions are to use two such data sources, remove that setting, or declare the"
-                            + " database by {}.url instead of a bean.",
-                    name,
-                    e.getMessage(),
-                    NamedDatabases.prefixOf(name));
-            return null;
-        }
-    }
-
-    /** Lets the application's pool give up its connections. Returns Nemcon's, which is to answer for it. */
-    private static DataSource retire(HikariDataSource pool, NemconDataSource database) throws SQLException {
-        if (pool.isRunning()) {
-            pool.getHikariConfigMXBean().setMinimumIdle(0);
-            pool.getHikariPoolMXBean().softEvictConnections();
-        }
-        return database.unwrap(HikariDataSource.class);
     }
 
     /** Whether the data source is one of Nemcon's, or says that it wraps one. */

@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot;
 
 import com.zaxxer.hikari.HikariConfig;
+import io.nemcon.spring.boot.routing.Routing;
 import io.nemcon.xa.spi.Mode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,6 +42,13 @@ public class DatabaseProperties {
      * name whose statements are meant to commit by themselves.
      */
     private boolean enlist = true;
+
+    /**
+     * For a routing DataSource bean of this name: what happens if its key changes inside a transaction. With statement,
+     * each statement goes to the target that its key names. With transaction, all go to the target on which the
+     * transaction began. With auto, they follow the key unless its target is a replica or JPA uses the router.
+     */
+    private Routing routing = Routing.AUTO;
 
     /**
      * Whether this is the database that JPA and each DataSource without a qualifier use. Default: spring.datasource, or
@@ -122,6 +130,14 @@ public class DatabaseProperties {
 
     public void setMode(@Nullable Mode mode) {
         this.mode = mode;
+    }
+
+    public Routing getRouting() {
+        return routing;
+    }
+
+    public void setRouting(Routing routing) {
+        this.routing = routing;
     }
 
     public boolean isPrimary() {

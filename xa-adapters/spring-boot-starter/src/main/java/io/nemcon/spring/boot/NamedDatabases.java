@@ -9,14 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionBuilder;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
-import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -34,7 +35,7 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
     static final String PREFIX = "nemcon.datasource";
 
     /** Keys, in Spring Boot's uniform notation, that may also be about a data source of the application's own. */
-    private static final Set<String> OF_OWN_DATA_SOURCES = Set.of("enlist", "mode");
+    private static final Set<String> OF_OWN_DATA_SOURCES = Set.of("enlist", "mode", "routing");
 
     private final Environment environment;
     private final ConfigurableListableBeanFactory beans;
@@ -47,19 +48,26 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
     @Override
     public void registerBeanDefinitions(AnnotationMetadata importing, BeanDefinitionRegistry registry) {
         List<String> names = new ArrayList<>();
+        List<String> own = new ArrayList<>();
         for (String name : names()) {
             if (!registry.containsBeanDefinition(name)) {
                 names.add(name);
-            } else if (!beans.isTypeMatch(name, DataSource.class)) { // else the application has made it itself
+            } else if (beans.isTypeMatch(name, DataSource.class)) { // the application has made it itself
+                own.add(name);
+            } else {
                 throw new NameTakenException(name, registry.getBeanDefinition(name));
             }
         }
-        String primary = primaryAmong(names, registry);
+        String primary = primaryAmong(names, own, registry);
         // A DataSource of the application's own may be made from connection details, as it would be without Nemcon.
         boolean alone = !names.isEmpty() && beans.getBeanNamesForType(DataSource.class, true, false).length == 0;
-        if (alone) {
+        if (!names.isEmpty()) {
             registry.registerBeanDefinition(
-                    UnusedConnectionDetails.BEAN, new RootBeanDefinition(UnusedConnectionDetails.class));
+                    UnusedConnectionDetails.BEAN,
+                    BeanDefinitionBuilder.rootBeanDefinition(UnusedConnectionDetails.class)
+                            .setFactoryMethod(alone ? "checkNow" : "checkAfterOwnDataSources")
+                            .setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR)
+                            .getBeanDefinition());
         }
         for (String name : names) {
             boolean enlisted = isEnlisted(name);
@@ -71,10 +79,8 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
                     .addConstructorArgValue(prefixOf(name))
                     .setPrimary(name.equals(primary))
                     .addDependsOn(NemconAutoConfiguration.CLIENT)
+                    .addDependsOn(UnusedConnectionDetails.BEAN)
                     .setDestroyMethodName(""); // ClosedLast does it
-            if (alone) {
-                definition.addDependsOn(UnusedConnectionDetails.BEAN);
-            }
             registry.registerBeanDefinition(name, definition.getBeanDefinition());
         }
     }
@@ -86,16 +92,19 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
     }
 
     /** Returns null if none of these is to be the primary one. */
-    private @Nullable String primaryAmong(List<String> names, BeanDefinitionRegistry registry) {
+    private @Nullable String primaryAmong(List<String> names, List<String> ownBeans, BeanDefinitionRegistry registry) {
         PrimaryDatabase choice = new PrimaryDatabase(environment, arguments());
-        Optional<String> declared = choice.declaredAmong(names);
+        Optional<String> declared = choice.declaredAmong(
+                Stream.concat(names.stream(), ownBeans.stream()).toList());
         Optional<String> own = ownPrimary(registry);
-        if (declared.isPresent() && own.isPresent()) {
+        if (declared.isPresent() && own.isPresent() && !declared.equals(own)) {
             throw new UnsafeBeanException(
                     PrimaryDatabase.propertyOf(declared.get()) + " is true, but the bean '" + own.get()
                             + "' is the primary DataSource.",
                     "Remove that property, or configure the other database by a name too.");
         }
+        declared.filter(ownBeans::contains)
+                .ifPresent(bean -> registry.getBeanDefinition(bean).setPrimary(true));
         List<String> enlisted = names.stream().filter(this::isEnlisted).toList();
         return own.isPresent() || enlisted.isEmpty()
                 ? declared.orElse(null)

@@ -4,6 +4,8 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.spring.boot.locking.TransactionLockPostProcessor;
+import io.nemcon.spring.boot.mybatis.SqlSessionFactories;
+import io.nemcon.spring.boot.routing.Routers;
 import io.nemcon.spring.boot.transaction.JdbcManagerAdapter;
 import io.nemcon.spring.boot.transaction.SpringTransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
@@ -49,7 +51,7 @@ import org.springframework.transaction.jta.JtaTransactionManager;
         })
 @ConditionalOnProperty(prefix = "nemcon", name = "enabled", matchIfMissing = true)
 @EnableConfigurationProperties(NemconProperties.class)
-@Import({OnlyDatabase.class, NamedDatabases.class})
+@Import({ShardedDatabase.class, OnlyDatabase.class, NamedDatabases.class})
 public class NemconAutoConfiguration {
 
     /** Name of the client's bean. */
@@ -129,6 +131,11 @@ public class NemconAutoConfiguration {
     }
 
     @Bean
+    static Routers nemconRouters() {
+        return new Routers();
+    }
+
+    @Bean
     static OwnDataSources nemconOwnDataSources(ConfigurableListableBeanFactory beans) {
         return new OwnDataSources(beans);
     }
@@ -191,6 +198,16 @@ public class NemconAutoConfiguration {
         @Bean
         static OwnPersistenceUnits nemconOwnPersistenceUnits(ConfigurableListableBeanFactory beans) {
             return new OwnPersistenceUnits(beans);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.apache.ibatis.session.SqlSessionFactory")
+    static class MyBatis {
+
+        @Bean
+        static SqlSessionFactories nemconSqlSessionFactories(BeanFactory beans) {
+            return new SqlSessionFactories(beans);
         }
     }
 }

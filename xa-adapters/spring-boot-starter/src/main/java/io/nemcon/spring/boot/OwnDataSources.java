@@ -3,6 +3,7 @@ package io.nemcon.spring.boot;
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import io.nemcon.spring.boot.routing.Routers;
 import io.nemcon.xa.NemconDataSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -45,7 +46,10 @@ final class OwnDataSources implements BeanPostProcessor, PriorityOrdered, SmartI
         if (!(bean instanceof DataSource source) || bean instanceof NemconDataSource || bean instanceof ScopedObject) {
             return bean;
         }
-        if (isSpringBoots(name) && bean instanceof HikariDataSource pool && !pool.isRunning()) {
+        if (isSpringBoots(name)
+                && bean instanceof HikariDataSource pool
+                && !pool.isRunning()
+                && !ShardedDataSource.isItsUrl(pool.getJdbcUrl())) {
             String resource = beans.getBean(ResourceNames.class).database();
             return beans.getBean(ConfiguredDatabases.class).inPlaceOf(pool, resource, OnlyDatabase.PREFIX);
         }
@@ -79,9 +83,10 @@ final class OwnDataSources implements BeanPostProcessor, PriorityOrdered, SmartI
         Nemcon nemcon = beans.getBean(Nemcon.class);
         ConfiguredDatabases databases = beans.getBean(ConfiguredDatabases.class);
         ResourceNames names = beans.getBean(ResourceNames.class);
+        Routers routers = beans.getBean(Routers.class);
         synchronized (this) {
             if (enlister == null) {
-                enlister = new DataSourceEnlister(nemcon, databases, names);
+                enlister = new DataSourceEnlister(nemcon, databases, names, routers);
             }
             return enlister;
         }

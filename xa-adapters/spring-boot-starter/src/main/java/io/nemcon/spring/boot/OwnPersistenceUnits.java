@@ -2,6 +2,7 @@ package io.nemcon.spring.boot;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import io.nemcon.spring.boot.routing.RoutedDataSource;
 import io.nemcon.xa.hibernate.NemconJtaPlatform;
 import jakarta.persistence.spi.PersistenceUnitInfo;
 import java.util.Arrays;
@@ -61,6 +62,7 @@ final class OwnPersistenceUnits implements BeanPostProcessor {
                         "Give it a DataSource bean and jta(true), and remove transaction-type=\"RESOURCE_LOCAL\" from"
                                 + " its persistence.xml.");
             }
+            RoutedDataSource.beneath(unit.getDataSource()).ifPresent(router -> router.servesJpa(name));
         }
         return bean;
     }

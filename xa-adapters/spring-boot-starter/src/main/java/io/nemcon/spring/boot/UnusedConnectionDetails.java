@@ -2,6 +2,8 @@ package io.nemcon.spring.boot;
 
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -9,9 +11,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -25,7 +31,7 @@ import org.springframework.util.ReflectionUtils;
  * Boot gives such connection details only to a DataSource that it creates, and it creates none beside named databases.
  * The application would then work in the databases of its properties, which a test may empty.
  */
-final class UnusedConnectionDetails {
+final class UnusedConnectionDetails implements SmartInitializingSingleton {
 
     static final String BEAN = "nemconUnusedConnectionDetails";
 
@@ -34,11 +40,53 @@ final class UnusedConnectionDetails {
     private static final Map<String, String> DEFAULT_PORTS =
             Map.of("postgresql:", "5432", "mysql:", "3306", "mariadb:", "3306", "sqlserver:", "1433");
 
-    UnusedConnectionDetails(ListableBeanFactory beans, Environment environment) {
+    private final ConfigurableListableBeanFactory beans;
+    private final Environment environment;
+
+    private UnusedConnectionDetails(ConfigurableListableBeanFactory beans, Environment environment) {
+        this.beans = beans;
+        this.environment = environment;
+    }
+
+    /** Checks before any named database is opened or migrated. */
+    static UnusedConnectionDetails checkNow(ConfigurableListableBeanFactory beans, Environment environment) {
+        UnusedConnectionDetails details = new UnusedConnectionDetails(beans, environment);
+        details.check(server -> false);
+        return details;
+    }
+
+    /** A DataSource bean of the application's own may use the details, which shows only when it exists. */
+    static UnusedConnectionDetails checkAfterOwnDataSources(
+            ConfigurableListableBeanFactory beans, Environment environment) {
+        return new UnusedConnectionDetails(beans, environment);
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        check(this::isUsedByOwnBean);
+    }
+
+    private boolean isUsedByOwnBean(Map.Entry<String, String> started) {
+        return beans.getDependentBeans(started.getKey()).length > 0
+                || beans.getBeansOfType(DataSource.class, false, false).values().stream()
+                        .anyMatch(source -> mayLeadTo(source, started.getValue()));
+    }
+
+    private static boolean mayLeadTo(DataSource source, String server) {
+        try (Connection connection = source.getConnection()) {
+            return serverOf(connection.getMetaData().getURL()).equals(server);
+        } catch (SQLException | RuntimeException unknown) {
+            return true; // such as a router without a key
+        }
+    }
+
+    private void check(Predicate<Map.Entry<String, String>> isUsedElsewhere) {
         Set<String> configured = configuredServers(environment);
         Map<String, String> started = startedServers(beans);
         // Docker Compose may also start the database of another program, so one that is used is enough.
-        if (!started.isEmpty() && Collections.disjoint(started.values(), configured)) {
+        if (!started.isEmpty()
+                && Collections.disjoint(started.values(), configured)
+                && started.entrySet().stream().noneMatch(isUsedElsewhere)) {
             throw new UnsafeBeanException(
                     "The connection details " + started.keySet() + ", as from @ServiceConnection or Docker Compose,"
                             + " would be ignored, and the application would use the databases of "

@@ -20,6 +20,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Which of the named databases an application uses is never a guess that nobody is told of. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -102,6 +103,27 @@ class NamedDatabasesTest {
                         .getFailure()
                         .rootCause()
                         .hasMessageContainingAll("[postgres]", "would be ignored", "@DynamicPropertySource"));
+    }
+
+    @Test
+    void aDataSourceBeanExcusesAContainerOnlyIfItConnectsToIt() {
+        ApplicationContextRunner withOwnBean = application.withBean(
+                "own", DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:own_bean"));
+
+        withOwnBean
+                .withBean("postgres", JdbcConnectionDetails.class, () -> container("jdbc:postgresql://localhost/test"))
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("would be ignored"));
+        withOwnBean
+                .withBean("h2", JdbcConnectionDetails.class, () -> container("jdbc:h2:mem:own_bean"))
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @Test
+    void thePropertyMakesADataSourceBeanThePrimaryOne() {
+        application
+                .withBean("own", DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:own_primary"))
+                .withPropertyValues("nemcon.datasource.own.primary=true")
+                .run(context -> assertThat(context.getBean(DataSource.class)).isSameAs(context.getBean("own")));
     }
 
     @Test

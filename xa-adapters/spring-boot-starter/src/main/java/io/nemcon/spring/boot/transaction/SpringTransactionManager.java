@@ -4,6 +4,8 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.spring.boot.joined.ParticipatingTransactionManager;
+import io.nemcon.spring.boot.routing.LazyProxies;
+import io.nemcon.spring.boot.routing.Routers;
 import jakarta.transaction.NotSupportedException;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
@@ -30,12 +32,15 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
 
     private final transient Nemcon nemcon;
     private final transient CommitFailures failures;
+    private final transient Routers routers;
+    private final transient LazyProxies lazyProxies = new LazyProxies();
 
-    /** @param beans has the application's exception translators */
+    /** @param beans has the application's exception translators and routing data sources */
     public SpringTransactionManager(Nemcon nemcon, ListableBeanFactory beans) {
         super(nemcon);
         this.nemcon = nemcon;
         this.failures = new CommitFailures(beans);
+        this.routers = beans.getBeanProvider(Routers.class).getIfAvailable(Routers::new);
         setAllowCustomIsolationLevels(true);
     }
 
@@ -55,6 +60,28 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
             throws NotSupportedException, SystemException {
         super.doJtaBegin(transaction, definition);
         control().configure(new BranchSettings(definition.getIsolationLevel(), definition.isReadOnly()));
+    }
+
+    /** Routers may go by the read-only mode, so they are asked when Spring has set that. */
+    @Override
+    protected void prepareSynchronization(DefaultTransactionStatus status, TransactionDefinition definition) {
+        super.prepareSynchronization(status, definition);
+        if (!status.hasTransaction() || !nemcon.enlister().inTransaction()) {
+            return;
+        }
+        if (status.isNewSynchronization()) {
+            routers.begin(status.isNewTransaction());
+        } else {
+            routers.participate();
+        }
+    }
+
+    @Override
+    protected void prepareForCommit(DefaultTransactionStatus status) {
+        super.prepareForCommit(status);
+        if (status.isNewTransaction() && status.isReadOnly()) {
+            lazyProxies.warnOfUnusedReadOnlySource();
+        }
     }
 
     /** A method that fails inside a nested transaction spoils only that one. */
@@ -101,11 +128,6 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     }
 
     @Override
-    protected void prepareSynchronization(DefaultTransactionStatus status, TransactionDefinition definition) {
-        super.prepareSynchronization(status, definition);
-    }
-
-    @Override
     protected Object doSuspend(Object transaction) {
         return super.doSuspend(transaction);
     }
@@ -113,11 +135,6 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     @Override
     protected void doResume(@Nullable Object transaction, Object suspended) {
         super.doResume(transaction, suspended);
-    }
-
-    @Override
-    protected void prepareForCommit(DefaultTransactionStatus status) {
-        super.prepareForCommit(status);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.nemcon.xa.NemconDataSource;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Hashtable;
 import java.util.List;
@@ -45,6 +46,7 @@ import org.springframework.context.annotation.Primary;
 import org.springframework.core.env.Environment;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.StatementCallback;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -298,6 +300,16 @@ class OwnDataSourcesIT {
                     .queryForObject(
                             "select current_setting('application_name') || ' ' || current_setting('work_mem')",
                             String.class)));
+            assertThatThrownBy(() -> new Run(both.with()).in(PROPAGATION_REQUIRED, status -> {
+                        Run run = new Run(both.with());
+                        run.sell(1);
+                        int backend = run.jdbc().queryForObject("select pg_backend_pid()", Integer.class);
+                        run.outside().execute("select pg_terminate_backend(" + backend + ", 10000)");
+                    }))
+                    .isInstanceOf(RuntimeException.class);
+            for (int i = 0; i < 4; i++) { // The broken connection does not come back.
+                both.expect(1, List.of(), run -> run.jdbc().queryForObject("select 1", Integer.class));
+            }
 
             assertThat(both.with()
                             .getBean(DataSource.class)
@@ -308,20 +320,24 @@ class OwnDataSourcesIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"dbcp", "dbcp with a query timeout"})
+    @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void aPoolKeepsItsLimitForWaitingAndIsToldWhichSettingCostsItTwoPhaseCommit(String kind, CapturedOutput output)
-            throws SQLException {
-        try (ConfigurableApplicationContext shop = start(OnePool.class, "kind=" + kind)) {
-            NemconDataSource enlisted = shop.getBean(DataSource.class).unwrap(NemconDataSource.class);
-            assertThat(enlisted.unwrap(HikariDataSource.class).getConnectionTimeout())
-                    .isEqualTo(700);
+    void aPoolKeepsASettingThatNoOtherPoolHasAndCanStillPrepare(CapturedOutput output) throws SQLException {
+        try (ConfigurableApplicationContext shop = start(OnePool.class, "kind=dbcp with a query timeout")) {
+            Run run = new Run(shop);
+            run.in(PROPAGATION_REQUIRED, status -> {
+                assertThat(run.jdbc().execute((StatementCallback<Integer>) Statement::getQueryTimeout))
+                        .isEqualTo(5);
+                assertThat(shop.getBean(BasicDataSource.class).getNumActive()).isOne();
+            });
+
+            assertThat(shop.getBean(DataSource.class)
+                            .unwrap(NemconDataSource.class)
+                            .limits())
+                    .isEmpty();
         }
 
-        assertThat(output).doesNotContain("failed to close");
-        assertThat(output.toString().lines().anyMatch(line -> line.matches(".*WARN.*defaultQueryTimeout.*")))
-                .isEqualTo(!kind.equals("dbcp"));
+        assertThat(output).doesNotContain("failed to close", "local mode");
     }
 
     /** Asks for the transaction manager by the class that it has without Nemcon. */

@@ -1,0 +1,246 @@
+package io.nemcon.boot.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.baomidou.dynamic.datasource.tx.LocalTxUtil;
+import com.zaxxer.hikari.HikariDataSource;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.apache.ibatis.session.ExecutorType;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Switches of a router's key inside a transaction that {@link StackMatrixIT} does not play. */
+@ExtendWith(OutputCaptureExtension.class)
+class RoutersIT {
+
+    private final Database.Place first = Database.POSTGRESQL.create();
+    private final Database.Place second = Database.POSTGRESQL.create();
+
+    private Map<String, DataSource> targets() {
+        return Map.of("first", Pools.hikari(first), "second", Pools.hikari(second));
+    }
+
+    private static Shop start(Shop.Access access, DataSource router, String... properties) {
+        return new Shop(true, access, Map.of("dataSource", router), properties);
+    }
+
+    private static Shop start(DataSource router, String... properties) {
+        return start(Shop.Access.JDBC_TEMPLATE, router, properties);
+    }
+
+    /** Writes 1 under the key "second" before the transaction has used its own database, and then 2 without a key. */
+    private static void switchAndReturn(Shop shop) {
+        shop.inTransaction(() -> {
+            Pools.under("second", () -> shop.add(1));
+            shop.add(2);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nemcon.datasource.datasource.routing=transaction, routing is transaction",
+        "nemcon.datasource.datasource-second.enlist=false, taken for a read replica"
+    })
+    void anIgnoredSwitchStaysWhereTheTransactionBeganAndIsLoggedOnce(
+            String property, String why, CapturedOutput output) {
+        try (Shop shop = start(Pools.dynamic(targets()), property)) {
+            switchAndReturn(shop);
+            shop.inTransaction(() -> Pools.under("second", shop::count));
+        }
+
+        assertThat(first.items()).containsExactly(1, 2);
+        assertThat(second.items()).isEmpty();
+        assertThat(output)
+                .containsOnlyOnce("was switched to 'second'")
+                .contains(why, "nemcon.datasource.datasource.routing=statement");
+    }
+
+    @Test
+    void thePropertySendsStatementsToATargetThatIsNotEnlistedToo() {
+        try (Shop shop = start(
+                Pools.routing(targets()),
+                "nemcon.datasource.datasource-second.enlist=false",
+                "nemcon.datasource.datasource.routing=statement")) {
+            switchAndReturn(shop);
+        }
+
+        assertThat(first.items()).containsExactly(2);
+        assertThat(second.items()).containsExactly(1);
+    }
+
+    @Test
+    void aTransactionReadsItsOwnChangesUnderAKeyForTheSameDatabaseOrAReadOnlyPool() {
+        HikariDataSource replica = Pools.hikari(second);
+        replica.setReadOnly(true);
+        Map<String, DataSource> targets =
+                Map.of("first", Pools.hikari(first), "same", Pools.hikari(first), "replica", replica);
+        try (Shop shop = start(Pools.routing(targets), "nemcon.datasource.datasource-replica.mode=local")) {
+            shop.inTransaction(() -> {
+                shop.add(1);
+                assertThat(Pools.under("same", shop::count)).isOne();
+                assertThat(Pools.under("replica", shop::count)).isOne();
+            });
+        }
+    }
+
+    @Test
+    void aTransactionStaysWithOneMemberOfAGroup() {
+        Map<String, DataSource> targets = Map.of("first_1", Pools.hikari(first), "first_2", Pools.hikari(second));
+        try (Shop shop = start(Pools.dynamic(targets))) {
+            shop.inTransaction(() -> List.of(1, 2, 3).forEach(shop::add));
+        }
+
+        assertThat(List.of(first.items(), second.items())).containsExactlyInAnyOrder(List.of(), List.of(1, 2, 3));
+    }
+
+    @Test
+    void aRouterThatChangesItsConnectionsIsAskedAtEachSwitch() {
+        first.direct().execute("create schema second; create table second.item (id int)");
+        try (Shop shop = new Shop(
+                true,
+                Shop.Access.JDBC_TEMPLATE,
+                Map.of("pool", Pools.hikari(first)),
+                "spring.main.sources=" + SchemaPerKey.Declared.class.getName())) {
+            switchAndReturn(shop);
+        }
+
+        assertThat(first.items()).containsExactly(2);
+        assertThat(first.direct().queryForList("select id from second.item", Integer.class))
+                .containsExactly(1);
+    }
+
+    /** Selects the schema of the key on the connections of a single pool. */
+    static class SchemaPerKey extends Pools.ByKey {
+        static class Declared {
+            @Bean
+            @Primary
+            DataSource dataSource(@Qualifier("pool") DataSource pool) {
+                SchemaPerKey router = new SchemaPerKey();
+                router.setTargetDataSources(Map.of());
+                router.setDefaultTargetDataSource(pool);
+                return router;
+            }
+        }
+
+        @Override
+        public Connection getConnection() throws SQLException {
+            Connection connection = super.getConnection();
+            connection.setSchema(Objects.toString(determineCurrentLookupKey(), "public"));
+            return connection;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BATCH", "REUSE"})
+    void myBatisDoesNotKeepAStatementAcrossASwitch(ExecutorType type) {
+        try (Shop shop = start(Shop.Access.MYBATIS_PLUS, Pools.dynamic(targets()))) {
+            Shop.Items items = shop.mapper(type);
+            shop.inTransaction(() -> {
+                items.insert(new Item(1));
+                Pools.under("second", () -> items.insert(new Item(2)));
+                items.insert(new Item(3));
+            });
+        }
+
+        assertThat(first.items()).containsExactly(1, 3);
+        assertThat(second.items()).containsExactly(2);
+    }
+
+    @Test
+    void aSwitchAroundAJpaMethodThatSendsNoStatementIsLogged(CapturedOutput output) {
+        try (Shop shop = start(Shop.Access.JPA, Pools.routing(targets()))) {
+            switchAndReturn(shop);
+        }
+
+        assertThat(first.items()).containsExactly(1, 2);
+        assertThat(output).contains("was switched to 'second'", "a persistence unit for each");
+    }
+
+    @Test
+    void jpaCannotFollowEachStatement() {
+        assertThatThrownBy(() -> start(
+                        Shop.Access.JPA, Pools.dynamic(targets()), "nemcon.datasource.datasource.routing=statement"))
+                .hasStackTraceContaining("JPA writes its changes later");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void dsTransactionalDecidesForTheTransactionalMethodsInsideIt(boolean commits, CapturedOutput output)
+            throws Exception {
+        try (Shop shop = start(Pools.dynamic(targets()))) {
+            String transaction = LocalTxUtil.startTransaction();
+            shop.add(1);
+            Pools.under("second", () -> shop.fromTransaction(() -> shop.add(2)));
+            if (commits) {
+                LocalTxUtil.commit(transaction);
+            } else {
+                LocalTxUtil.rollback(transaction);
+            }
+        }
+
+        assertThat(first.items()).isEqualTo(commits ? List.of(1) : List.of());
+        assertThat(second.items()).isEqualTo(commits ? List.of(2) : List.of());
+        assertThat(output).containsOnlyOnce("@DSTransactional commits the databases");
+    }
+
+    @Test
+    void behindALazyProxyTheFirstStatementChoosesTheDatabase() {
+        AbstractRoutingDataSource router = (AbstractRoutingDataSource) Pools.routing(targets());
+        router.afterPropertiesSet();
+        try (Shop shop =
+                start(new LazyConnectionDataSourceProxy(router), "nemcon.datasource.datasource.routing=transaction")) {
+            switchAndReturn(shop);
+        }
+
+        assertThat(second.items()).containsExactly(1, 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReadOnlyTransactionUsesTheReadOnlyDataSourceOfALazyProxy(boolean nemcon, CapturedOutput output) {
+        second.direct().execute("insert into item values (1), (2)");
+        LazyConnectionDataSourceProxy proxy = new LazyConnectionDataSourceProxy(Pools.hikari(first));
+        proxy.setReadOnlyDataSource(second.source());
+        try (Shop shop = new Shop(nemcon, Shop.Access.JDBC_TEMPLATE, Map.of("dataSource", proxy))) {
+            TransactionTemplate report = shop.transaction();
+            report.setReadOnly(true);
+
+            assertThat(report.<Long>execute(status -> shop.count())).isEqualTo(2);
+            assertThat(shop.<Long>fromTransaction(shop::count)).isZero();
+        }
+
+        assertThat(output).doesNotContain("Declare that proxy as a bean");
+    }
+
+    @Test
+    void aLazyProxyThatIsNoBeanIsReported(CapturedOutput output) {
+        try (Shop shop = start(Pools.hikari(first))) {
+            LazyConnectionDataSourceProxy proxy = new LazyConnectionDataSourceProxy(shop.source("dataSource"));
+            proxy.setReadOnlyDataSource(second.source());
+            TransactionTemplate report = shop.transaction();
+            report.setReadOnly(true);
+            report.execute(status -> new JdbcTemplate(proxy).queryForList("select id from item"));
+        }
+
+        assertThat(output).contains("Declare that proxy as a bean");
+    }
+}

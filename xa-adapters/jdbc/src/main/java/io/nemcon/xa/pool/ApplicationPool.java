@@ -1,0 +1,107 @@
+package io.nemcon.xa.pool;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.xa.spi.AdaptedDatabase;
+import io.nemcon.xa.spi.ConnectionPool;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+
+/**
+ * A pool of the application, which lends a connection for each branch and gets it back as it was. Nemcon neither
+ * configures nor closes it. Thread-safe.
+ */
+public final class ApplicationPool implements ConnectionPool {
+
+    private final String name;
+    private final LendingDataSource lender;
+    private final DataSource connections;
+    private final AdaptedDatabase database;
+    private final boolean autoCommit;
+    private final int maximumSize;
+    private volatile boolean closed;
+
+    /** @param connections the lender itself, or a data source that keeps one of its connections back for recovery */
+    public ApplicationPool(
+            String name, LendingDataSource lender, DataSource connections, AdaptedDatabase database, int maximumSize) {
+        this.name = name;
+        this.lender = lender;
+        this.connections = connections;
+        this.database = database;
+        this.autoCommit = database.configureForApplicationPool();
+        this.maximumSize = maximumSize;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public DataSource dataSource() {
+        return lender.pool();
+    }
+
+    @Override
+    public int maximumSize() {
+        return maximumSize;
+    }
+
+    @Override
+    public Connection borrow() throws SQLException {
+        if (closed) {
+            throw new SQLException("the data source of resource " + name + " is closed");
+        }
+        LentConnection connection = (LentConnection) connections.getConnection();
+        try {
+            connection.start(autoCommit);
+            return connection;
+        } catch (SQLException broken) {
+            connection.evict();
+            throw broken;
+        }
+    }
+
+    @Override
+    public Connection forBranch(Connection borrowed) {
+        return ((LentConnection) borrowed).serveBranch(database);
+    }
+
+    @Override
+    public Connection handOver(Connection borrowed) throws SQLException {
+        return ((LentConnection) borrowed).handOver();
+    }
+
+    @Override
+    public void evict(Connection borrowed) {
+        ((LentConnection) borrowed).evict();
+    }
+
+    /** The connections of other pools are found out one by one, when they are borrowed. */
+    @Override
+    public void evictOthers() {
+        if (lender.pool() instanceof HikariDataSource hikari) {
+            ConnectionPool.of(hikari).evictOthers();
+        }
+    }
+
+    @Override
+    public boolean isReadOnly() {
+        return lender.isReadOnly();
+    }
+
+    @Override
+    public boolean overlaps() {
+        return false;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+
+    @Override
+    public boolean isClosed() {
+        return closed;
+    }
+}

@@ -1,0 +1,172 @@
+package io.nemcon.xa.pool;
+
+import io.nemcon.xa.handle.DelegatingConnection;
+import io.nemcon.xa.spi.AdaptedDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection of an application's pool, as an adapter uses it. Calls go directly to the driver, because a filter such
+ * as Druid's firewall would refuse the commands of two-phase commit. Closing it restores its settings and gives it back.
+ *
+ * <p>Pools remember the isolation level and the read-only mode, so those are set through the pool. Adapters switch
+ * auto-commit on the driver's connection, so that is restored there. Used by one thread at a time.
+ */
+final class LentConnection extends DelegatingConnection {
+
+    private final Connection pooled;
+    private final Connection physical;
+    private final Loan loan;
+    private final boolean autoCommitBefore;
+    private final AtomicBoolean ended = new AtomicBoolean();
+
+    /** This and the next one are null unless the setting was changed. */
+    private @Nullable Integer isolationBefore;
+
+    private @Nullable Boolean readOnlyBefore;
+
+    /** Null unless the connection has served a branch. */
+    private @Nullable AdaptedDatabase branchOf;
+
+    LentConnection(Connection pooled, Connection physical, Loan loan) throws SQLException {
+        this.pooled = pooled;
+        this.physical = physical;
+        this.loan = loan;
+        this.autoCommitBefore = physical.getAutoCommit();
+    }
+
+    /** Sets the auto-commit mode. Ends the transaction that the pool's validation query may have left open. */
+    void start(boolean autoCommit) throws SQLException {
+        if (!autoCommitBefore) {
+            physical.setAutoCommit(true);
+        }
+        if (!autoCommit) {
+            physical.setAutoCommit(false);
+        }
+    }
+
+    /** Returns the pool's own connection, for the application's statements in a branch of this database. */
+    Connection serveBranch(AdaptedDatabase database) {
+        branchOf = database;
+        return new DelegatingConnection() {
+            @Override
+            public Connection delegate() {
+                return pooled;
+            }
+
+            /** The pool does not know of a level that was set by SQL, and locks depend on the true one. */
+            @Override
+            public int getTransactionIsolation() throws SQLException {
+                return LentConnection.this.getTransactionIsolation();
+            }
+
+            @Override
+            public String toString() {
+                return pooled.toString();
+            }
+        };
+    }
+
+    /** Returns the pool's own connection in auto-commit mode. Whoever closes that gives it back. */
+    Connection handOver() throws SQLException {
+        restore();
+        if (!autoCommitBefore) {
+            pooled.setAutoCommit(true);
+        }
+        ended.set(true);
+        return pooled;
+    }
+
+    @Override
+    public Connection delegate() throws SQLException {
+        if (ended.get()) {
+            throw new SQLException("the connection has gone back to its pool", "08003");
+        }
+        return physical;
+    }
+
+    @Override
+    public void setTransactionIsolation(int level) throws SQLException {
+        if (isolationBefore == null) {
+            isolationBefore = pooled.getTransactionIsolation();
+        }
+        pooled.setTransactionIsolation(level);
+    }
+
+    @Override
+    public void setReadOnly(boolean readOnly) throws SQLException {
+        boolean before = readOnlyBefore == null ? pooled.isReadOnly() : readOnlyBefore;
+        pooled.setReadOnly(readOnly);
+        readOnlyBefore = before;
+    }
+
+    /** A pool that has taken the connection back has rolled the work back too, and another thread may have it now. */
+    @Override
+    public void commit() throws SQLException {
+        if (pooled.isClosed()) {
+            throw new SQLException("the pool has closed the connection, or has taken it back", "08003");
+        }
+        delegate().commit();
+    }
+
+    @Override
+    public boolean isClosed() throws SQLException {
+        return ended.get() || physical.isClosed();
+    }
+
+    @Override
+    public <T> T unwrap(Class<T> type) throws SQLException {
+        return type.isInstance(physical) ? type.cast(physical) : physical.unwrap(type);
+    }
+
+    @Override
+    public boolean isWrapperFor(Class<?> type) throws SQLException {
+        return type.isInstance(physical) || physical.isWrapperFor(type);
+    }
+
+    @Override
+    public void close() throws SQLException {
+        if (ended.get() || physical.isClosed()) {
+            evict();
+            return;
+        }
+        try {
+            restore();
+        } catch (SQLException broken) {
+            evict();
+            throw broken;
+        }
+        ended.set(true);
+        pooled.close();
+    }
+
+    private void restore() throws SQLException {
+        if (branchOf != null) {
+            branchOf.cleanSession(this);
+        }
+        if (physical.getAutoCommit() != autoCommitBefore) {
+            physical.setAutoCommit(autoCommitBefore);
+        }
+        if (readOnlyBefore != null) {
+            pooled.setReadOnly(readOnlyBefore);
+        }
+        if (isolationBefore != null) {
+            pooled.setTransactionIsolation(isolationBefore);
+        }
+        loan.end();
+    }
+
+    /** Removes the connection from the pool, unless it has been given back. */
+    void evict() {
+        if (ended.compareAndSet(false, true)) {
+            loan.evict(physical);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return pooled.toString();
+    }
+}

@@ -1,0 +1,150 @@
+package io.nemcon.spring.boot.routing;
+
+import jakarta.transaction.TransactionManager;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.sql.Statement;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** The targets of one router: what stands in for each, and whether it is a database of its own. Thread-safe. */
+public final class RouteTargets {
+
+    /** Makes targets take part in transactions. */
+    public interface Enlister {
+
+        /** Returns the data source to use in place of the target with this key, which may be the same. */
+        DataSource enlist(DataSource target, String key);
+
+        /** Returns false if the data source is configured to stay outside of transactions. */
+        boolean takesPart(DataSource enlisted);
+    }
+
+    /** How long a server counts as read-only before it is asked again, because it may have been promoted. */
+    private static final long READ_ONLY_TRUSTED_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** @param place equal for two targets whose statements have the same effect; null if that is not known */
+    record Target(
+            String key,
+            DataSource enlisted,
+            boolean takesPart,
+            @Nullable List<?> place) {}
+
+    private final Router router;
+    private final Enlister enlister;
+    private final TransactionManager transactions;
+    private final Map<DataSource, Target> known = Collections.synchronizedMap(new IdentityHashMap<>());
+
+    /** When each read-only target was last found to be so, by {@link System#nanoTime}. */
+    private final Map<Target, Long> readOnlySince = Collections.synchronizedMap(new IdentityHashMap<>());
+
+    RouteTargets(Router router, Enlister enlister, TransactionManager transactions) {
+        this.router = router;
+        this.enlister = enlister;
+        this.transactions = transactions;
+        router.targets().forEach((key, target) -> known.computeIfAbsent(target, first -> examine(first, key)));
+    }
+
+    /** Enlists the target if the router has only got it since the start. */
+    Target of(DataSource target) {
+        Target found = known.get(target);
+        if (found != null) {
+            return found;
+        }
+        Target examined = examine(target, router.keyOf(target));
+        return Objects.requireNonNullElse(known.putIfAbsent(target, examined), examined);
+    }
+
+    List<Target> all() {
+        synchronized (known) {
+            return List.copyOf(known.values());
+        }
+    }
+
+    private Target examine(DataSource source, String key) {
+        DataSource plain = enlister.enlist(source, key);
+        boolean takesPart = enlister.takesPart(plain);
+        DataSource enlisted = router.decorate(source, plain);
+        if (!takesPart || RoutedDataSource.beneath(plain).isPresent()) {
+            return new Target(key, enlisted, takesPart, null);
+        }
+        try (Connection connection = Suspension.connect(transactions, plain::getConnection)) {
+            DatabaseMetaData server = connection.getMetaData();
+            List<?> place =
+                    Arrays.asList(server.getURL(), server.getUserName(), connection.getCatalog(), schemaOf(connection));
+            Target target = new Target(key, enlisted, true, place);
+            if (isReadOnly(connection)) {
+                readOnlySince.put(target, System.nanoTime());
+            }
+            return target;
+        } catch (SQLException refused) { // Each use will be refused too, with the same reason.
+            return new Target(key, enlisted, true, null);
+        }
+    }
+
+    private static @Nullable String schemaOf(Connection connection) throws SQLException {
+        try {
+            return connection.getSchema();
+        } catch (SQLFeatureNotSupportedException | AbstractMethodError noSchemas) {
+            return null;
+        }
+    }
+
+    /**
+     * Returns why a transaction that began on one target should not move to the other; empty if it should. Another
+     * connection to its own database, or to a copy of it, would not show the transaction its own changes.
+     */
+    Optional<String> whyNotToFollow(Target home, Target named) {
+        if (!named.takesPart()) {
+            return Optional.of("that target has enlist=false, so it is taken for a read replica");
+        }
+        if (named == home || (named.place() != null && named.place().equals(home.place()))) {
+            return Optional.of("both keys lead to the same database");
+        }
+        return isStillReadOnly(named) ? Optional.of("that target is read-only") : Optional.empty();
+    }
+
+    private boolean isStillReadOnly(Target target) {
+        Long since = readOnlySince.get(target);
+        if (since == null || System.nanoTime() - since < READ_ONLY_TRUSTED_NANOS) {
+            return since != null;
+        }
+        readOnlySince.put(target, System.nanoTime());
+        try (Connection connection = Suspension.connect(transactions, target.enlisted()::getConnection)) {
+            if (!isReadOnly(connection)) {
+                readOnlySince.remove(target);
+                return false;
+            }
+            return true;
+        } catch (SQLException unreachable) {
+            return true;
+        }
+    }
+
+    private static boolean isReadOnly(Connection connection) throws SQLException {
+        String question =
+                switch (connection.getMetaData().getDatabaseProductName()) {
+                    case "MySQL", "MariaDB" -> "SELECT CAST(@@read_only AS CHAR) NOT IN ('0', 'OFF')";
+                    case "PostgreSQL" -> "select pg_is_in_recovery()";
+                    default -> "";
+                };
+        if (question.isEmpty() || connection.isReadOnly()) {
+            return connection.isReadOnly();
+        }
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(question)) {
+            return row.next() && row.getBoolean(1);
+        }
+    }
+}

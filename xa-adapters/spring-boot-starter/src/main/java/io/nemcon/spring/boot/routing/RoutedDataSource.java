@@ -1,0 +1,277 @@
+package io.nemcon.spring.boot.routing;
+
+import io.nemcon.client.Nemcon;
+import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.FatalBeanException;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Gives a router's connections inside transactions. Spring and MyBatis keep a connection until the transaction ends, so
+ * the one that they get chooses its database anew for each statement. A statement under the key with which the
+ * transaction began always goes to that key's target. Whether one under another key follows it is decided by {@link
+ * Routing}. Thread-safe.
+ */
+public final class RoutedDataSource {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RoutedDataSource.class);
+
+    /**
+     * Where statements go.
+     *
+     * @param subclassKey tells apart the keys for which a subclass of the router sets up one target differently
+     */
+    record Route(RouteTargets.Target target, @Nullable String subclassKey) {
+
+        String key() {
+            return subclassKey == null ? target.key() : subclassKey;
+        }
+    }
+
+    /** The routes of one transaction. Used by one thread at a time. */
+    static final class Routes {
+        private final Map<Object, Route> byRequest = new HashMap<>();
+
+        /** Whether the transaction began inside one of the router's own, which commits and rolls back its work. */
+        private final boolean inRoutersTransaction;
+
+        /** The route with which the transaction began; null until the first statement, if that is to decide. */
+        private @Nullable Route home;
+
+        Routes(boolean inRoutersTransaction) {
+            this.inRoutersTransaction = inRoutersTransaction;
+        }
+    }
+
+    private final Nemcon nemcon;
+    private final Router router;
+    private final String name;
+    private final String prefix;
+    private final Routing routing;
+    private final RouteTargets targets;
+    private final AtomicBoolean warnedOfIgnoredSwitch = new AtomicBoolean();
+    private final AtomicBoolean warnedOfOwnTransaction = new AtomicBoolean();
+    private volatile boolean behindLazyProxy;
+    private volatile boolean servesJpa;
+
+    /**
+     * Enlists the targets that the router has now.
+     *
+     * @param name of the router's bean
+     * @param prefix of its properties
+     */
+    public RoutedDataSource(
+            Nemcon nemcon, Router router, String name, String prefix, Routing routing, RouteTargets.Enlister enlister) {
+        this.nemcon = nemcon;
+        this.router = router;
+        this.name = name;
+        this.prefix = prefix;
+        this.routing = routing;
+        this.targets = new RouteTargets(router, enlister, nemcon.transactionManager());
+    }
+
+    /** Returns the router that this data source is, or wraps. */
+    public static Optional<RoutedDataSource> beneath(@Nullable DataSource source) {
+        try {
+            return source != null && source.isWrapperFor(RoutedDataSource.class)
+                    ? Optional.of(source.unwrap(RoutedDataSource.class))
+                    : Optional.empty();
+        } catch (SQLException | RuntimeException doesNotTell) {
+            return Optional.empty();
+        }
+    }
+
+    /** Lets the first statement choose the transaction's target, as it does behind a lazy proxy without Nemcon. */
+    void isBehindLazyProxy() {
+        behindLazyProxy = true;
+    }
+
+    /**
+     * Keeps each transaction on one target. A persistence context writes its changes later, when the key may be
+     * another, and would mix the entities of two databases.
+     *
+     * @throws UnsafeBeanException if the application has asked for the opposite
+     */
+    public void servesJpa(String unit) {
+        if (routing == Routing.STATEMENT) {
+            throw new UnsafeBeanException(
+                    prefix + ".routing is statement, but the persistence unit '" + unit + "' uses this data source. JPA"
+                            + " writes its changes later, so they would go to the database of another key.",
+                    "Remove that property, or declare a persistence unit for each database.");
+        }
+        servesJpa = true;
+        targets.all().forEach(target -> beneath(target.enlisted()).ifPresent(inner -> inner.servesJpa(unit)));
+    }
+
+    /** Notes the key with which a transaction begins, or with which Spring first takes part in one. */
+    void begin(boolean newTransaction) {
+        Routes routes = new Routes(newTransaction && router.hasOwnTransaction());
+        keep(routes);
+        if (!behindLazyProxy) {
+            routes.home = namedIfAny(routes);
+        }
+    }
+
+    /** Reports a switch around an inner transactional method, because JPA may send no statement under that key. */
+    void participate() {
+        Routes routes = servesJpa ? routes() : null;
+        if (routes != null && routes.home != null) {
+            choose(routes);
+        }
+    }
+
+    /** Returns a value that changes with the database that the calling thread asks for; null if it has no routes. */
+    @Nullable
+    Object request() {
+        Routes routes = routes();
+        return routes == null ? null : namedIfAny(routes);
+    }
+
+    /** Returns a connection for the calling thread's transaction; null to let the router connect as it always does. */
+    public @Nullable Connection connect() throws SQLException {
+        if (!nemcon.enlister().inTransaction()) {
+            warnOfOwnTransaction();
+            return null;
+        }
+        Routes routes = routes();
+        if (routes == null) { // Spring has not begun the transaction, or not with Nemcon's manager.
+            routes = new Routes(false);
+            if (!TransactionSynchronizationManager.isSynchronizationActive()) {
+                return open(routes, chooseOrRefuse(routes));
+            }
+            keep(routes);
+        }
+        return RoutingConnection.open(this, routes);
+    }
+
+    private void keep(Routes routes) {
+        try {
+            nemcon.synchronizationRegistry().putResource(this, routes);
+        } catch (IllegalStateException ended) {
+            LOG.debug("the transaction has ended, so its statements will be refused", ended);
+        }
+    }
+
+    /** Returns the routes of the calling thread's transaction; null if Spring manages none, or it has ended. */
+    @Nullable
+    Routes routes() {
+        if (!TransactionSynchronizationManager.isSynchronizationActive()
+                || !nemcon.enlister().inTransaction()) {
+            return null;
+        }
+        try {
+            return (Routes) nemcon.synchronizationRegistry().getResource(this);
+        } catch (IllegalStateException ended) {
+            return null;
+        }
+    }
+
+    /** Returns the route of the next statement. */
+    Route chooseOrRefuse(Routes routes) throws SQLException {
+        try {
+            return choose(routes);
+        } catch (FatalBeanException notEnlisted) {
+            throw new SQLException(notEnlisted.getMessage(), "25000", notEnlisted);
+        }
+    }
+
+    private Route choose(Routes routes) {
+        Route home = routes.home;
+        if (home == null) {
+            home = named(routes);
+            routes.home = home;
+            return home;
+        }
+        boolean fixed = servesJpa || routing == Routing.TRANSACTION;
+        Route named = fixed ? namedIfAny(routes) : named(routes);
+        if (named == null || named.equals(home)) {
+            return home;
+        }
+        Optional<String> obstacle = whyNotToFollow(home, named);
+        if (obstacle.isEmpty()) {
+            return named;
+        }
+        if (!warnedOfIgnoredSwitch.getAndSet(true)) {
+            LOG.warn(
+                    "The data source '{}' was switched to '{}' inside a transaction that began on '{}'. Its statements"
+                            + " stay on '{}', as they do without Nemcon, because {}. {} Further switches are not"
+                            + " logged.",
+                    name,
+                    named.key(),
+                    home.key(),
+                    home.key(),
+                    obstacle.get(),
+                    servesJpa
+                            ? "To use both databases in one transaction, declare a persistence unit for each."
+                            : "To send each statement to the target of its key, set " + prefix + ".routing=statement.");
+        }
+        return home;
+    }
+
+    private Optional<String> whyNotToFollow(Route home, Route named) {
+        if (servesJpa) {
+            return Optional.of("JPA uses this data source, and a persistence context belongs to one database");
+        }
+        return switch (routing) {
+            case STATEMENT -> Optional.empty();
+            case TRANSACTION -> Optional.of(prefix + ".routing is transaction");
+            case AUTO -> targets.whyNotToFollow(home.target(), named.target());
+        };
+    }
+
+    /** Returns the route that the calling thread's key names. */
+    Route named(Routes routes) {
+        Object request = router.request();
+        Route route = routes.byRequest.get(request);
+        if (route == null) {
+            DataSource target = request instanceof DataSource chosen ? chosen : router.target();
+            route = new Route(targets.of(target), router.changesConnections() ? String.valueOf(router.key()) : null);
+            routes.byRequest.put(request, route);
+        }
+        return route;
+    }
+
+    /** Returns null if the key names no usable target, which matters only if a statement is to go there. */
+    private @Nullable Route namedIfAny(Routes routes) {
+        try {
+            return named(routes);
+        } catch (RuntimeException noTarget) {
+            LOG.debug("the data source '{}' has no target for the current key", name, noTarget);
+            return null;
+        }
+    }
+
+    /** Whether a connection can be opened only for the route that the calling thread's key names. */
+    boolean connectsByKey(Routes routes) {
+        return routes.inRoutersTransaction || router.changesConnections();
+    }
+
+    Connection open(Routes routes, Route route) throws SQLException {
+        if (routes.inRoutersTransaction) {
+            warnOfOwnTransaction();
+            return Suspension.connect(nemcon.transactionManager(), router::connect);
+        }
+        return router.changesConnections()
+                ? router.connect()
+                : route.target().enlisted().getConnection();
+    }
+
+    private void warnOfOwnTransaction() {
+        if (!warnedOfOwnTransaction.get() && router.hasOwnTransaction() && !warnedOfOwnTransaction.getAndSet(true)) {
+            LOG.warn(
+                    "@DSTransactional commits the databases of '{}' one by one, as it does without Nemcon. A crash can"
+                            + " leave only some of them committed, and Nemcon's locks do not guard these commits."
+                            + " Replace it by @Transactional, which commits them atomically.",
+                    name);
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.nemcon.spring.boot.routing;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/** All routing data sources of the application. The transaction manager tells them of its transactions. Thread-safe. */
+public final class Routers {
+
+    private final List<RoutedDataSource> all = new CopyOnWriteArrayList<>();
+
+    public void add(RoutedDataSource router) {
+        all.add(router);
+    }
+
+    /** Called when Spring begins a transaction, or first takes part in one that it has not begun. */
+    public void begin(boolean newTransaction) {
+        all.forEach(router -> router.begin(newTransaction));
+    }
+
+    /** Called when a transactional method is entered inside another. */
+    public void participate() {
+        all.forEach(RoutedDataSource::participate);
+    }
+
+    /** Returns a value that changes whenever the calling thread's transaction asks for another database. */
+    public List<@Nullable Object> requests() {
+        List<@Nullable Object> requests = new ArrayList<>(all.size());
+        all.forEach(router -> requests.add(router.request()));
+        return requests;
+    }
+}
