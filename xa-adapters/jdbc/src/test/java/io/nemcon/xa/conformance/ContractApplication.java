@@ -1,5 +1,6 @@
 package io.nemcon.xa.conformance;
 
+import com.alibaba.druid.pool.DruidDataSource;
 import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.Nemcon;
@@ -97,5 +98,12 @@ final class ContractApplication implements AutoCloseable {
         orders.close();
         stock.close();
         nemcon.close();
+        try {
+            if (orders.isWrapperFor(DruidDataSource.class)) {
+                orders.unwrap(DruidDataSource.class).close();
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException("the borrowed pool could not be closed", e);
+        }
     }
 }

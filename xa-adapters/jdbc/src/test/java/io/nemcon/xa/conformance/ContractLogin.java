@@ -1,5 +1,7 @@
 package io.nemcon.xa.conformance;
 
+import com.alibaba.druid.filter.stat.StatFilter;
+import com.alibaba.druid.pool.DruidDataSource;
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.spi.Mode;
@@ -10,6 +12,13 @@ import java.util.Map;
 
 /** The settings of a data source, in a form that can be passed to another process. An empty user is in the URL. */
 record ContractLogin(String url, String user, String password, Mode mode, Map<String, String> properties) {
+
+    private static final String BORROWS = "nemcon.test.borrows";
+
+    /** Has the data source borrow its connections from a Druid pool with filters. */
+    ContractLogin borrowing() {
+        return with(Map.of(BORROWS, "true"));
+    }
 
     ContractLogin as(String otherUser, String itsPassword) {
         return new ContractLogin(url, otherUser, itsPassword, mode, properties);
@@ -36,8 +45,28 @@ record ContractLogin(String url, String user, String password, Mode mode, Map<St
         if (!user.isEmpty()) {
             source.user(user).password(password);
         }
+        if (properties.containsKey(BORROWS)) {
+            source.borrowFrom(newPool());
+        }
         boolean hasNoUrl = properties.containsKey(ResourceAddress.DRIVER_CLASS);
         return source.url(hasNoUrl ? "" : url).mode(mode);
+    }
+
+    private DruidDataSource newPool() {
+        DruidDataSource pool = new DruidDataSource();
+        pool.setUrl(url);
+        pool.setUsername(user);
+        pool.setPassword(password);
+        pool.setMaxActive(NemconDataSourceBuilder.POOL_SIZE);
+        pool.setMaxWait(30_000);
+        pool.setTestWhileIdle(false);
+        pool.setProxyFilters(List.of(new StatFilter()));
+        properties.forEach((key, value) -> {
+            if (!key.startsWith("nemcon.")) {
+                pool.addConnectionProperty(key, value);
+            }
+        });
+        return pool;
     }
 
     List<String> toArguments() {

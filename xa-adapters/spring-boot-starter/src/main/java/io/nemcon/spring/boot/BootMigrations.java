@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.Ordered;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -26,7 +27,7 @@ import org.springframework.util.ClassUtils;
  * their first change, and installs the log for the {@code undo-tables} when they have run. Used by the thread that
  * starts the application.
  */
-final class BootMigrations implements BeanPostProcessor {
+final class BootMigrations implements BeanPostProcessor, Ordered {
 
     /** The beans that migrate when they are initialized. Their names are the same in Spring Boot 3 and 4. */
     private static final String FLYWAY = "flywayInitializer";
@@ -64,6 +65,12 @@ final class BootMigrations implements BeanPostProcessor {
     /** @param owner opens a pool of the tables' owner that takes no part in transactions */
     void guard(String resource, String prefix, Supplier<HikariDataSource> owner, List<String> tables) {
         database = new Database(resource, prefix, owner, tables);
+    }
+
+    /** Must be registered before a post-processor such as Shiro's filter, which creates the application's beans early. */
+    @Override
+    public int getOrder() {
+        return Ordered.LOWEST_PRECEDENCE;
     }
 
     @Override

@@ -86,7 +86,10 @@ final class DataSourceEnlister {
         try {
             return isEnlisted(source) ? source : replace(source, name, wanted.getMode() == Mode.LOCAL);
         } catch (DatabaseRefusedException | SQLException refused) {
-            throw notEnlisted(name, source, String.valueOf(refused.getMessage()), "Fix this error.");
+            throw new UnsafeBeanException(
+                    "The data source '" + name + "' can't take part in transactions: " + refused.getMessage() + ".",
+                    "Fix this error. If the data source is meant to stay outside of transactions, set "
+                            + NamedDatabases.prefixOf(name) + ".enlist=false.");
         }
     }
 
@@ -113,9 +116,26 @@ final class DataSourceEnlister {
                     public boolean takesPart(DataSource enlisted) {
                         return isEnlisted(enlisted);
                     }
+
+                    @Override
+                    public void release(DataSource target) {
+                        closeDatabaseOf(target);
+                    }
                 });
         routers.add(routed);
         return DataSourceProxies.intercepting(source, routed, routed::connect);
+    }
+
+    /** A target that is a bean has a name of its own, and stays open. */
+    private void closeDatabaseOf(DataSource target) {
+        DataSource enlisted = known.remove(target);
+        try {
+            if (enlisted != null && enlisted != target && enlisted.isWrapperFor(NemconDataSource.class)) {
+                enlisted.unwrap(NemconDataSource.class).close();
+            }
+        } catch (SQLException doesNotTell) {
+            throw new IllegalStateException("the database of a replaced target could not be closed", doesNotTell);
+        }
     }
 
     private DataSource enlistTarget(Router router, DataSource target, String name) {

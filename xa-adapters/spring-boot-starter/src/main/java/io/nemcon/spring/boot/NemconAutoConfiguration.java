@@ -202,7 +202,7 @@ public class NemconAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(name = "org.apache.ibatis.session.SqlSessionFactory")
+    @ConditionalOnClass(name = "org.mybatis.spring.SqlSessionTemplate")
     static class MyBatis {
 
         @Bean

@@ -10,6 +10,8 @@ import java.util.Map;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
@@ -20,7 +22,7 @@ import org.springframework.util.ClassUtils;
  * its commits would succeed and write nothing. Units stay as they are if the application has a transaction manager of
  * another kind, which may be theirs.
  */
-final class OwnPersistenceUnits implements BeanPostProcessor {
+final class OwnPersistenceUnits implements BeanPostProcessor, PriorityOrdered {
 
     private static final String PLATFORM = "hibernate.transaction.jta.platform";
     private static final String PLATFORM_TYPE = "org.hibernate.engine.transaction.jta.platform.spi.JtaPlatform";
@@ -29,6 +31,12 @@ final class OwnPersistenceUnits implements BeanPostProcessor {
 
     OwnPersistenceUnits(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
+    }
+
+    /** Must be registered before a post-processor such as Shiro's filter, which creates the application's beans early. */
+    @Override
+    public int getOrder() {
+        return Ordered.LOWEST_PRECEDENCE;
     }
 
     @Override

@@ -2,10 +2,13 @@ package io.nemcon.spring.boot;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import io.nemcon.spring.boot.routing.ReadOnlyServers;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Mode;
+import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -38,10 +41,25 @@ record OwnPools(ConfiguredDatabases databases) {
         try {
             return DataSourceProxies.of(pool, databases.borrowingFrom(pool, login, resource, prefix));
         } catch (DatabaseRefusedException refused) {
-            if (!hasLocalModeAsFallback(pool, login, prefix)) {
-                throw refused;
+            boolean replica = isReplica(pool);
+            String why = replica ? "its database is read-only" : String.valueOf(refused.getMessage());
+            if (hasLocalModeAsFallback(pool, login, prefix)) {
+                return inLocalMode(pool, name, resource, why);
             }
-            return inLocalMode(pool, name, resource, String.valueOf(refused.getMessage()));
+            if (replica) {
+                throw new UnsafeBeanException(
+                        "The data source '" + name + "' can't take part in transactions, because " + why + ".",
+                        "If it is a read replica, set " + prefix + ".enlist=false. Otherwise point it at the primary.");
+            }
+            throw refused;
+        }
+    }
+
+    private static boolean isReplica(DataSource pool) {
+        try (Connection connection = pool.getConnection()) {
+            return ReadOnlyServers.refusesWrites(connection);
+        } catch (SQLException | RuntimeException unreachable) {
+            return false;
         }
     }
 
@@ -91,13 +109,13 @@ record OwnPools(ConfiguredDatabases databases) {
         NemconDataSource database = databases.borrowingInLocalMode(pool, resource, prefix);
         if (databases.propertiesOf(prefix).getMode() != Mode.LOCAL) {
             LOG.warn(
-                    "The data source '{}' takes part in local mode, so a transaction can't use it together with another"
-                            + " such data source. Set {}.mode=local to accept that, or {}.enlist=false if it is a read"
-                            + " replica. Two-phase commit is not possible: {}",
+                    "The data source '{}' can't use two-phase commit: {}. It takes part in local mode, so a transaction"
+                            + " that uses it together with another such data source fails. If it is a read replica,"
+                            + " set {}.enlist=false. Otherwise remove the cause, or set {}.mode=local to accept this.",
                     name,
+                    why,
                     prefix,
-                    prefix,
-                    why);
+                    prefix);
         }
         return DataSourceProxies.of(pool, database);
     }

@@ -31,16 +31,16 @@ class ShardingSphereIT {
 
     private static final String RULES = """
             dataSources:
-              even: {dataSourceClassName: com.zaxxer.hikari.HikariDataSource, jdbcUrl: '%s', username: shop, password: secret}
-              odd: {dataSourceClassName: com.zaxxer.hikari.HikariDataSource, jdbcUrl: '%s', username: shop, password: secret}
+              ds0: {dataSourceClassName: com.zaxxer.hikari.HikariDataSource, jdbcUrl: '%s', username: shop, password: secret}
+              ds1: {dataSourceClassName: com.zaxxer.hikari.HikariDataSource, jdbcUrl: '%s', username: shop, password: secret}
             rules:
             - !SHARDING
               tables:
                 item:
-                  actualDataNodes: even.item,odd.item
+                  actualDataNodes: ds0.item,ds1.item
                   databaseStrategy: {standard: {shardingColumn: id, shardingAlgorithmName: parity}}
               shardingAlgorithms:
-                parity: {type: INLINE, props: {algorithm-expression: '${id %% 2 == 0 ? "even" : "odd"}'}}
+                parity: {type: INLINE, props: {algorithm-expression: 'ds${id %% 2}'}}
             """;
 
     private static InnoDbServer server;
@@ -71,9 +71,9 @@ class ShardingSphereIT {
                     "create table " + shard + ".item (id int primary key)",
                     "grant all on " + shard + ".* to shop");
         }
-        String address = "jdbc:mysql://127.0.0.1:" + server.port() + "/";
-        Path rules =
-                Files.writeString(folder.resolve("shards.yaml"), RULES.formatted(address + "even", address + "odd"));
+        String address = "jdbc:mysql://127.0.0.1:" + server.port() + "/%s?allowPublicKeyRetrieval=true";
+        Path rules = Files.writeString(
+                folder.resolve("shards.yaml"), RULES.formatted(address.formatted("even"), address.formatted("odd")));
         url = "jdbc:shardingsphere:absolutepath:" + rules;
     }
 
@@ -101,7 +101,7 @@ class ShardingSphereIT {
         JdbcTemplate jdbc = shop.getBean(JdbcTemplate.class);
         shop.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
             jdbc.update("insert into item (id) values (?), (?)", id, id + 1);
-            assertThat(jdbc.queryForList("select id from item where id >= ?", id))
+            assertThat(jdbc.queryForList("select id from item where id in (?, ?)", id, id + 1))
                     .hasSize(2);
             more.run();
         });
@@ -137,7 +137,7 @@ class ShardingSphereIT {
     @Test
     void aShardThatIsNotEnlistedCommitsEachStatementByItself() {
         try (ConfigurableApplicationContext shop =
-                start(ByUrl.class, "nemcon.datasource.datasource-odd.enlist=false")) {
+                start(ByUrl.class, "nemcon.datasource.datasource-ds1.enlist=false")) {
             assertThatThrownBy(() -> addAnd(shop, 1, () -> {
                         throw new ArithmeticException();
                     }))

@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
@@ -36,7 +37,7 @@ import org.springframework.util.ReflectionUtils;
  * <p>With a broker that takes part in transactions, such a container keeps its consumer and enlists it in each
  * transaction. With any other broker it gets the settings that it has without Nemcon.
  */
-final class ListenerContainers implements BeanPostProcessor, SmartLifecycle {
+final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(ListenerContainers.class);
 
@@ -56,6 +57,12 @@ final class ListenerContainers implements BeanPostProcessor, SmartLifecycle {
     ListenerContainers(ListableBeanFactory beans, Environment environment) {
         this.beans = beans;
         this.environment = environment;
+    }
+
+    /** Must be registered before a post-processor such as Shiro's filter, which creates the application's beans early. */
+    @Override
+    public int getOrder() {
+        return Ordered.LOWEST_PRECEDENCE;
     }
 
     @Override

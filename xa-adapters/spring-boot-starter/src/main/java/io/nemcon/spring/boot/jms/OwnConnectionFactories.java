@@ -3,11 +3,12 @@ package io.nemcon.spring.boot.jms;
 import jakarta.jms.XAConnectionFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.Ordered;
 
 /**
  * Replaces an XAConnectionFactory that the application has made itself by one whose sessions take part in transactions.
  */
-final class OwnConnectionFactories implements BeanPostProcessor {
+final class OwnConnectionFactories implements BeanPostProcessor, Ordered {
 
     /** Spring Boot's bean for work outside of transactions. */
     private static final String APART = "nonXaJmsConnectionFactory";
@@ -16,6 +17,12 @@ final class OwnConnectionFactories implements BeanPostProcessor {
 
     OwnConnectionFactories(BeanFactory beans) {
         this.beans = beans;
+    }
+
+    /** Must be registered before a post-processor such as Shiro's filter, which creates the application's beans early. */
+    @Override
+    public int getOrder() {
+        return Ordered.LOWEST_PRECEDENCE;
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.Ordered;
 import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
 import org.springframework.orm.jpa.EntityManagerFactoryAccessor;
 import org.springframework.orm.jpa.EntityManagerFactoryUtils;
@@ -20,7 +21,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * open-in-view, and that of a single query. In a joined request they are opened inside the caller's transaction, whose
  * commit would write what a controller has changed in an entity only for its answer. Thread-safe.
  */
-public final class ReadingEntityManagers implements BeanPostProcessor {
+public final class ReadingEntityManagers implements BeanPostProcessor, Ordered {
 
     /** By name, because the class needs the Servlet API. */
     private static final String OPEN_IN_VIEW_FILTER =
@@ -30,6 +31,12 @@ public final class ReadingEntityManagers implements BeanPostProcessor {
 
     public ReadingEntityManagers(Supplier<Propagation> propagation) {
         this.propagation = propagation;
+    }
+
+    /** Must be registered before a post-processor such as Shiro's filter, which creates the application's beans early. */
+    @Override
+    public int getOrder() {
+        return Ordered.LOWEST_PRECEDENCE;
     }
 
     /** The vendor adapter sees each new entity manager. The factory's initializer is left to the application. */

@@ -78,12 +78,40 @@ final class SessionInterceptor implements Interceptor {
             session.clearLocalCache();
         }
         lastRequests = requests;
+        if (call.getArgs()[0] instanceof MappedStatement query
+                && query.getCache() != null
+                && query.isUseCache()
+                && routers.isAnySwitched()) {
+            call.getArgs()[0] = withoutSharedCache(query);
+        }
         try {
             return call.proceed();
         } catch (InvocationTargetException wrapped) {
             Throwable failure = ExceptionUtil.unwrapThrowable(wrapped);
             throw hasTimedOut() ? asTimeout(failure) : failure;
         }
+    }
+
+    /** The second-level cache does not tell databases apart, so it is left to the one on which the transaction began. */
+    private static MappedStatement withoutSharedCache(MappedStatement query) {
+        String[] resultSets = query.getResultSets();
+        return new MappedStatement.Builder(
+                        query.getConfiguration(), query.getId(), query.getSqlSource(), query.getSqlCommandType())
+                .resource(query.getResource())
+                .fetchSize(query.getFetchSize())
+                .timeout(query.getTimeout())
+                .statementType(query.getStatementType())
+                .resultSetType(query.getResultSetType())
+                .parameterMap(query.getParameterMap())
+                .resultMaps(query.getResultMaps())
+                .resultSets(resultSets == null ? null : String.join(",", resultSets))
+                .resultOrdered(query.isResultOrdered())
+                .databaseId(query.getDatabaseId())
+                .lang(query.getLang())
+                .cache(query.getCache())
+                .flushCacheRequired(query.isFlushCacheRequired())
+                .useCache(false)
+                .build();
     }
 
     private boolean hasTimedOut() throws SystemException {

@@ -7,11 +7,16 @@ import org.apache.ibatis.plugin.Interceptor;
 import org.apache.ibatis.plugin.Invocation;
 import org.apache.ibatis.plugin.Plugin;
 import org.apache.ibatis.session.SqlSessionFactory;
+import org.jspecify.annotations.Nullable;
+import org.mybatis.spring.SqlSessionTemplate;
+import org.mybatis.spring.support.SqlSessionDaoSupport;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
 
 /** Adds a {@link SessionInterceptor} to the sessions of each MyBatis session factory. */
-public final class SqlSessionFactories implements BeanPostProcessor {
+public final class SqlSessionFactories implements BeanPostProcessor, PriorityOrdered {
 
     private final BeanFactory beans;
 
@@ -19,14 +24,31 @@ public final class SqlSessionFactories implements BeanPostProcessor {
         this.beans = beans;
     }
 
+    /** Must be registered before a post-processor such as Shiro's filter, which creates the application's beans early. */
+    @Override
+    public int getOrder() {
+        return Ordered.LOWEST_PRECEDENCE;
+    }
+
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        if (bean instanceof SqlSessionFactory factory
+        SqlSessionFactory factory = factoryOf(bean);
+        if (factory != null
                 && factory.getConfiguration().getInterceptors().stream().noneMatch(ForEachSession.class::isInstance)) {
             factory.getConfiguration()
                     .addInterceptor(new ForEachSession(beans.getBean(Nemcon.class), beans.getBean(Routers.class)));
         }
         return bean;
+    }
+
+    /** An application may declare only a template or its mappers, and no bean for their factory. */
+    private static @Nullable SqlSessionFactory factoryOf(Object bean) {
+        if (bean instanceof SqlSessionTemplate template) {
+            return template.getSqlSessionFactory();
+        } else if (bean instanceof SqlSessionDaoSupport mapper) {
+            return mapper.getSqlSessionFactory();
+        }
+        return bean instanceof SqlSessionFactory factory ? factory : null;
     }
 
     /** MyBatis shares one interceptor between all sessions, but each session needs a state of its own. */

@@ -3,11 +3,10 @@ package io.nemcon.spring.boot.routing;
 import jakarta.transaction.TransactionManager;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
-import java.sql.Statement;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -29,6 +28,9 @@ public final class RouteTargets {
 
         /** Returns false if the data source is configured to stay outside of transactions. */
         boolean takesPart(DataSource enlisted);
+
+        /** Frees the resource name of a target that the router has replaced by another. */
+        void release(DataSource target);
     }
 
     /** How long a server counts as read-only before it is asked again, because it may have been promoted. */
@@ -62,8 +64,26 @@ public final class RouteTargets {
         if (found != null) {
             return found;
         }
-        Target examined = examine(target, router.keyOf(target));
+        String key = router.keyOf(target);
+        releaseReplaced(key, target);
+        Target examined = examine(target, key);
         return Objects.requireNonNullElse(known.putIfAbsent(target, examined), examined);
+    }
+
+    /** A router may get a new pool under an old key, for example when its configuration is refreshed. */
+    private void releaseReplaced(String key, DataSource successor) {
+        Collection<DataSource> present = router.targets().values();
+        synchronized (known) {
+            if (present.contains(successor)) {
+                known.entrySet().removeIf(former -> {
+                    boolean replaced = former.getValue().key().equals(key) && !present.contains(former.getKey());
+                    if (replaced) {
+                        enlister.release(former.getKey());
+                    }
+                    return replaced;
+                });
+            }
+        }
     }
 
     List<Target> all() {
@@ -84,7 +104,7 @@ public final class RouteTargets {
             List<?> place =
                     Arrays.asList(server.getURL(), server.getUserName(), connection.getCatalog(), schemaOf(connection));
             Target target = new Target(key, enlisted, true, place);
-            if (isReadOnly(connection)) {
+            if (ReadOnlyServers.refusesWrites(connection)) {
                 readOnlySince.put(target, System.nanoTime());
             }
             return target;
@@ -122,29 +142,13 @@ public final class RouteTargets {
         }
         readOnlySince.put(target, System.nanoTime());
         try (Connection connection = Suspension.connect(transactions, target.enlisted()::getConnection)) {
-            if (!isReadOnly(connection)) {
+            if (!ReadOnlyServers.refusesWrites(connection)) {
                 readOnlySince.remove(target);
                 return false;
             }
             return true;
         } catch (SQLException unreachable) {
             return true;
-        }
-    }
-
-    private static boolean isReadOnly(Connection connection) throws SQLException {
-        String question =
-                switch (connection.getMetaData().getDatabaseProductName()) {
-                    case "MySQL", "MariaDB" -> "SELECT CAST(@@read_only AS CHAR) NOT IN ('0', 'OFF')";
-                    case "PostgreSQL" -> "select pg_is_in_recovery()";
-                    default -> "";
-                };
-        if (question.isEmpty() || connection.isReadOnly()) {
-            return connection.isReadOnly();
-        }
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(question)) {
-            return row.next() && row.getBoolean(1);
         }
     }
 }

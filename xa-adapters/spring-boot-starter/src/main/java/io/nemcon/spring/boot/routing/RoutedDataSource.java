@@ -4,7 +4,9 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLNonTransientException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -46,6 +48,12 @@ public final class RoutedDataSource {
 
         /** The route with which the transaction began; null until the first statement, if that is to decide. */
         private @Nullable Route home;
+
+        /**
+         * The route of the key that was set when the transaction began; null if none was. Many applications clear the
+         * key at the end of each annotated method, also of an inner one, so this route is taken while there is no key.
+         */
+        private @Nullable Route whileNoKey;
 
         Routes(boolean inRoutersTransaction) {
             this.inRoutersTransaction = inRoutersTransaction;
@@ -116,9 +124,9 @@ public final class RoutedDataSource {
     void begin(boolean newTransaction) {
         Routes routes = new Routes(newTransaction && router.hasOwnTransaction());
         keep(routes);
-        if (!behindLazyProxy) {
-            routes.home = namedIfAny(routes);
-        }
+        Route first = namedIfAny(routes);
+        routes.whileNoKey = first != null && router.key() != null ? first : null;
+        routes.home = behindLazyProxy ? null : first;
     }
 
     /** Reports a switch around an inner transactional method, because JPA may send no statement under that key. */
@@ -133,7 +141,14 @@ public final class RoutedDataSource {
     @Nullable
     Object request() {
         Routes routes = routes();
-        return routes == null ? null : namedIfAny(routes);
+        Route named = routes == null ? null : namedIfAny(routes);
+        return named == null ? null : List.of(named, router.key() == null);
+    }
+
+    /** Whether the calling thread's key names another target than that on which its transaction began. */
+    boolean isSwitched() {
+        Routes routes = routes();
+        return routes != null && routes.home != null && !routes.home.equals(namedIfAny(routes));
     }
 
     /** Returns a connection for the calling thread's transaction; null to let the router connect as it always does. */
@@ -229,7 +244,12 @@ public final class RoutedDataSource {
     }
 
     /** Returns the route that the calling thread's key names. */
-    Route named(Routes routes) {
+    private Route named(Routes routes) {
+        return routes.whileNoKey != null && router.key() == null ? routes.whileNoKey : chosenByRouter(routes);
+    }
+
+    /** Returns the route to which the router itself would connect now. */
+    Route chosenByRouter(Routes routes) {
         Object request = router.request();
         Route route = routes.byRequest.get(request);
         if (route == null) {
@@ -260,9 +280,22 @@ public final class RoutedDataSource {
             warnOfOwnTransaction();
             return Suspension.connect(nemcon.transactionManager(), router::connect);
         }
-        return router.changesConnections()
-                ? router.connect()
-                : route.target().enlisted().getConnection();
+        try {
+            return router.changesConnections()
+                    ? router.connect()
+                    : route.target().enlisted().getConnection();
+        } catch (SQLNonTransientException refused) {
+            throw route.equals(routes.home) ? refused : withRemedy(refused, route);
+        }
+    }
+
+    private SQLException withRemedy(SQLException refused, Route route) {
+        return new SQLNonTransientException(
+                "the data source '" + name + "' can't switch to '" + route.key() + "' inside this transaction: "
+                        + refused.getMessage() + ". To ignore such switches, as without Nemcon, set " + prefix
+                        + ".routing=transaction",
+                refused.getSQLState(),
+                refused);
     }
 
     private void warnOfOwnTransaction() {

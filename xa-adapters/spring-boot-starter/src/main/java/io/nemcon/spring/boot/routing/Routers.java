@@ -24,6 +24,11 @@ public final class Routers {
         all.forEach(RoutedDataSource::participate);
     }
 
+    /** Whether the calling thread's next statement would leave the database on which its transaction began. */
+    public boolean isAnySwitched() {
+        return all.stream().anyMatch(RoutedDataSource::isSwitched);
+    }
+
     /** Returns a value that changes whenever the calling thread's transaction asks for another database. */
     public List<@Nullable Object> requests() {
         List<@Nullable Object> requests = new ArrayList<>(all.size());

@@ -78,7 +78,7 @@ final class RoutingConnection implements InvocationHandler {
 
     /** The router is asked again at each switch, because it may change a connection that several keys share. */
     private Connection connectByKey() throws SQLException {
-        RoutedDataSource.Route named = router.named(routes);
+        RoutedDataSource.Route named = router.chosenByRouter(routes);
         if (current != null && named.equals(route)) {
             return current;
         }

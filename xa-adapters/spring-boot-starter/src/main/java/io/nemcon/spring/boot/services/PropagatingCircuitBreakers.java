@@ -18,6 +18,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.Ordered;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -26,7 +27,7 @@ import org.springframework.util.function.SingletonSupplier;
  * factories are proxied, because executors and bulkheads belong to the application and differ between implementations.
  * Spring Cloud's types are used by their names, so that the starter does not depend on a version of it. Thread-safe.
  */
-final class PropagatingCircuitBreakers implements BeanPostProcessor, SmartInitializingSingleton {
+final class PropagatingCircuitBreakers implements BeanPostProcessor, Ordered, SmartInitializingSingleton {
 
     static final String FACTORY = "org.springframework.cloud.client.circuitbreaker.CircuitBreakerFactory";
     private static final String BREAKER = "org.springframework.cloud.client.circuitbreaker.CircuitBreaker";
@@ -42,6 +43,12 @@ final class PropagatingCircuitBreakers implements BeanPostProcessor, SmartInitia
         this.factoryType = ClassUtils.resolveClassName(FACTORY, beans.getBeanClassLoader());
         this.breakerType = ClassUtils.resolveClassName(BREAKER, beans.getBeanClassLoader());
         this.called = SingletonSupplier.of(() -> beans.getBean(CalledServices.class));
+    }
+
+    /** Must be registered before a post-processor such as Shiro's filter, which creates the application's beans early. */
+    @Override
+    public int getOrder() {
+        return Ordered.LOWEST_PRECEDENCE;
     }
 
     @Override

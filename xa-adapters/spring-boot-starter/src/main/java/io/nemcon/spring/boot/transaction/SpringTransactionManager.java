@@ -103,9 +103,16 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
 
     @Override
     protected void doCommit(DefaultTransactionStatus status) {
+        Transaction committed = current();
         try {
             super.doCommit(status);
         } catch (UnexpectedRollbackException rolledBack) {
+            if (rolledBack.getCause() == null
+                    && committed != null
+                    && TransactionControl.of(committed).hasTimedOut()) {
+                throw new UnexpectedRollbackException(committed + " was rolled back, because it timed out; for more"
+                        + " time, set the timeout of @Transactional, or nemcon.transaction-timeout");
+            }
             throw failures.translate(rolledBack);
         }
     }

@@ -162,6 +162,21 @@ class DruidIT {
     }
 
     @Test
+    void aReplicaIsRefusedWithTheRemedyForAReplica() {
+        create(Database.MYSQL);
+        Database.MYSQL.admin().execute("set global read_only = on");
+        try {
+            assertThatThrownBy(
+                            () -> new Shop(true, Shop.Access.JDBC_TEMPLATE, Map.of("dataSource", Pools.hikari(first))))
+                    .rootCause()
+                    .hasMessageContainingAll("is read-only", "enlist=false")
+                    .hasMessageNotContaining("read_only = OFF");
+        } finally {
+            Database.MYSQL.admin().execute("set global read_only = off");
+        }
+    }
+
+    @Test
     void recoveryGetsThePasswordFromThePoolsCallback() {
         create(Database.MYSQL);
         orders.setPassword("encrypted");
@@ -192,6 +207,6 @@ class DruidIT {
         }
 
         assertBothHave(1);
-        assertThat(output).contains("'dataSource' takes part in local mode", "XA_RECOVER_ADMIN");
+        assertThat(output).contains("takes part in local mode", "XA_RECOVER_ADMIN");
     }
 }

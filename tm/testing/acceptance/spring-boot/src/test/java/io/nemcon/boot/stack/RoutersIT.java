@@ -3,6 +3,8 @@ package io.nemcon.boot.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.baomidou.dynamic.datasource.DynamicRoutingDataSource;
+import com.baomidou.dynamic.datasource.toolkit.DynamicDataSourceContextHolder;
 import com.baomidou.dynamic.datasource.tx.LocalTxUtil;
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
@@ -103,6 +105,17 @@ class RoutersIT {
     }
 
     @Test
+    void aKeyMayGetANewPool() {
+        try (Shop shop = start(Pools.dynamic(targets()))) {
+            ((DynamicRoutingDataSource) shop.source("dataSource")).addDataSource("second", Pools.hikari(second));
+            switchAndReturn(shop);
+        }
+
+        assertThat(first.items()).containsExactly(2);
+        assertThat(second.items()).containsExactly(1);
+    }
+
+    @Test
     void aTransactionStaysWithOneMemberOfAGroup() {
         Map<String, DataSource> targets = Map.of("first_1", Pools.hikari(first), "first_2", Pools.hikari(second));
         try (Shop shop = start(Pools.dynamic(targets))) {
@@ -163,6 +176,51 @@ class RoutersIT {
 
         assertThat(first.items()).containsExactly(1, 3);
         assertThat(second.items()).containsExactly(2);
+    }
+
+    @Test
+    void aQueryUnderASwitchedKeyNeitherReadsNorFillsTheSecondLevelCache() {
+        second.direct().execute("insert into item values (1)");
+        try (Shop shop = start(Shop.Access.MYBATIS_PLUS, Pools.dynamic(targets()))) {
+            Shop.CachedItems items = shop.cachedItems();
+            for (int round = 0; round < 2; round++) {
+                shop.inTransaction(
+                        () -> assertThat(Pools.under("second", items::count)).isOne());
+                assertThat(items.count()).isZero();
+            }
+        }
+    }
+
+    @Test
+    void aKeyThatAnInnerMethodHasClearedLeavesTheTransactionWhereItBegan() {
+        try (Shop shop = start(Shop.Access.MYBATIS_PLUS, Pools.routing(targets()))) {
+            DynamicDataSourceContextHolder.push("second");
+            shop.inTransaction(() -> {
+                shop.add(1);
+                DynamicDataSourceContextHolder.clear();
+                shop.add(2);
+                assertThat(shop.count()).isEqualTo(2);
+                assertThat(Pools.under("first", shop::count)).isZero();
+            });
+        }
+
+        assertThat(second.items()).containsExactly(1, 2);
+    }
+
+    @Test
+    void aSwitchBetweenDatabasesThatCannotPrepareIsRefusedWithTheRemedy() {
+        try (Shop shop = start(
+                Pools.dynamic(targets()),
+                "nemcon.datasource.datasource-first.mode=local",
+                "nemcon.datasource.datasource-second.mode=local")) {
+            assertThatThrownBy(() -> shop.inTransaction(() -> {
+                        shop.add(1);
+                        Pools.under("second", shop::count);
+                    }))
+                    .hasStackTraceContaining("nemcon.datasource.datasource.routing=transaction");
+        }
+
+        assertThat(first.items()).isEmpty();
     }
 
     @Test

@@ -9,10 +9,12 @@ import jakarta.persistence.EntityManagerFactory;
 import java.util.Map;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.apache.ibatis.annotations.CacheNamespace;
 import org.apache.ibatis.annotations.Select;
 import org.apache.ibatis.session.ExecutorType;
 import org.apache.ibatis.session.SqlSessionFactory;
 import org.mybatis.spring.SqlSessionTemplate;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -44,6 +46,12 @@ final class Shop implements AutoCloseable {
         long query(String sql);
     }
 
+    @CacheNamespace
+    public interface CachedItems {
+        @Select("select count(*) from item")
+        long count();
+    }
+
     @ImportAutoConfiguration({
         NemconAutoConfiguration.class,
         DataSourceTransactionManagerAutoConfiguration.class,
@@ -63,7 +71,14 @@ final class Shop implements AutoCloseable {
             bean.setGlobalConfig(GlobalConfigUtils.defaults().setBanner(false));
             SqlSessionFactory factory = bean.getObject();
             factory.getConfiguration().addMapper(Items.class);
+            factory.getConfiguration().addMapper(CachedItems.class);
             return factory;
+        }
+
+        /** Has the factory created while the post-processors are, as the filter of Apache Shiro does. */
+        @Bean
+        static BeanPostProcessor early(SqlSessionFactory factory) {
+            return new BeanPostProcessor() {};
         }
     }
 
@@ -94,6 +109,10 @@ final class Shop implements AutoCloseable {
 
     Items mapper(ExecutorType type) {
         return new SqlSessionTemplate(context.getBean(SqlSessionFactory.class), type).getMapper(Items.class);
+    }
+
+    CachedItems cachedItems() {
+        return new SqlSessionTemplate(context.getBean(SqlSessionFactory.class)).getMapper(CachedItems.class);
     }
 
     DataSource source(String name) {

@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionTimedOutException;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -235,6 +237,10 @@ class StackMatrixIT {
                             .execute(database == Database.MYSQL ? "select sleep(1.1)" : "select pg_sleep(1.1)");
                     return side.shop.add(2);
                 }));
+        assertThatThrownBy(() -> withinOneSecond(with, () -> await().pollInSameThread()
+                        .until(() -> catchThrowable(() -> with.shop.jdbc().execute("select 1")), Objects::nonNull)))
+                .isInstanceOf(UnexpectedRollbackException.class)
+                .hasMessageContaining("timed out");
         Function<Side, Object> slowQuery = side -> withinOneSecond(side, () -> side.shop
                 .mapper(ExecutorType.SIMPLE)
                 .query(
