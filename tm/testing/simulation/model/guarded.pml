@@ -12,6 +12,8 @@
  *   what the application was told is so.
  *
  * MODES      CUT   the leader aborts the transaction because its owner's connection has closed, as in decider.pml
+ *            SESS  the lock belongs to the session. It passes on at once when it is lost, unless the owner has announced the commit;
+ *                  an announcement is refused if the lock is lost. Once the lock is back with a living holder, that one may read too
  * PLANTED    see the table in README.md.
  * COVERn     asserts that something interesting never happens, and must fail too.
  */
@@ -46,12 +48,15 @@ byte outcome;
 bit question, left, look, looked;
 byte said[2];
 bit free;                      /* the lock has passed on */
+#ifdef SESS
+bit announce, kept;            /* the announcement is on its way; it was taken */
+#endif
 
 /* ---- messages of the owner, each delivered later or never */
 bit sayDone, sayLeft, sayAborted, sayUnknown;
 
 /* ---- the owner, the next holder, and ghosts */
-bit dead, mayEnd, mayDie, wish, has;
+bit dead, mayEnd, mayDie, wish, has, goesOn;
 byte told, saw0, saw1;
 #define LIVING (!dead)
 #ifdef CUT
@@ -83,6 +88,16 @@ end: do
 #ifdef BUG_CUTFREES            /* the lock passes on with the leader's abort */
   :: atomic { early && !free && outcome==NOROW -> free=1 }
 #endif
+#endif
+#ifdef SESS
+  :: atomic { announce -> announce=0;
+#ifdef BUG_UNCHECKED           /* an announcement is taken though the lock is lost */
+       kept=1
+#else
+       if :: !LOST && outcome==NOROW -> kept=1 :: else fi
+#endif
+     }
+  :: atomic { LOST && !kept && !free -> free=1 }
 #endif
 #ifdef BUG_ENDFREES            /* a lock goes with its session, as one does that no database relies on */
   :: atomic { ended && !free && outcome==NOROW -> free=1 }
@@ -152,7 +167,21 @@ proctype Next() {
 
 #define VOTED (br[0]!=WORKING)
 
+#ifdef SESS
+proctype Holder() {            /* its thread reads again under the lock, unless it has given it up */
+  atomic { goesOn -> assert(br[1]!=WORKING && (br[0]==DONE)==(br[1]==DONE)) }
+}
+#endif
+
 proctype Owner() { byte result;
+#if defined(SESS) && !defined(BUG_UNANNOUNCED)
+  atomic { announce=1 };
+  if
+  :: atomic { LIVING && kept -> skip }
+  :: atomic { LIVING -> goto back }                    /* refused, or no answer */
+  :: atomic { dead -> goto over }
+  fi;
+#endif
   atomic { prepare=1 };
   if
   :: atomic { LIVING && br[0]==PREPARED -> skip }
@@ -196,7 +225,15 @@ back:                          /* branch 1 first, and verified: it is not commit
   atomic { if :: LIVING -> if :: br[1]==WORKING && !decide -> br[1]=UNDONE :: else fi; told=UNDONE :: else -> goto over fi };
   atomic { if :: LIVING && br[0]==PREPARED -> br[0]=UNDONE :: skip fi };
   atomic { if :: LIVING -> sayAborted=1 :: else fi };
-over: atomic { if :: LIVING -> mayEnd=1 :: else fi }   /* its session ends some day */
+over:
+#ifdef SESS
+#ifdef BUG_GOESON              /* the thread keeps the lock though a branch is left or the outcome is unknown */
+  atomic { goesOn=LIVING && told!=UNDONE };
+#else
+  atomic { goesOn=LIVING && told==DONE && br[0]==DONE };
+#endif
+#endif
+  atomic { if :: LIVING -> mayEnd=1 :: else fi }       /* its session ends some day */
 }
 
 proctype Death() { if :: atomic { mayDie -> mayDie=0; dead=1 } :: atomic { !mayDie -> skip } fi }
@@ -214,4 +251,8 @@ proctype Quiet() {
 init { atomic {
   if :: at=0 :: at=1 fi; if :: in[0]=1 :: skip fi; if :: in[1]=1 :: skip fi; if :: wish=1 :: skip fi;
   if :: mayEnd=1 :: skip fi; if :: mayDie=1 :: skip fi;
-  run Ledger(); run Databases(); run Agent(); run Settler(0); run Settler(1); run Next(); run Owner(); run Death(); run Quiet() } }
+  run Ledger(); run Databases(); run Agent(); run Settler(0); run Settler(1); run Next(); run Owner(); run Death(); run Quiet();
+#ifdef SESS
+  run Holder()
+#endif
+} }

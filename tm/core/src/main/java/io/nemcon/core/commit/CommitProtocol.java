@@ -4,6 +4,7 @@ import io.nemcon.core.check.Invariant;
 import io.nemcon.core.commit.BranchState.State;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Decision;
+import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.SessionCommand;
@@ -49,7 +50,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>The group has to decide</b> where the context was handed out, for other processes may have joined; and where
  * locks are relied on, for the group checks them, and frees them with the decision. If these are the transaction's own,
  * the group may have promised to keep them until it knows what became of the transaction: then a database may decide
- * it, also a single branch. Either way nothing is committed in one phase, and an abort needs a DECIDE too.
+ * it, also a single branch. A database that can't prepare may also decide under locks of the session, after ANNOUNCING
+ * has had the group check and keep them. Either way nothing is committed in one phase, and an abort needs a DECIDE too.
  *
  * <p><b>A rollback stays local</b> only while no branch can be prepared without the owner's knowledge. Once a prepare,
  * or the rollback of a prepared branch, has no answer, the group decides ABORT, so that agents finish the branch. That
@@ -96,6 +98,9 @@ public final class CommitProtocol implements Step.Answers {
     /** Whether the group keeps these locks as long as a database may commit the transaction. */
     private boolean locksKept;
 
+    /** Whether the group keeps them only once they are announced. */
+    private boolean locksToAnnounce;
+
     public CommitProtocol(Gtrid gtrid) {
         this.gtrid = gtrid;
         this.branches = new BranchStates(gtrid);
@@ -126,6 +131,12 @@ public final class CommitProtocol implements Step.Answers {
     public void locksAreKept() {
         require(Phase.ACTIVE);
         locksKept = true;
+    }
+
+    /** Says that the group has to check and keep these locks first. Called before the end begins. */
+    public void locksNeedAnnouncing() {
+        require(Phase.ACTIVE);
+        locksToAnnounce = true;
     }
 
     /** Whether others count on this transaction, so that the group has to know of its end: see the class comment. */
@@ -179,9 +190,8 @@ public final class CommitProtocol implements Step.Answers {
                                 + " commit is required because "
                                 + (propagated
                                         ? "other processes may have joined the transaction"
-                                        : "the transaction relies on a lock; a database in local mode can commit only"
-                                                + " under locks that were taken with tx.lock, and not beside one in"
-                                                + " undo mode"));
+                                        : "the transaction relies on a lock; a database in local mode can commit under"
+                                                + " a lock only as the last resource, and not beside undo mode"));
             }
         }
         return branches.size() == 0 ? decide(Decision.COMMIT) : checkAndPrepare();
@@ -341,7 +351,7 @@ public final class CommitProtocol implements Step.Answers {
                 yield carryOut(Step.Commit::new);
             }
             case ABORTED -> {
-                if (cause == Reason.LOCK_LOST && decider != null) {
+                if (cause == Reason.LOCK_LOST && (decider != null || locksToAnnounce)) {
                     verdict.noteLockLost();
                 }
                 verdict.noteFailure(cause, "the group decided ABORT: " + cause);
@@ -462,7 +472,9 @@ public final class CommitProtocol implements Step.Answers {
     }
 
     private List<Step> announceOrPrepare() {
-        List<Step> announce = branches.announce(tokens);
+        List<Step> announce = locksToAnnounce && branches.decider() != null
+                ? List.of(new Step.Announce(new LockCommand.Announce(gtrid, List.of(), tokens)))
+                : branches.announce(tokens);
         if (announce.isEmpty()) {
             return prepare();
         }

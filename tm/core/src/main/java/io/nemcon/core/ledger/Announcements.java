@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Branches of undecided transactions whose work others see before the decision, where locks are relied on or may be. If
  * such a transaction is aborted, by whomever, these branches are left to be undone, and its locks are kept until they
- * are.
+ * are. An announcement without branches is that of a last resource: see {@link KeptLocks}.
  */
 final class Announcements {
 
@@ -91,6 +91,12 @@ final class Announcements {
     /** Whether any branch of the transaction was announced. */
     boolean has(Gtrid gtrid) {
         return !all.isEmpty() && all.containsKey(Key.of(gtrid));
+    }
+
+    /** Returns the announcement of a transaction; null if it has none. */
+    @Nullable
+    Announced find(Gtrid gtrid) {
+        return all.isEmpty() ? null : all.get(Key.of(gtrid));
     }
 
     /** Removes the branches of a transaction that is decided; null if it has none. */

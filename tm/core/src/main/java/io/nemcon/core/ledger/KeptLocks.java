@@ -2,10 +2,12 @@ package io.nemcon.core.ledger;
 
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Outcome;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The own locks of transactions that a database may commit without asking the group. Such a lock passes on when its
@@ -20,8 +22,13 @@ import java.util.TreeSet;
  * <p>So a transaction that lost its lock can't commit, and the commit needs no message to the group. The price is that
  * after a crash a lock may wait for a database.
  *
- * <p>Not chosen: to check the lock in the database's own decision, for the databases do not know the locks; a message
- * to the group right before the commit, which costs as much as a decision by the group.
+ * <p>The ledger does not know which transactions rely on a lock of a session. If a database that can't prepare is to
+ * commit under such a lock, the owner announces that first, and the lock is then kept by the same rules.
+ *
+ * <p>Not chosen: to check the lock in the database's own decision, for the databases do not know the locks; an
+ * announcement for the transaction's own locks too, which costs as much as a decision by the group; a second claim of
+ * the transaction on its session's locks, which would need more permits of a semaphore and would change the leader of
+ * an election.
  */
 final class KeptLocks {
 
@@ -43,6 +50,24 @@ final class KeptLocks {
     void beforeLossBelow(Session owner, long sequence) {
         for (long one : ledger.locks.sequencesBelow(owner.id, sequence)) {
             keepIfInDoubt(owner, new Gtrid(ledger.requireGroup(), ledger.incarnation, owner.id, one));
+        }
+    }
+
+    /** Whether this announcement says that a last resource may commit its transaction. */
+    boolean isOfLastResource(Announcements.@Nullable Announced announced) {
+        return announced != null
+                && announced.branches().isEmpty()
+                && ledger.version >= LedgerVersions.WITH_ANNOUNCED_LOCKS
+                && ledger.joins.of(announced.gtrid()).isEmpty();
+    }
+
+    /** Called when a transaction with such an announcement is aborted. Its locks stay until that is final. */
+    void abortedAfterAnnouncement(Gtrid gtrid) {
+        if (DeciderRunner.lastWord(ledger, gtrid) == Outcome.PENDING) {
+            new DeciderRunner(ledger, gtrid.session(), null).askForLocks(gtrid);
+        } else {
+            ledger.abortedForGood(gtrid);
+            over(gtrid);
         }
     }
 
@@ -68,6 +93,9 @@ final class KeptLocks {
     void committed(Session owner, Gtrid gtrid, boolean over, boolean left) {
         if (!owner.keepsLocks) {
             return;
+        }
+        if (isOfLastResource(ledger.announcements.find(gtrid))) {
+            ledger.announcements.remove(gtrid);
         }
         boolean recorded = ledger.transactions.find(gtrid) != null;
         if (recorded || over) {

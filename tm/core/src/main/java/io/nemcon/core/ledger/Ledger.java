@@ -430,6 +430,11 @@ public final class Ledger {
 
     /** Makes an aborted transaction unfinished until each announced branch is reported undone. */
     private void toBeUndone(Announcements.Announced announced, Reason reason) {
+        KeptLocks kept = new KeptLocks(this);
+        if (kept.isOfLastResource(announced)) {
+            kept.abortedAfterAnnouncement(announced.gtrid());
+            return;
+        }
         abortedForGood(announced.gtrid());
         List<DecidedBranch> branches = announced.branches();
         if (branches.isEmpty()) {

@@ -3,6 +3,7 @@ package io.nemcon.core.ledger;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.CommandCodec;
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.LockWant;
 import io.nemcon.core.protocol.Outcome;
@@ -176,6 +177,10 @@ final class LockRunner implements LockCommand.Visitor<Result> {
     }
 
     private String refusalOf(LockCommand.Announce command) {
+        boolean ofLastResource = command.branches().isEmpty() && ledger.version >= LedgerVersions.WITH_ANNOUNCED_LOCKS;
+        if (ofLastResource && (alive == null || !alive.keepsLocks)) {
+            return "tx " + command.gtrid() + ": " + sender + " has not named the resources that its locks wait for";
+        }
         if (ledger.announcements.countWith(command.gtrid(), command.branches()) > CommandCodec.BRANCHES_MAX) {
             return "tx " + command.gtrid() + ": limit branchesMax of " + CommandCodec.BRANCHES_MAX + " exceeded";
         }

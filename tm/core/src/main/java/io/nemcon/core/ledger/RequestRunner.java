@@ -129,7 +129,8 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
             owner.aborted.add(gtrid.sequence());
         }
         Announcements.Announced announced = ledger.announcements.remove(gtrid);
-        boolean undoes = !commit && announced != null;
+        boolean awaitsDatabase = !commit && new KeptLocks(ledger).isOfLastResource(announced);
+        boolean undoes = !commit && announced != null && !awaitsDatabase;
         List<DecidedBranch> branches =
                 commit || announced == null ? command.branches() : announced.with(command.branches());
         if (!branches.isEmpty() && (undoes || !ledger.transactions.isFull())) {
@@ -146,12 +147,15 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
         }
         if (commit) {
             ledger.locks.committed(gtrid, command.tokens(), branches.isEmpty(), ledger.newId(), ledger.timeMs);
-        } else if (!undoes || branches.isEmpty()) {
+        } else if (!awaitsDatabase && (!undoes || branches.isEmpty())) {
             ledger.locks.retired(gtrid, ledger.newId(), ledger.timeMs);
         }
         boolean certain = undoes || !commit && isCertain(command);
         if (certain) {
             ledger.abortedForGood(gtrid);
+        }
+        if (awaitsDatabase) {
+            new KeptLocks(ledger).abortedAfterAnnouncement(gtrid);
         }
         ledger.decided(gtrid, commit ? Outcome.COMMITTED : Outcome.ABORTED, command.reason());
         if (!commit && !certain) {

@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
  * 11  a session may have the name of the credential that opened it;
  *     old outcomes of living sessions are forgotten, and snapshots have outcomes in blocks;
  *     unfinished transactions and incidents name all their databases ({@link DeciderCommand.UsedDatabases})
+ * 12  a database may decide a transaction under locks of its session ({@link LockCommand.Announce} without branches)
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -107,8 +108,11 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version unfinished transactions and incidents name all their databases. */
     public static final int WITH_USED_DATABASES = 11;
 
+    /** Since this version the locks of an announcement without branches wait for the session's last resources. */
+    public static final int WITH_ANNOUNCED_LOCKS = 12;
+
     /** The versions that this software knows. */
-    public static final LedgerVersions OURS = new LedgerVersions(WITH_CREDENTIALS, LedgerVersions::broughtBy);
+    public static final LedgerVersions OURS = new LedgerVersions(WITH_ANNOUNCED_LOCKS, LedgerVersions::broughtBy);
 
     private static int broughtBy(Command command) {
         if (command instanceof Command.FromOperator operator) {
@@ -147,7 +151,10 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
         if (request.body() instanceof SessionCommand.Recognize) {
             return WITH_DATABASES;
         }
-        return request.body() instanceof LockCommand.Announce ? WITH_ANNOUNCEMENTS : FIRST;
+        if (request.body() instanceof LockCommand.Announce announce) {
+            return announce.branches().isEmpty() ? WITH_ANNOUNCED_LOCKS : WITH_ANNOUNCEMENTS;
+        }
+        return FIRST;
     }
 
     /**

@@ -111,6 +111,9 @@ public sealed interface LockCommand extends SessionCommand {
      * aborted, until each of these branches is reported undone. A repeat adds nothing. Answered with the outcome if the
      * transaction is decided.
      *
+     * <p>Without branches it announces that a last resource is about to commit under these locks. They are then kept
+     * like the transaction's own after {@link DeciderCommand.KeepsLocks}, which the owner must have sent before.
+     *
      * @param branches of the session that sends it
      * @param tokens of the locks that the transaction relies on; empty from a joined session, which does not know them
      */

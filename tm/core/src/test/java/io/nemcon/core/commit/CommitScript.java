@@ -55,6 +55,7 @@ final class CommitScript implements Script {
             case "handed-out" -> said(commit::propagated);
             case "under-a-lock" -> said(() -> commit.guardedBy(List.of(7L)));
             case "locks-are-kept" -> said(commit::locksAreKept);
+            case "locks-need-announcing" -> said(commit::locksNeedAnnouncing);
             case "announced" -> commit.announced();
             case "not-announced:" -> commit.notAnnounced(Reason.valueOf(storyLine.at(1)), storyLine.textFrom(2));
             case "time-up:" -> said(() -> commit.timeUp(storyLine.textFrom(1)));
@@ -168,6 +169,9 @@ final class CommitScript implements Script {
                     + decide.command().branches().stream()
                             .map(CommitScript::message)
                             .collect(Collectors.joining(", "));
+        } else if (step instanceof Step.Announce locks
+                && locks.command().branches().isEmpty()) {
+            return "ANNOUNCE the locks";
         } else if (step instanceof Step.Announce announce) {
             return "ANNOUNCE "
                     + announce.command().branches().stream()

@@ -102,6 +102,7 @@ final class LedgerStoryCommands {
                 new LockCommand.Release(line.from(2).stream().map(Long::valueOf).toList());
             case "announces" ->
                 new LockCommand.Announce(cast.gtrid(line.at(2)), StoryNames.branches(line.at(3)), tokens(line));
+            case "announces-locks" -> new LockCommand.Announce(cast.gtrid(line.at(2)), List.of(), tokens(line));
             case "asks-back" -> new LockCommand.AskBack(new LockName(line.at(2)));
             case "decides-in" -> new DeciderCommand.DecidesIn(resources(line.at(2)), line.number("for", 0));
             case "settles" -> new DeciderCommand.Settle(new ResourceName(line.at(2)), gtrids(line.at(3)));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +45,9 @@ class LedgerVersionsTest {
     @Test
     void branchesAreAnnouncedFromTheSecondVersionOn() {
         Gtrid gtrid = new Gtrid(new GroupId(7), 1, new SessionId(1), 1);
+        List<DecidedBranch> branches = List.of(new DecidedBranch(new ResourceName("stock"), 0, Witness.UNDO));
         Command announce = new Command.FromSession(
-                new RequestHeader(new SessionId(1), 0, 1, 1), new LockCommand.Announce(gtrid, List.of(), List.of()));
+                new RequestHeader(new SessionId(1), 0, 1, 1), new LockCommand.Announce(gtrid, branches, List.of()));
         assertThat(LedgerVersions.OURS.refusalOf(announce, 1, Map.of("tm2", 1)))
                 .isEqualTo("Announce needs version 2 of the ledger, and version 1 is in force; node tm2 knows only 1:"
                         + " upgrade it");

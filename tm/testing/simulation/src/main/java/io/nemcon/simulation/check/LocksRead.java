@@ -104,6 +104,9 @@ final class LocksRead {
             add(new Claim(new Key(sender, number), acquire, null));
         } else if (command instanceof LockCommand.AcquireJoined joined) {
             add(new Claim(new Key(sender, number), joined.acquire(), joined.gtrid()));
+        } else if (command instanceof LockCommand.Announce announce
+                && announce.branches().isEmpty()) {
+            ownersOfTransactions.add(sender);
         } else if (command instanceof LockCommand.Release release) {
             for (long released : release.claims()) {
                 Claim claim = claims.get(new Key(sender, released));
@@ -185,7 +188,7 @@ final class LocksRead {
         return new Gtrid(newest.group(), newest.incarnation(), claim.key.session, claim.asked.sequence());
     }
 
-    /** Whether a transaction of this session ever asked for a lock of its own. */
+    /** Whether a transaction of this session ever asked for a lock of its own, or had its locks kept. */
     boolean hasClaimsOfTransactions(SessionId session) {
         return ownersOfTransactions.contains(session);
     }

@@ -264,8 +264,10 @@ final class LoggedDecisions {
                 ? locks.areHeld(command.tokens())
                 : joins.getOrDefault(gtrid, List.of()).contains(sender);
         if (outcome(gtrid) == Outcome.PENDING && taken) {
-            Set<BranchId> branches = announced.computeIfAbsent(gtrid, of -> new HashSet<>());
-            command.branches().forEach(branch -> branches.add(branch.id(gtrid)));
+            // Without branches a database is about to decide, so an abort does not become final by this.
+            command.branches().forEach(branch -> announced
+                    .computeIfAbsent(gtrid, of -> new HashSet<>())
+                    .add(branch.id(gtrid)));
             locks.announced(gtrid, owns ? command.tokens() : null);
         }
     }

@@ -185,7 +185,7 @@ final class Catalogue {
                                 6_000,
                                 fault(PAUSE_APP, 5_000),
                                 fault(PAUSE_APP, 5_000).on(1));
-            case LOCK_GOES_UNASKED, LOCK_GOES_UNSEARCHED ->
+            case LOCK_GOES_UNASKED, LOCK_GOES_UNSEARCHED, ANNOUNCED_LOCK_GOES_UNASKED ->
                 scenario(
                                 "lock holder dies after the last resource commit",
                                 seconds(40).lastResource().locked(100))

@@ -20,6 +20,7 @@ final class LockBugs {
                 new Planting(PACKAGE + "Lock", "hasRoomFor", 1, OnHasRoomFor.class),
                 new Planting(PACKAGE + "Session", "keepReleased", 1, OnKeepReleased.class),
                 new Planting(PACKAGE + "KeptLocks", "keepIfInDoubt", 2, OnKeepIfInDoubt.class),
+                new Planting(PACKAGE + "KeptLocks", "isOfLastResource", 1, OnIsOfLastResource.class),
                 new Planting(PACKAGE + "KeptLocks", "whereBranchesMayBe", 1, OnWhereBranchesMayBe.class));
     }
 
@@ -27,6 +28,13 @@ final class LockBugs {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean enter() {
             return Plant.LOCK_GOES_UNASKED.grows();
+        }
+    }
+
+    static final class OnIsOfLastResource {
+        @Advice.OnMethodExit
+        static void exit(@Advice.Return(readOnly = false) boolean awaitsDatabase) {
+            awaitsDatabase &= !Plant.ANNOUNCED_LOCK_GOES_UNASKED.grows();
         }
     }
 

@@ -29,6 +29,7 @@ public enum Plant {
     LATE_CLAIM_COUNTS("a claim that comes after its release is granted, and nobody releases it"),
     LOCK_GOES_UNASKED("a lock goes with its session, though a database may commit under it yet"),
     LOCK_GOES_UNSEARCHED("a lock passes on when a database has committed, though another branch is still prepared"),
+    ANNOUNCED_LOCK_GOES_UNASKED("a session's lock passes on though the last resource may still commit under it"),
 
     // undo mode
     LOCK_PASSES_BEFORE_THE_UNDO("a lock passes on with an abort, and not when what others have seen is undone"),
