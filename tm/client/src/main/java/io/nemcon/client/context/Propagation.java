@@ -24,7 +24,7 @@ public interface Propagation {
      * Returns the context of the thread's transaction, to be sent to another process; null if the thread has no
      * transaction. From then on a commit asks the group who has joined, also if nobody did.
      *
-     * @throws IllegalStateException if the transaction's end has begun
+     * @throws IllegalStateException if the transaction's end has begun, or if it has used a database in local mode
      */
     @Nullable
     TransactionContext current();

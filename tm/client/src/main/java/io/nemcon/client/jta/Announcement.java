@@ -9,10 +9,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Waits until the group has taken an announcement. From then on it keeps the transaction's locks for branches whose
- * work others see before the decision.
+ * Waits until the group has taken an announcement. From then on it keeps the transaction's locks for work that others
+ * see before the group has decided: that of branches in undo mode, or of a last resource.
  */
 record Announcement(Step.Answers protocol, TransactionDeadline deadline) {
+
+    private static final String NOT_REGISTERED =
+            "its locks or its branches in undo mode could not be registered with the group: ";
 
     /** Waits for the answer, at most until the transaction's timeout, and hands it on. Returns the next steps. */
     List<Step> await(CompletableFuture<Result> answer) {
@@ -21,11 +24,10 @@ record Announcement(Step.Answers protocol, TransactionDeadline deadline) {
         } catch (TimeoutException over) {
             return protocol.notAnnounced(
                     Reason.TIMEOUT,
-                    deadline.describe() + ", before its branches in undo mode were registered with the group");
+                    deadline.describe()
+                            + ", before its locks or its branches in undo mode were registered with the group");
         } catch (ExecutionException broken) {
-            return protocol.notAnnounced(
-                    Reason.OWNER_FAILED,
-                    "its branches in undo mode could not be registered with the group: " + broken.getCause());
+            return protocol.notAnnounced(Reason.OWNER_FAILED, NOT_REGISTERED + broken.getCause());
         } finally {
             answer.cancel(false); // ends the repeating
         }
@@ -43,9 +45,7 @@ record Announcement(Step.Answers protocol, TransactionDeadline deadline) {
         } else if (result instanceof Result.SessionEnded ended) {
             return protocol.notAnnounced(Reason.SESSION_ENDED, "session " + ended.session() + " has ended");
         } else if (result instanceof Result.Refused refused) {
-            return protocol.notAnnounced(
-                    Reason.LIMIT_REACHED,
-                    "its branches in undo mode could not be registered with the group: " + refused.why());
+            return protocol.notAnnounced(Reason.LIMIT_REACHED, NOT_REGISTERED + refused.why());
         }
         throw new IllegalStateException(
                 "internal error: unexpected answer to the registration of undo branches: " + result);

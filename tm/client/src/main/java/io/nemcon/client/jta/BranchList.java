@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,9 @@ final class BranchList {
 
     /** Why no more branches are accepted; null while they are. */
     private @Nullable String frozen;
+
+    /** Whether other processes may take part, so that the group decides. Guarded by this. */
+    private boolean shared;
 
     BranchList(Host host, BranchNumbers numbers, int branchesMax, TransactionMetrics metrics) {
         this.host = host;
@@ -154,6 +158,9 @@ final class BranchList {
 
     /** Returns why a branch can't take part beside those that there are, as text; empty if it can. */
     private String refusalBeside(Enlistment added) {
+        if (shared && !added.branch().twoPhase()) {
+            return besideServices(added);
+        }
         for (Enlistment there : branches) {
             if (standsAlone(there)) {
                 return besideOnePhase(there, added.describe());
@@ -175,7 +182,7 @@ final class BranchList {
         return !one.branch().twoPhase() && !one.branch().canDecide();
     }
 
-    private static String wayOut(Enlistment unprepared) {
+    static String wayOut(Enlistment unprepared) {
         String message = unprepared.branch().wayBesideOthers();
         return message.isEmpty() ? "" : "; " + message;
     }
@@ -183,6 +190,25 @@ final class BranchList {
     private String besideOnePhase(Enlistment onePhase, String other) {
         return "tx " + gtrid + ": " + onePhase.describe() + " can't be prepared, so it can't share a transaction with "
                 + other + ": use it alone in a transaction, or in a mode that can be prepared" + wayOut(onePhase);
+    }
+
+    /**
+     * Accepts only branches that can be prepared from now on, because other processes may take part.
+     *
+     * @throws IllegalStateException if there is another kind already
+     */
+    synchronized void shareWithServices() {
+        Optional<Enlistment> local = LocalModeLocks.inLocalMode(branches);
+        if (local.isPresent()) {
+            throw new IllegalStateException(besideServices(local.get()));
+        }
+        shared = true;
+    }
+
+    private String besideServices(Enlistment local) {
+        return "tx " + gtrid + ": " + local.describe() + " can't be prepared, so it can't be part of a transaction that"
+                + " spans services: call the service outside the transaction, or use a mode that can be prepared"
+                + wayOut(local);
     }
 
     private @Nullable Enlistment find(Object key) {

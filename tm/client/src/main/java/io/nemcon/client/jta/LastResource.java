@@ -3,6 +3,7 @@ package io.nemcon.client.jta;
 import static java.util.Objects.requireNonNull;
 
 import io.nemcon.client.branch.OnePhaseEnd;
+import io.nemcon.client.session.LockClaim;
 import io.nemcon.client.session.TransactionSlot;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.commit.Participant;
@@ -63,18 +64,27 @@ final class LastResource {
     }
 
     /**
+     * Whether the group has to be told of the transaction's locks before its commit. That is so where a database that
+     * can't prepare leaves no other way, and the group can't tell from a lock that this transaction relies on it.
+     */
+    boolean needsLocksAnnounced(List<Enlistment> branches) {
+        return locks.isReliedOn() && !allPrepare(branches) && !locks.areItsOwn();
+    }
+
+    /**
      * Chooses the last resource, checks it, and registers it with the group unless the session has done that before.
      * Called before any branch is prepared.
      *
      * @param underLocks whether the transaction relies on locks, so that even a single branch needs a decision
+     * @param announced see {@link #needsLocksAnnounced}
      * @param propagated whether other processes may have joined. Only the group can collect their votes
      */
-    Choice choose(List<Enlistment> branches, boolean underLocks, boolean propagated) {
+    Choice choose(List<Enlistment> branches, boolean underLocks, boolean announced, boolean propagated) {
         if (!underLocks && branches.size() < 2) {
             return choice(branches, null, false, Optional.empty());
         }
-        excludeUnrelatedDeciders(branches, underLocks && mayLocksWait(branches));
-        if (propagated || underLocks && !mayLocksBeKept(branches)) {
+        excludeUnrelatedDeciders(branches, announced || underLocks && mayLocksWait(branches));
+        if (propagated || underLocks && !mayLocksBeKept(branches, announced)) {
             return choice(branches, null, false, Optional.empty());
         }
         boolean keptTooLate = underLocks && !slot.keepsLocks(resourcesOf(branches));
@@ -85,7 +95,8 @@ final class LastResource {
         }
         Optional<String> obstacle = best == null ? Optional.empty() : makeReady(best);
         if (keptTooLate && obstacle.isEmpty()) {
-            obstacle = slot.keepLocksNow(resourcesOf(branches), locks.relied(), until(Long.MAX_VALUE));
+            List<LockClaim> unchecked = announced ? List.of() : locks.relied();
+            obstacle = slot.keepLocksNow(resourcesOf(branches), unchecked, until(Long.MAX_VALUE));
         }
         Enlistment last = obstacle.isEmpty() ? best : null;
         boolean locksAreKept = underLocks && (!keptTooLate || obstacle.isEmpty());
@@ -118,7 +129,7 @@ final class LastResource {
      * Whether a database may decide the transaction under its locks. Not where others see work before the decision: the
      * group has to know of that work.
      */
-    private boolean mayLocksBeKept(List<Enlistment> branches) {
+    private boolean mayLocksBeKept(List<Enlistment> branches, boolean announced) {
         boolean anyDecides = false;
         for (Enlistment branch : branches) {
             if (branch.branch().visibleOncePrepared()) {
@@ -126,7 +137,7 @@ final class LastResource {
             }
             anyDecides |= mayDecide(branch);
         }
-        return anyDecides && locks.areItsOwn();
+        return anyDecides && (announced || locks.areItsOwn());
     }
 
     /**

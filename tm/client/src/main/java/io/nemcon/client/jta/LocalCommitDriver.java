@@ -62,6 +62,9 @@ final class LocalCommitDriver {
 
     private @Nullable Told told;
 
+    /** Whether a database is to decide under locks that outlive the transaction. */
+    private boolean locksAnnounced;
+
     /** Whether the slot is closed only when the group knows: agents end the branches, or its locks wait for that. */
     private boolean closedWhenTold;
 
@@ -111,7 +114,11 @@ final class LocalCommitDriver {
             protocol.guardedBy(tokens);
             branches.underLock();
         }
-        LastResource.Choice choice = lastResource.choose(branches.all(), !tokens.isEmpty(), propagated);
+        locksAnnounced = lastResource.needsLocksAnnounced(branches.all());
+        if (locksAnnounced) {
+            protocol.locksNeedAnnouncing();
+        }
+        LastResource.Choice choice = lastResource.choose(branches.all(), !tokens.isEmpty(), locksAnnounced, propagated);
         if (choice.locksAreKept()) {
             protocol.locksAreKept();
         }
@@ -270,6 +277,9 @@ final class LocalCommitDriver {
             carriedOut(done);
         } else if (step instanceof Step.LeaveToTheAgents leave) {
             closedWhenTold = true;
+            if (locksAnnounced) {
+                locks.giveUp(); // the database may still commit, after this thread has read under them again
+            }
             narrowed(leave.command(), slot.decide(leave.command())).whenComplete((settled, closed) -> closeSlot());
         } else if (step instanceof Step.Tell tell) {
             told = tell.told();
@@ -315,12 +325,34 @@ final class LocalCommitDriver {
                     .reportDatabases(slot.gtrid(), branches.incidents().databases()));
         }
         Deciders deciders = environment.sessions().deciders();
-        if (locks.isReliedOn()) {
-            closedWhenTold = true;
-            locks.passOnWhenTold();
-            deciders.reportUnderLocks(slot.gtrid(), done.left(), marks, told.andThen(known -> closeSlot()));
-        } else {
+        if (!locks.isReliedOn()) {
             deciders.report(slot.gtrid(), done.left(), marks, told);
+            return;
+        }
+        closedWhenTold = true;
+        CompletableFuture<Boolean> reported = new CompletableFuture<>();
+        deciders.reportUnderLocks(
+                slot.gtrid(),
+                done.left(),
+                marks,
+                told.andThen(known -> closeSlot()).andThen(reported::complete));
+        if (!locksAnnounced) {
+            locks.passOnWhenTold();
+        } else if (!done.left().isEmpty() || locks.isAnyItsOwn() && !isAcknowledged(reported)) {
+            locks.giveUp();
+        }
+    }
+
+    /**
+     * Waits until the group has freed the transaction's own locks. The thread keeps its number because of its other
+     * locks, so until then a request for one of them would look like a deadlock with itself.
+     */
+    private boolean isAcknowledged(CompletableFuture<Boolean> reported) {
+        long timeoutNanos = Math.max(deadline.nanosLeft(), DECIDE_TIMEOUT_NANOS);
+        try {
+            return deadline.await(reported, environment.host().nanoTime() + timeoutNanos);
+        } catch (TimeoutException | ExecutionException unanswered) {
+            return false;
         }
     }
 

@@ -88,6 +88,9 @@ public class NemconTransaction implements Transaction {
                 new BranchNumbers(gtrid, place, place == 0 && environment.databasesDecide()),
                 environment.config().branchesMax(),
                 metrics);
+        if (place > 0) {
+            branches.shareWithServices();
+        }
         this.environment = environment;
         TransactionParts parts =
                 new TransactionParts(this, deadline, branches, lifecycle, synchronizations, values, environment);
@@ -112,9 +115,10 @@ public class NemconTransaction implements Transaction {
     /**
      * Returns its context, for other processes. They may join it from now on.
      *
-     * @throws IllegalStateException if its end has begun
+     * @throws IllegalStateException if its end has begun, or if one of its branches can't be prepared
      */
     TransactionContext propagate() {
+        branches.shareWithServices();
         propagated = true; // before the check: the thread that ends it reads this once the end has begun
         requireBeforeEnd("it can't be propagated to another service");
         return new TransactionContext(gtrid, Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline.nanosLeft())));
@@ -315,7 +319,7 @@ public class NemconTransaction implements Transaction {
     /** @throws LockException if it is open, and could not commit under a lock that a thread owns */
     void checkMayDependOnThreadLock() {
         if (lifecycle.beforeEnd()) {
-            LocalModeLocks.checkBeforeOtherLock(gtrid(), branches.all());
+            LocalModeLocks.checkBeforeLock(gtrid(), branches.all());
         }
     }
 

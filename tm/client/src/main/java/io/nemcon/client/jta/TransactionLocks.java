@@ -53,7 +53,7 @@ final class TransactionLocks {
             return true;
         }
         refuseIfRowsMayBeOld(slot.gtrid(), branches, missing);
-        LocalModeLocks.checkBeforeOwnLock(slot.gtrid(), branches.all());
+        LocalModeLocks.checkBeforeLock(slot.gtrid(), branches.all());
         if (reliedOnNow().size() >= CommandCodec.TOKENS_MAX) {
             throw new LockException(
                     LockException.Kind.REFUSED, "lock " + missing.get(0).lock() + ": " + tooMany());
@@ -77,20 +77,14 @@ final class TransactionLocks {
     }
 
     void dependOn(HeldClaim held) {
-        LocalModeLocks.checkBeforeOtherLock(slot.gtrid(), branches.all());
+        LocalModeLocks.checkBeforeLock(slot.gtrid(), branches.all());
         add(held.claim());
     }
 
     /** Refuses work, on the calling thread, that could not commit under the locks that the transaction depends on. */
     void checkBeforeWork() throws SQLException {
-        if (!LocalModeLocks.anyInLocalMode(branches.all())) {
-            return;
-        }
-        Set<LockClaim> all = reliedOnNow();
-        if (!all.isEmpty()) {
-            long sequence = slot.gtrid().sequence();
-            boolean anyOther = all.stream().anyMatch(claim -> claim.acquire().sequence() != sequence);
-            LocalModeLocks.checkBeforeWork(slot.gtrid(), branches.all(), anyOther);
+        if (LocalModeLocks.inLocalMode(branches.all()).isPresent() && !reliedOnNow().isEmpty()) {
+            LocalModeLocks.checkBeforeWork(slot.gtrid(), branches.all());
         }
     }
 
@@ -181,6 +175,11 @@ final class TransactionLocks {
             }
         }
         return isReliedOn();
+    }
+
+    /** Whether the end relies on any lock that is the transaction's own. */
+    boolean isAnyItsOwn() {
+        return relied.stream().anyMatch(claim -> claim.acquire().sequence() != 0);
     }
 
     /**

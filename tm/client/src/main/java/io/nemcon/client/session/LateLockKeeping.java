@@ -40,7 +40,9 @@ final class LateLockKeeping {
                 return Optional.of("the transaction relies on a lock, which needs a recovery agent for each of the"
                         + " resources " + resources + "; register one for every enlisted XAResource");
             }
-            return areHeld(claims) ? Optional.empty() : Optional.of("the transaction has lost one of its locks");
+            return claims.isEmpty() || areHeld(claims)
+                    ? Optional.empty()
+                    : Optional.of("the transaction has lost one of its locks");
         } catch (ExecutionException | TimeoutException silent) {
             return Optional.of("the group has not confirmed the transaction's locks: " + silent);
         } catch (InterruptedException interrupted) {

@@ -46,7 +46,8 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
 
     private static final String LIMITS =
             "A transaction can use only one database that can't prepare; all its other databases must support"
-                    + " two-phase commit. A commit inside a stored procedure cannot be prevented, and is"
+                    + " two-phase commit. Such a transaction cannot span services, and can use no lock beside a"
+                    + " database in undo mode. A commit inside a stored procedure cannot be prevented, and is"
                     + " reported if the transaction rolls back.";
 
     private final AdapterSettings settings;

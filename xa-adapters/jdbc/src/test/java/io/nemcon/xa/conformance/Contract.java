@@ -36,12 +36,6 @@ final class Contract {
             "run it outside",
             "H2 would commit when it creates the table. Create it outside the transaction.");
 
-    private static final Entry ONLY_TRANSACTION_LOCKS = new Entry(
-            Status.REFUSED,
-            "tx.lock",
-            "The group has to confirm these locks after all branches are prepared, and local mode cannot prepare."
-                    + " Use `tx.lock`, or another mode.");
-
     private static final Entry PROCEDURES_MAY_COMMIT = new Entry(
             Status.HOLDS,
             "A commit inside a stored procedure",
@@ -84,8 +78,7 @@ final class Contract {
 
     static Entry entry(Promise promise, Combination combination) {
         return switch (combination) {
-            case POSTGRES_TWO_PHASE, POSTGRES_UNDO, MARIADB_TWO_PHASE, MARIADB_UNDO -> HOLDS;
-            case POSTGRES_LOCAL -> promise == Promise.OTHER_LOCKS ? ONLY_TRANSACTION_LOCKS : HOLDS;
+            case POSTGRES_TWO_PHASE, POSTGRES_LOCAL, POSTGRES_UNDO, MARIADB_TWO_PHASE, MARIADB_UNDO -> HOLDS;
             case MYSQL_TWO_PHASE -> promise == Promise.TEMPORARY_TABLES ? notInXa("MySQL", "temporary tables") : HOLDS;
             case MYSQL_LOCAL, MARIADB_LOCAL -> inLocalMode(promise, withGtids(promise));
             case MYSQL_UNDO -> withGtids(promise);
@@ -111,11 +104,7 @@ final class Contract {
     }
 
     private static Entry inLocalMode(Promise promise, Entry otherwise) {
-        return switch (promise) {
-            case OTHER_LOCKS -> ONLY_TRANSACTION_LOCKS;
-            case NO_IMPLICIT_COMMIT -> PROCEDURES_MAY_COMMIT;
-            default -> otherwise;
-        };
+        return promise == Promise.NO_IMPLICIT_COMMIT ? PROCEDURES_MAY_COMMIT : otherwise;
     }
 
     private static Entry withGtids(Promise promise) {

@@ -61,9 +61,6 @@ class ContractIT {
                 assertThatThrownBy(() -> promise.verify(test))
                         .isInstanceOf(SQLException.class)
                         .hasMessageContaining(entry.message());
-                if (promise == Promise.OTHER_LOCKS) {
-                    LockPromises.refusesEachLockOfItsProcessBeforeAnyWork(test, entry.message());
-                }
                 test.assertTransferred(1, 0);
                 return;
             }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.client.AgentPort;
-import io.nemcon.client.lock.LockException;
 import io.nemcon.client.lock.Locks;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Decision;
@@ -47,32 +46,6 @@ final class LockPromises {
     static void dependsOnTheLocksOfItsProcess(ContractCase test) throws Exception {
         try (ContractApplication application = test.open()) {
             dependsOn(test, application, locksOfTheProcess(application));
-        }
-    }
-
-    static void refusesEachLockOfItsProcessBeforeAnyWork(ContractCase test, String remedy) throws Exception {
-        ContractApplication application = test.open();
-        int number = 0;
-        for (Locking kind : locksOfTheProcess(application)) {
-            String name = "refused-" + number++;
-            resultOf(start(() -> {
-                application.transaction().begin();
-                kind.lock(name + "-first");
-                assertThatThrownBy(application.orders()::getConnection)
-                        .isInstanceOf(SQLException.class)
-                        .hasMessageContaining(remedy);
-                application.transaction().rollback();
-                return "";
-            }));
-            resultOf(start(() -> {
-                application.transaction().begin();
-                application.withdraw(1);
-                assertThatThrownBy(() -> kind.lock(name + "-late"))
-                        .isInstanceOf(LockException.class)
-                        .hasMessageContaining(remedy);
-                application.transaction().rollback();
-                return "";
-            }));
         }
     }
 
