@@ -113,6 +113,15 @@ public final class WorkGate {
         }
     }
 
+    /** Whether the server shows that no statement has taken a snapshot so far. Only MySQL and MariaDB are asked. */
+    public boolean isKnownToHaveNoSnapshot() {
+        try {
+            return Boolean.TRUE.equals(run(true, () -> InnoDbReadViews.isKnownToHaveNone(connection)));
+        } catch (SQLException over) {
+            return false;
+        }
+    }
+
     void setSchema(String schema) throws SQLException {
         if (!listener.setSchemaOfTransaction(schema)) {
             place.setSchema(schema);

@@ -41,6 +41,10 @@ final class LockPromises {
         }
         ContractApplication application = test.open();
         dependsOn(test, application, List.of(application.transaction()::lock, application.transaction()::lockShared));
+        Product product = test.combination().product();
+        if (product == Product.MYSQL || product == Product.MARIADB) {
+            new LateLocks(test, application).verify();
+        }
     }
 
     static void dependsOnTheLocksOfItsProcess(ContractCase test) throws Exception {
