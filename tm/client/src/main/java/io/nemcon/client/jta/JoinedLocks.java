@@ -70,6 +70,7 @@ final class JoinedLocks {
         if (claim == null) {
             return false;
         }
+        environment.holds().granted(claim);
         claims.add(claim);
         parts.transaction().whenOver(claim::endedWithTransaction);
         return true;

@@ -323,6 +323,13 @@ public class NemconTransaction implements Transaction {
         }
     }
 
+    /** @throws LockException if it is open, and reads from a snapshot that may be older than this lock */
+    void checkReadsAreFresh(LockWant want) {
+        if (lifecycle.beforeEnd()) {
+            TransactionLocks.refuseIfRowsMayBeOld(gtrid(), branches, List.of(want));
+        }
+    }
+
     private void requireBeforeEnd(String what) {
         if (!lifecycle.beforeEnd()) {
             RollbackCause cause = lifecycle.cause();

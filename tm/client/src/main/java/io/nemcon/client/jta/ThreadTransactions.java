@@ -4,6 +4,7 @@ import io.nemcon.client.lock.OpenTransaction;
 import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.session.LockClaim;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.protocol.LockWant;
 import org.jspecify.annotations.Nullable;
 
 /** The transaction of each thread, and the timeout that the thread asked for. Thread-safe. */
@@ -125,6 +126,11 @@ final class ThreadTransactions {
         @Override
         public void checkMayDependOnThreadLock() {
             transaction.checkMayDependOnThreadLock();
+        }
+
+        @Override
+        public void checkReadsAreFresh(LockWant want) {
+            transaction.checkReadsAreFresh(want);
         }
 
         @Override

@@ -65,6 +65,7 @@ final class TransactionLocks {
         if (claim == null) {
             return false;
         }
+        holds.granted(claim);
         add(claim);
         return true;
     }
@@ -83,7 +84,8 @@ final class TransactionLocks {
 
     /** Refuses work, on the calling thread, that could not commit under the locks that the transaction depends on. */
     void checkBeforeWork() throws SQLException {
-        if (LocalModeLocks.inLocalMode(branches.all()).isPresent() && !reliedOnNow().isEmpty()) {
+        if (LocalModeLocks.inLocalMode(branches.all()).isPresent()
+                && !reliedOnNow().isEmpty()) {
             LocalModeLocks.checkBeforeWork(slot.gtrid(), branches.all());
         }
     }

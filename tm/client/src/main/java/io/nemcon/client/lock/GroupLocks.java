@@ -96,6 +96,11 @@ public final class GroupLocks implements Locks, AutoCloseable {
         return sessions.claims().askBack(new LockName(name));
     }
 
+    @Override
+    public void addGrantListener(Runnable listener) {
+        holds.addGrantListener(listener);
+    }
+
     /** Ends the watches. Locks that are held end with the session. */
     @Override
     public void close() {

@@ -20,7 +20,7 @@ public class LockException extends RuntimeException {
         TRANSACTION_OVER,
         /**
          * The transaction reads from a snapshot (REPEATABLE READ or above) that may be older than the lock, and could
-         * miss what the last holder wrote. Lock first, then use the connection.
+         * miss what the last holder wrote; or a cache has old data that can't be renewed. Lock first, then read.
          */
         TOO_LATE,
         /** The lock was held or waited for, and is lost: its session ended, or an operator took it away. */

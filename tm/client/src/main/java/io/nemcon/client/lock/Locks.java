@@ -83,6 +83,16 @@ public interface Locks {
     Election election(String name);
 
     /**
+     * Adds a listener for caches that have to forget what they read before a lock. It runs on the thread that has just
+     * been granted a lock for itself or for its transaction, before the lock call returns. It does not run for a lock
+     * that was held already, for permits or for elections. If it throws an exception, the lock is released and the lock
+     * call fails. It must not take locks.
+     */
+    default void addGrantListener(Runnable listener) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement addGrantListener");
+    }
+
+    /**
      * Asks the holder to give up the lock soon, by the listener of {@link DistributedLock#onNews}. Completes with
      * whether anybody holds it.
      */

@@ -2,6 +2,7 @@ package io.nemcon.client.lock;
 
 import io.nemcon.client.session.LockClaim;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.protocol.LockWant;
 
 /** An open transaction, as the lock classes see it. Thread-safe. */
 public interface OpenTransaction {
@@ -17,6 +18,13 @@ public interface OpenTransaction {
      * @throws LockException if the transaction could not commit under such a lock
      */
     default void checkMayDependOnThreadLock() {}
+
+    /**
+     * Called before a thread of the transaction requests a lock that it does not hold in any way.
+     *
+     * @throws LockException if the transaction reads from a snapshot, which may lack what the last holder wrote
+     */
+    default void checkReadsAreFresh(LockWant want) {}
 
     /**
      * Runs the action when the transaction has ended here, on the thread that ended it; at once if it has ended. The

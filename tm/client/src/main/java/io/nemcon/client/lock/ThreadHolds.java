@@ -8,9 +8,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +54,7 @@ public final class ThreadHolds {
 
     private final LastHolders lastHolders = new LastHolders();
     private final KeptGrants kept = new KeptGrants();
+    private final List<Runnable> grantListeners = new CopyOnWriteArrayList<>();
     private volatile Supplier<@Nullable OpenTransaction> transactions = () -> null;
 
     /** Sets how the calling thread's transaction is found. Until then there is none. */
@@ -71,6 +75,26 @@ public final class ThreadHolds {
             open.onLockRequest(claim);
         }
         return claim;
+    }
+
+    void addGrantListener(Runnable listener) {
+        grantListeners.add(listener);
+    }
+
+    /** Runs the listeners for a claim that the calling thread was just granted. Releases it if one of them fails. */
+    public void granted(LockClaim claim) {
+        boolean accepted = false;
+        try {
+            grantListeners.forEach(Runnable::run);
+            accepted = true;
+        } catch (LockException refusal) {
+            String message = Claiming.names(claim.acquire().wants()) + ": " + refusal.getMessage();
+            throw new LockException(refusal.kind(), message, Objects.requireNonNullElse(refusal.getCause(), refusal));
+        } finally {
+            if (!accepted) {
+                claim.release();
+            }
+        }
     }
 
     /** The number by which the ledger tells this process's threads apart. */
@@ -183,14 +207,23 @@ public final class ThreadHolds {
     /**
      * Call this before a claim that the calling thread will own.
      *
-     * @throws LockException if its transaction could not commit under that lock
+     * @throws LockException if its transaction could not commit under that lock, or would read old rows under it
      */
     void checkBeforeThreadLock(List<LockWant> wants) {
         refuseTooMany(wants);
         OpenTransaction open = transaction();
         if (open != null) {
             open.checkMayDependOnThreadLock();
+            wants.stream().filter(want -> !excludesWriters(want)).findFirst().ifPresent(open::checkReadsAreFresh);
         }
+    }
+
+    /** Whether the calling thread holds this lock already, so that nobody else can write under it. */
+    private boolean excludesWriters(LockWant want) {
+        return Stream.concat(ofThisThread().stream(), keptHere().stream().map(Grant::claim))
+                .filter(LockClaim::isHeld)
+                .flatMap(claim -> claim.acquire().wants().stream())
+                .anyMatch(has -> has.lock().equals(want.lock()));
     }
 
     /** Locks that the calling thread's transaction keeps. */

@@ -95,6 +95,7 @@ final class ThreadLock implements DistributedLock {
         if (claim == null) {
             return false;
         }
+        holds.granted(claim);
         holds.add(wants, new Hold(new Grant(claim)));
         return true;
     }

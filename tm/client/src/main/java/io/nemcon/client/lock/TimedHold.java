@@ -68,6 +68,7 @@ final class TimedHold implements TimedLock, HeldClaim {
         if (claim == null) {
             return null;
         }
+        holds.granted(claim);
         if (before != null) { // it has expired; a transaction that was open under it still depends on it
             before.count = 0;
             holds.giveBack(before.grant);

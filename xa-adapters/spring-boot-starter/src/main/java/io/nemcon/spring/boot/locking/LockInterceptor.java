@@ -15,6 +15,7 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.transaction.IllegalTransactionStateException;
 
 /** Takes the locks of one bean's annotated methods. It runs directly inside the transaction advice. Thread-safe. */
@@ -74,7 +75,8 @@ final class LockInterceptor implements MethodInterceptor {
     private static boolean isTransient(LockException failed) {
         return switch (failed.kind()) {
             case DEADLOCK, UNREACHABLE, TRANSACTION_OVER, LOST -> true;
-            case REFUSED, TOO_LATE -> false;
+            case TOO_LATE -> failed.getCause() instanceof ConcurrencyFailureException;
+            case REFUSED -> false;
         };
     }
 }

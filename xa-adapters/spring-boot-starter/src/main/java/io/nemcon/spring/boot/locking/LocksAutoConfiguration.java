@@ -34,6 +34,12 @@ public class LocksAutoConfiguration {
         return new TransactionLockPostProcessor(beans, environment);
     }
 
+    @Bean
+    @ConditionalOnProperty(prefix = "nemcon", name = "enabled", matchIfMissing = true)
+    static FreshReads nemconFreshReads() {
+        return new FreshReads();
+    }
+
     /** Is never lazy, because no other bean would ever ask for it. */
     @Bean
     @Lazy(false)
