@@ -62,6 +62,12 @@ final class LentConnection extends DelegatingConnection {
                 return LentConnection.this.getTransactionIsolation();
             }
 
+            /** Lets Nemcon's questions about the branch bypass the filters too. */
+            @Override
+            public <T> T unwrap(Class<T> type) throws SQLException {
+                return type == Connection.class ? type.cast(physical) : pooled.unwrap(type);
+            }
+
             @Override
             public String toString() {
                 return pooled.toString();

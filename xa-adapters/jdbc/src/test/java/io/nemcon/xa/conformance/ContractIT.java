@@ -1,77 +1,15 @@
 package io.nemcon.xa.conformance;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests each {@link Promise} in each {@link Combination} under a real client, and compares with the {@link Contract}. */
+/** The contract in each combination, on a pool that Nemcon opens. */
 @ParameterizedClass
 @EnumSource(Combination.class)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class ContractIT {
+class ContractIT extends ContractTests {
 
-    @Parameter
-    private Combination combination;
-
-    private ConformanceDatabase database;
-    private ContractLogin login;
-
-    @BeforeParameterizedClassInvocation(injectArguments = false)
-    void createDatabase(@TempDir Path folder) throws SQLException {
-        database = combination.newDatabase(folder);
-        database.empty();
-        try (Connection connection = database.connect()) {
-            ContractCase.createAccounts(connection);
-        }
-        database.install();
-        login = combination.createLogin(database);
-    }
-
-    @AfterParameterizedClassInvocation(injectArguments = false)
-    void emptyDatabase() throws SQLException {
-        database.empty();
-        database.shutDown();
-    }
-
-    Stream<Promise> applicablePromises() {
-        return Stream.of(Promise.values())
-                .filter(promise -> Contract.entry(promise, combination).status() != Contract.Status.NOT_APPLICABLE);
-    }
-
-    @ParameterizedTest
-    @MethodSource("applicablePromises")
-    void behavesAsTheContractSays(Promise promise, @TempDir Path ledger) throws Exception {
-        Contract.Entry entry = Contract.entry(promise, combination);
-        try (ContractCase test = new ContractCase(combination, database, login, ledger)) {
-            if (entry.status() == Contract.Status.REFUSED) {
-                // A refusal by the commit, which would come too late, is a RollbackException.
-                assertThatThrownBy(() -> promise.verify(test))
-                        .isInstanceOf(SQLException.class)
-                        .hasMessageContaining(entry.message());
-                test.assertTransferred(1, 0);
-                return;
-            }
-            if (!entry.message().isEmpty()) {
-                try (ContractApplication application = test.open()) {
-                    assertThat(application.orders().limits()).contains(entry.message());
-                }
-            }
-            if (entry.status() == Contract.Status.HOLDS) {
-                promise.verify(test);
-            }
-        }
+    @Override
+    ContractLogin adapt(ContractLogin usual) {
+        return usual;
     }
 }

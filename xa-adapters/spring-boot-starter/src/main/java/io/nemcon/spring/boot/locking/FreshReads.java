@@ -11,6 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mybatis.spring.SqlSessionHolder;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -19,7 +21,7 @@ import org.springframework.util.ClassUtils;
  * Keeps the sessions that Spring has bound to a thread from answering with what they read before that thread got a
  * lock. The nested classes are loaded only if the application has their library. Thread-safe.
  */
-final class FreshReads implements BeanPostProcessor {
+final class FreshReads implements BeanPostProcessor, PriorityOrdered {
 
     private final boolean hasMyBatis =
             isPresent("org.mybatis.spring.SqlSessionHolder") && isPresent("org.apache.ibatis.session.SqlSession");
@@ -29,6 +31,12 @@ final class FreshReads implements BeanPostProcessor {
 
     private static boolean isPresent(String type) {
         return ClassUtils.isPresent(type, FreshReads.class.getClassLoader());
+    }
+
+    /** Must be registered before a post-processor such as Shiro's filter, which creates the application's beans early. */
+    @Override
+    public int getOrder() {
+        return Ordered.LOWEST_PRECEDENCE;
     }
 
     @Override

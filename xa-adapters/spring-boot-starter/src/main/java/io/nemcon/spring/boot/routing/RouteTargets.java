@@ -101,8 +101,9 @@ public final class RouteTargets {
         }
         try (Connection connection = Suspension.connect(transactions, plain::getConnection)) {
             DatabaseMetaData server = connection.getMetaData();
+            String withoutOptions = String.valueOf(server.getURL()).split("\\?", 2)[0];
             List<?> place =
-                    Arrays.asList(server.getURL(), server.getUserName(), connection.getCatalog(), schemaOf(connection));
+                    Arrays.asList(withoutOptions, server.getUserName(), connection.getCatalog(), schemaOf(connection));
             Target target = new Target(key, enlisted, true, place);
             if (ReadOnlyServers.refusesWrites(connection)) {
                 readOnlySince.put(target, System.nanoTime());

@@ -23,6 +23,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Branches run on the connections of the application's own Druid pools. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -158,6 +160,33 @@ class DruidIT {
                 assertThat(bypass.queryForObject("select current_setting('nemcon.capture')", String.class))
                         .isEmpty();
             }
+        }
+    }
+
+    @Test
+    void aLateLockIsRefusedOnlyAfterARead() {
+        create(Database.MYSQL);
+        try (Shop shop = start()) {
+            shop.inTransaction(() -> {
+                addToBoth(shop, 1);
+                shop.lock("after a write");
+                shop.count();
+                assertThatThrownBy(() -> shop.lock("after a read")).hasMessageContaining("too late");
+            });
+        }
+        assertBothHave(1);
+    }
+
+    @Test
+    void aLateLockIsRefusedAtAnIsolationLevelThatThePoolDoesNotKnowOf() {
+        create(Database.POSTGRESQL);
+        try (Shop shop = start()) {
+            TransactionTemplate repeatable = shop.transaction();
+            repeatable.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+            repeatable.executeWithoutResult(status -> {
+                shop.count();
+                assertThatThrownBy(() -> shop.lock("after a read")).hasMessageContaining("too late");
+            });
         }
     }
 

@@ -91,10 +91,11 @@ class RoutersIT {
 
     @Test
     void aTransactionReadsItsOwnChangesUnderAKeyForTheSameDatabaseOrAReadOnlyPool() {
+        HikariDataSource same = Pools.hikari(first);
+        same.setJdbcUrl(first.url() + "?ApplicationName=reports");
         HikariDataSource replica = Pools.hikari(second);
         replica.setReadOnly(true);
-        Map<String, DataSource> targets =
-                Map.of("first", Pools.hikari(first), "same", Pools.hikari(first), "replica", replica);
+        Map<String, DataSource> targets = Map.of("first", Pools.hikari(first), "same", same, "replica", replica);
         try (Shop shop = start(Pools.routing(targets), "nemcon.datasource.datasource-replica.mode=local")) {
             shop.inTransaction(() -> {
                 shop.add(1);

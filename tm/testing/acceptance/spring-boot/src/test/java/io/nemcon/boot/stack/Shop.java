@@ -3,6 +3,7 @@ package io.nemcon.boot.stack;
 import com.baomidou.mybatisplus.core.mapper.BaseMapper;
 import com.baomidou.mybatisplus.core.toolkit.GlobalConfigUtils;
 import com.baomidou.mybatisplus.spring.MybatisSqlSessionFactoryBean;
+import io.nemcon.client.Nemcon;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -113,6 +114,14 @@ final class Shop implements AutoCloseable {
 
     CachedItems cachedItems() {
         return new SqlSessionTemplate(context.getBean(SqlSessionFactory.class)).getMapper(CachedItems.class);
+    }
+
+    void lock(String name) {
+        try {
+            context.getBean(Nemcon.class).userTransaction().lock(name);
+        } catch (InterruptedException unexpected) {
+            throw new AssertionError(unexpected);
+        }
     }
 
     DataSource source(String name) {
