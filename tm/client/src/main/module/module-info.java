@@ -14,6 +14,8 @@ module io.nemcon.client {
     exports io.nemcon.client.context;
     exports io.nemcon.client.http;
     exports io.nemcon.client.internal to
+            io.nemcon.agent,
+            io.nemcon.spring.boot,
             io.nemcon.xa;
     exports io.nemcon.client.jta;
     exports io.nemcon.client.lock;

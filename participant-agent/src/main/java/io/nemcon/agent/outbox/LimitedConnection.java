@@ -1,6 +1,7 @@
 package io.nemcon.agent.outbox;
 
 import io.nemcon.agent.internal.DriverConnections;
+import io.nemcon.client.internal.OwnStatements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.Executor;
@@ -22,7 +23,7 @@ final class LimitedConnection implements AutoCloseable {
     private final int before;
 
     LimitedConnection(DataSource database) throws SQLException {
-        connection = database.getConnection();
+        connection = OwnStatements.connect(database);
         before = limited(connection);
     }
 

@@ -6,6 +6,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.branch.Enlister.BranchContext;
+import io.nemcon.client.internal.OwnStatements;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -167,7 +168,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         Connection connection = borrow();
         try {
             database.useAlone(connection);
-            return pool.handOver(connection);
+            return OwnStatements.isConnecting() ? connection : pool.handOver(connection);
         } catch (SQLException e) {
             pool.evict(connection);
             throw e;

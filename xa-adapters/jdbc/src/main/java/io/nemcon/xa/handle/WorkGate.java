@@ -1,6 +1,7 @@
 package io.nemcon.xa.handle;
 
 import io.nemcon.client.branch.Enlister.BranchContext;
+import io.nemcon.client.internal.OwnStatements;
 import io.nemcon.core.id.BranchId;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -64,7 +65,11 @@ public final class WorkGate {
     public Connection newHandle() throws SQLException {
         requireOpen();
         context.requireActive();
-        return new EnlistedConnection(this, connection);
+        return new EnlistedConnection(
+                this,
+                connection instanceof FilteredConnection filtered && OwnStatements.isConnecting()
+                        ? filtered.unfiltered()
+                        : connection);
     }
 
     /** Refuses new work from now on. */

@@ -142,8 +142,8 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
                 Adapters.forUrl(settings.url()) == null
                         ? ""
                         : "to let " + settings.name()
-                                + " prepare, configure it by its url, user and password, without a data"
-                                + " source of your own and without local mode");
+                                + " prepare, remove the cause that its warning at startup names, such as a missing"
+                                + " privilege, or configure it by its url, user and password and without local mode");
     }
 
     @Override

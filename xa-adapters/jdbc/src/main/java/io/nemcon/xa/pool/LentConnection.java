@@ -1,6 +1,7 @@
 package io.nemcon.xa.pool;
 
 import io.nemcon.xa.handle.DelegatingConnection;
+import io.nemcon.xa.handle.FilteredConnection;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -9,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A connection of an application's pool, as an adapter uses it. Calls go directly to the driver, because a filter such
- * as Druid's firewall would refuse the commands of two-phase commit. Closing it restores its settings and gives it back.
+ * as Druid's firewall would refuse the commands of two-phase commit. Closing it restores its settings and gives it
+ * back.
  *
  * <p>Pools remember the isolation level and the read-only mode, so those are set through the pool. Adapters switch
  * auto-commit on the driver's connection, so that is restored there. Used by one thread at a time.
@@ -50,29 +52,7 @@ final class LentConnection extends DelegatingConnection {
     /** Returns the pool's own connection, for the application's statements in a branch of this database. */
     Connection serveBranch(AdaptedDatabase database) {
         branchOf = database;
-        return new DelegatingConnection() {
-            @Override
-            public Connection delegate() {
-                return pooled;
-            }
-
-            /** The pool does not know of a level that was set by SQL, and locks depend on the true one. */
-            @Override
-            public int getTransactionIsolation() throws SQLException {
-                return LentConnection.this.getTransactionIsolation();
-            }
-
-            /** Lets Nemcon's questions about the branch bypass the filters too. */
-            @Override
-            public <T> T unwrap(Class<T> type) throws SQLException {
-                return type == Connection.class ? type.cast(physical) : pooled.unwrap(type);
-            }
-
-            @Override
-            public String toString() {
-                return pooled.toString();
-            }
-        };
+        return new FilteredConnection(pooled, this);
     }
 
     /** Returns the pool's own connection in auto-commit mode. Whoever closes that gives it back. */

@@ -31,7 +31,9 @@ public interface DatabaseAdapter {
         return false;
     }
 
-    /** Whether its branches can run on the driver's plain connections to this URL, as an application's pool has them. */
+    /**
+     * Whether its branches can run on the driver's plain connections to this URL, as an application's pool has them.
+     */
     default boolean worksOnApplicationPool(String url) {
         return false;
     }

@@ -15,7 +15,9 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests each {@link Promise} in one {@link Combination} under a real client, and compares with the {@link Contract}. */
+/**
+ * Tests each {@link Promise} in one {@link Combination} under a real client, and compares with the {@link Contract}.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ContractTests {
 

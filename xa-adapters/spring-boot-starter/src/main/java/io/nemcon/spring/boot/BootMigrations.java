@@ -67,7 +67,7 @@ final class BootMigrations implements BeanPostProcessor, Ordered {
         database = new Database(resource, prefix, owner, tables);
     }
 
-    /** Must be registered before a post-processor such as Shiro's filter, which creates the application's beans early. */
+    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
     @Override
     public int getOrder() {
         return Ordered.LOWEST_PRECEDENCE;

@@ -33,7 +33,7 @@ final class OwnPersistenceUnits implements BeanPostProcessor, PriorityOrdered {
         this.beans = beans;
     }
 
-    /** Must be registered before a post-processor such as Shiro's filter, which creates the application's beans early. */
+    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
     @Override
     public int getOrder() {
         return Ordered.LOWEST_PRECEDENCE;

@@ -6,6 +6,7 @@ import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.routing.ReadOnlyServers;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Adapters;
+import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Mode;
 import java.sql.Connection;
@@ -14,10 +15,14 @@ import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens the database behind a pool of the application, so that its branches borrow their connections from that pool. */
+/**
+ * Opens the database behind a pool of the application, so that its branches borrow their connections from that pool.
+ */
 record OwnPools(ConfiguredDatabases databases) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnPools.class);
+
+    private static final long START_TIMEOUT_MS = 60_000;
 
     /**
      * Returns the data source to use in place of the pool.
@@ -27,7 +32,7 @@ record OwnPools(ConfiguredDatabases databases) {
     DataSource enlist(DataSource pool, String name, String resource) throws SQLException {
         String prefix = NamedDatabases.prefixOf(name);
         if (!(pool instanceof HikariDataSource)) {
-            pool.getConnection().close(); // Druid decrypts its password when it starts.
+            start(pool);
         }
         HikariConfig login = PoolLogin.of(pool);
         if (login == null) {
@@ -53,6 +58,15 @@ record OwnPools(ConfiguredDatabases databases) {
             }
             throw refused;
         }
+    }
+
+    /** Druid decrypts its password when it starts. By default it waits for a connection without a limit. */
+    private static void start(DataSource pool) throws SQLException {
+        Connecting.within(START_TIMEOUT_MS, () -> {
+            try (Connection connection = pool.getConnection()) {
+                return connection;
+            }
+        });
     }
 
     private static boolean isReplica(DataSource pool) {

@@ -1,6 +1,7 @@
 package io.nemcon.client.outbox.internal;
 
 import io.nemcon.client.branch.Enlister;
+import io.nemcon.client.internal.OwnStatements;
 import io.nemcon.client.outbox.Outbox;
 import io.nemcon.core.text.Durations;
 import io.nemcon.node.host.Host;
@@ -85,7 +86,7 @@ public final class Outboxes {
     private void make(OutboxTable table, DataSource dataSource) throws SQLException {
         CompletableFuture<Boolean> made = new CompletableFuture<>();
         host.start("nemcon-outbox-table", () -> {
-            try (Connection own = dataSource.getConnection()) {
+            try (Connection own = OwnStatements.connect(dataSource)) {
                 table.make(own);
                 made.complete(true);
             } catch (SQLException | RuntimeException e) {

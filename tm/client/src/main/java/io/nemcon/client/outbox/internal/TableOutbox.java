@@ -1,5 +1,6 @@
 package io.nemcon.client.outbox.internal;
 
+import io.nemcon.client.internal.OwnStatements;
 import io.nemcon.client.outbox.Outbox;
 import io.nemcon.node.host.Host;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +58,7 @@ final class TableOutbox implements Outbox {
         long nowMs = host.currentTimeMillis();
         String id = MessageId.next(nowMs, host.randomLong(), host.randomLong());
         OutboxTable table;
-        try (Connection connection = dataSource.getConnection()) {
+        try (Connection connection = OwnStatements.connect(dataSource)) {
             requireCommit(connection, topic, inTransaction);
             table = write(connection, inTransaction, insert -> {
                 insert.setString(1, id);
@@ -113,7 +114,7 @@ final class TableOutbox implements Outbox {
      * that does not commit by itself has rolled it back by now.
      */
     private void requirePart(OutboxTable table, String topic, String id) throws SQLException {
-        try (Connection connection = dataSource.getConnection();
+        try (Connection connection = OwnStatements.connect(dataSource);
                 PreparedStatement select = connection.prepareStatement(table.find())) {
             select.setString(1, id);
             try (ResultSet row = select.executeQuery()) {

@@ -31,8 +31,16 @@ class ShardingSphereIT {
 
     private static final String RULES = """
             dataSources:
-              ds0: {dataSourceClassName: com.zaxxer.hikari.HikariDataSource, jdbcUrl: '%s', username: shop, password: secret}
-              ds1: {dataSourceClassName: com.zaxxer.hikari.HikariDataSource, jdbcUrl: '%s', username: shop, password: secret}
+              ds0:
+                dataSourceClassName: com.zaxxer.hikari.HikariDataSource
+                jdbcUrl: '%s'
+                username: shop
+                password: secret
+              ds1:
+                dataSourceClassName: com.zaxxer.hikari.HikariDataSource
+                jdbcUrl: '%s'
+                username: shop
+                password: secret
             rules:
             - !SHARDING
               tables:

@@ -59,7 +59,7 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
         this.environment = environment;
     }
 
-    /** Must be registered before a post-processor such as Shiro's filter, which creates the application's beans early. */
+    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
     @Override
     public int getOrder() {
         return Ordered.LOWEST_PRECEDENCE;

@@ -19,7 +19,7 @@ final class OwnConnectionFactories implements BeanPostProcessor, Ordered {
         this.beans = beans;
     }
 
-    /** Must be registered before a post-processor such as Shiro's filter, which creates the application's beans early. */
+    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
     @Override
     public int getOrder() {
         return Ordered.LOWEST_PRECEDENCE;

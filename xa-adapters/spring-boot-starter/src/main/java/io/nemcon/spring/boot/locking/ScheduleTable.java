@@ -1,5 +1,6 @@
 package io.nemcon.spring.boot.locking;
 
+import io.nemcon.client.internal.OwnStatements;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -35,7 +36,7 @@ final class ScheduleTable {
 
     /** Creates the table if it is missing. The thread must have no transaction. */
     static ScheduleTable open(DataSource source) throws SQLException {
-        try (Connection connection = source.getConnection()) {
+        try (Connection connection = OwnStatements.connect(source)) {
             ScheduleDialect dialect =
                     ScheduleDialect.of(connection.getMetaData().getDatabaseProductName());
             boolean autoCommit = connection.getAutoCommit();
@@ -92,7 +93,7 @@ final class ScheduleTable {
 
     /** Reads a job's progress, and adds its row if it has none. The thread must have no transaction. */
     Progress read(String job) throws SQLException {
-        try (Connection connection = source.getConnection()) {
+        try (Connection connection = OwnStatements.connect(source)) {
             Instant now = now(connection);
             Instant last = last(connection, job);
             if (last == null) {
@@ -134,7 +135,7 @@ final class ScheduleTable {
 
     /** Fails if a change of the table would not roll back with the thread's transaction. */
     void requireRollback() throws SQLException {
-        try (Connection connection = source.getConnection()) {
+        try (Connection connection = OwnStatements.connect(source)) {
             requireRollback(connection);
         }
     }
@@ -156,7 +157,7 @@ final class ScheduleTable {
 
     /** Records a due time in the thread's transaction. Fails unless the job's row is still as it was read. */
     void advance(String job, Instant last, Instant due) throws SQLException {
-        try (Connection connection = source.getConnection();
+        try (Connection connection = OwnStatements.connect(source);
                 PreparedStatement update = connection.prepareStatement(
                         "UPDATE scheduled_once SET last_due = ? WHERE name = ? AND last_due = ?")) {
             requireRollback(connection);
@@ -168,7 +169,7 @@ final class ScheduleTable {
                         + ", probably by an instance that has taken over; this run is rolled back");
             }
         }
-        try (Connection connection = source.getConnection()) {
+        try (Connection connection = OwnStatements.connect(source)) {
             if (!due.equals(last(connection, job))) { // a pool that is not enlisted has rolled the change back
                 throw notEnlisted();
             }

@@ -92,7 +92,9 @@ final class SessionInterceptor implements Interceptor {
         }
     }
 
-    /** The second-level cache does not tell databases apart, so it is left to the one on which the transaction began. */
+    /**
+     * The second-level cache does not tell databases apart, so it is left to the one on which the transaction began.
+     */
     private static MappedStatement withoutSharedCache(MappedStatement query) {
         String[] resultSets = query.getResultSets();
         return new MappedStatement.Builder(

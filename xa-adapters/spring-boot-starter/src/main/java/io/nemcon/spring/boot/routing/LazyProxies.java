@@ -43,7 +43,9 @@ public final class LazyProxies {
                 : null;
     }
 
-    /** Warns once if the calling thread's read-only transaction has used a proxy that is no bean, and so not adapted. */
+    /**
+     * Warns once if the calling thread's read-only transaction has used a proxy that is no bean, and so not adapted.
+     */
     public void warnOfUnusedReadOnlySource() {
         for (Object resource :
                 TransactionSynchronizationManager.getResourceMap().keySet()) {

@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot.routing;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.internal.OwnStatements;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -155,17 +156,24 @@ public final class RoutedDataSource {
     public @Nullable Connection connect() throws SQLException {
         if (!nemcon.enlister().inTransaction()) {
             warnOfOwnTransaction();
-            return null;
+            boolean bypassesFilters =
+                    OwnStatements.isConnecting() && !router.changesConnections() && !router.hasOwnTransaction();
+            return bypassesFilters ? openForCurrentKey() : null;
         }
         Routes routes = routes();
         if (routes == null) { // Spring has not begun the transaction, or not with Nemcon's manager.
-            routes = new Routes(false);
             if (!TransactionSynchronizationManager.isSynchronizationActive()) {
-                return open(routes, chooseOrRefuse(routes));
+                return openForCurrentKey();
             }
+            routes = new Routes(false);
             keep(routes);
         }
         return RoutingConnection.open(this, routes);
+    }
+
+    private Connection openForCurrentKey() throws SQLException {
+        Routes routes = new Routes(false);
+        return open(routes, chooseOrRefuse(routes));
     }
 
     private void keep(Routes routes) {

@@ -45,7 +45,7 @@ final class PropagatingCircuitBreakers implements BeanPostProcessor, Ordered, Sm
         this.called = SingletonSupplier.of(() -> beans.getBean(CalledServices.class));
     }
 
-    /** Must be registered before a post-processor such as Shiro's filter, which creates the application's beans early. */
+    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
     @Override
     public int getOrder() {
         return Ordered.LOWEST_PRECEDENCE;

@@ -9,18 +9,28 @@ import com.alibaba.druid.pool.DruidDataSource;
 import com.alibaba.druid.pool.DruidPooledConnection;
 import com.alibaba.druid.pool.vendor.NullExceptionSorter;
 import com.alibaba.druid.util.DruidPasswordCallback;
+import io.nemcon.agent.outbox.OutboxTarget;
+import io.nemcon.client.Nemcon;
+import io.nemcon.spring.boot.lock.ScheduledOnce;
+import io.nemcon.spring.boot.locking.LocksAutoConfiguration;
+import io.nemcon.spring.boot.outbox.OutboxAutoConfiguration;
 import io.nemcon.xa.undo.Undo;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.TransactionDefinition;
@@ -187,6 +197,42 @@ class DruidIT {
                 shop.count();
                 assertThatThrownBy(() -> shop.lock("after a read")).hasMessageContaining("too late");
             });
+        }
+    }
+
+    /** Has an outbox target, and a job that takes its turn in the table scheduled_once. */
+    @ImportAutoConfiguration({OutboxAutoConfiguration.class, LocksAutoConfiguration.class})
+    static class Background {
+        final List<String> events = new CopyOnWriteArrayList<>();
+
+        @Bean
+        OutboxTarget target() {
+            return message -> events.add(message.text());
+        }
+
+        @ScheduledOnce(name = "tick", cron = "* * * * * *")
+        public void tick() {
+            events.add("tick");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MYSQL"})
+    void theFirewallDoesNotRefuseTheOutboxOrAScheduledJob(Database database) {
+        create(database);
+        Map<String, DataSource> router = Map.of("dataSource", Pools.routing(Map.of("first", orders)));
+        try (Shop shop = new Shop(
+                true, Shop.Access.JDBC_TEMPLATE, router, "spring.main.sources=" + Background.class.getName())) {
+            shop.inTransaction(() -> {
+                try {
+                    shop.bean(Nemcon.class).outbox(shop.source("dataSource")).send("orders", null, "ordered");
+                } catch (SQLException failed) {
+                    throw new AssertionError(failed);
+                }
+            });
+
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(shop.bean(Background.class).events)
+                    .contains("ordered", "tick"));
         }
     }
 

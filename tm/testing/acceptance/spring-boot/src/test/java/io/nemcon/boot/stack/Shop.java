@@ -124,6 +124,10 @@ final class Shop implements AutoCloseable {
         }
     }
 
+    <T> T bean(Class<T> type) {
+        return context.getBean(type);
+    }
+
     DataSource source(String name) {
         return context.getBean(name, DataSource.class);
     }
