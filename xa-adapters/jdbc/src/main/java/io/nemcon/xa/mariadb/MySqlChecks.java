@@ -103,10 +103,19 @@ final class MySqlChecks {
             return Finding.problem(
                     "XA RECOVER",
                     "its prepared branches cannot be listed (" + MariaDbErrors.message(e) + ")",
-                    "GRANT XA_RECOVER_ADMIN ON *.* TO " + settings.userInWords()
+                    "GRANT XA_RECOVER_ADMIN ON *.* TO " + accountOf(server, settings)
                             + ". Without that privilege the database can take part in local mode: mode(Mode.LOCAL) on"
                             + " the builder, or nemcon.datasource.NAME.mode=local in Spring Boot");
         }
+    }
+
+    /** Returns the user with the host of its account, because a GRANT without one means the host {@code %}. */
+    private static String accountOf(MariaDbInspection server, AdapterSettings settings) throws SQLException {
+        String account = String.valueOf(Queries.text(server.connection(), "SELECT CURRENT_USER()"));
+        int at = account.lastIndexOf('@');
+        return at < 0
+                ? settings.userInWords()
+                : "'" + account.substring(0, at) + "'@'" + account.substring(at + 1) + "'";
     }
 
     /** A missing table is not created, because migration tools may need an empty schema. */

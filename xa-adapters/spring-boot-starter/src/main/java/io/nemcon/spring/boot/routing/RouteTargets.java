@@ -101,7 +101,8 @@ public final class RouteTargets {
         }
         try (Connection connection = Suspension.connect(transactions, plain::getConnection)) {
             DatabaseMetaData server = connection.getMetaData();
-            String withoutOptions = String.valueOf(server.getURL()).split("\\?", 2)[0];
+            String withoutOptions =
+                    String.valueOf(server.getURL()).split("\\?", 2)[0].replace("//localhost", "//127.0.0.1");
             List<?> place =
                     Arrays.asList(withoutOptions, server.getUserName(), connection.getCatalog(), schemaOf(connection));
             Target target = new Target(key, enlisted, true, place);

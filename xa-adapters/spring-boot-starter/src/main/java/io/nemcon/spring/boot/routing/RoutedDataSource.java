@@ -61,6 +61,15 @@ public final class RoutedDataSource {
         }
     }
 
+    /** @param outer the transaction in whose callback this one has run; null if there is none */
+    private record Completion(
+            Object transaction,
+            @Nullable Routes routes,
+            @Nullable Completion outer) {}
+
+    @SuppressWarnings("ThreadLocalUsage") // each router has routes of its own
+    private final ThreadLocal<Completion> completing = new ThreadLocal<>();
+
     private final Nemcon nemcon;
     private final Router router;
     private final String name;
@@ -130,6 +139,26 @@ public final class RoutedDataSource {
         routes.home = behindLazyProxy ? null : first;
     }
 
+    /** Keeps the routes of a transaction for its after-commit and after-completion callbacks. */
+    void beforeCompletion(Object transaction) {
+        Completion outer = completing.get();
+        if (outer == null || outer.transaction() != transaction) {
+            completing.set(new Completion(transaction, nemcon.enlister().inTransaction() ? routes() : null, outer));
+        }
+    }
+
+    void afterCallbacks(Object transaction) {
+        Completion last = completing.get();
+        if (last == null || last.transaction() != transaction) {
+            return;
+        }
+        if (last.outer() == null) {
+            completing.remove();
+        } else {
+            completing.set(last.outer());
+        }
+    }
+
     /** Reports a switch around an inner transactional method, because JPA may send no statement under that key. */
     void participate() {
         Routes routes = servesJpa ? routes() : null;
@@ -155,6 +184,10 @@ public final class RoutedDataSource {
     /** Returns a connection for the calling thread's transaction; null to let the router connect as it always does. */
     public @Nullable Connection connect() throws SQLException {
         if (!nemcon.enlister().inTransaction()) {
+            Routes ended = routes();
+            if (ended != null) {
+                return RoutingConnection.open(this, ended);
+            }
             warnOfOwnTransaction();
             boolean bypassesFilters =
                     OwnStatements.isConnecting() && !router.changesConnections() && !router.hasOwnTransaction();
@@ -184,11 +217,14 @@ public final class RoutedDataSource {
         }
     }
 
-    /** Returns the routes of the calling thread's transaction; null if Spring manages none, or it has ended. */
+    /** Returns the routes of the calling thread's transaction; null if Spring manages none, or it has timed out. */
     @Nullable
     Routes routes() {
-        if (!TransactionSynchronizationManager.isSynchronizationActive()
-                || !nemcon.enlister().inTransaction()) {
+        if (!nemcon.enlister().inTransaction()) {
+            Completion last = completing.get();
+            return last != null && TransactionSynchronizationManager.isActualTransactionActive() ? last.routes() : null;
+        }
+        if (!TransactionSynchronizationManager.isSynchronizationActive()) {
             return null;
         }
         try {
@@ -293,13 +329,13 @@ public final class RoutedDataSource {
                     ? router.connect()
                     : route.target().enlisted().getConnection();
         } catch (SQLNonTransientException refused) {
-            throw route.equals(routes.home) ? refused : withRemedy(refused, route);
+            throw routes.byRequest.values().stream().allMatch(route::equals) ? refused : withRemedy(refused, route);
         }
     }
 
     private SQLException withRemedy(SQLException refused, Route route) {
         return new SQLNonTransientException(
-                "the data source '" + name + "' can't switch to '" + route.key() + "' inside this transaction: "
+                "the data source '" + name + "' can't use '" + route.key() + "' inside this transaction: "
                         + refused.getMessage() + ". To ignore such switches, as without Nemcon, set " + prefix
                         + ".routing=transaction",
                 refused.getSQLState(),

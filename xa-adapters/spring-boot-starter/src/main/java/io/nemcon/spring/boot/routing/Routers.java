@@ -19,6 +19,16 @@ public final class Routers {
         all.forEach(router -> router.begin(newTransaction));
     }
 
+    /** Called before Spring commits or rolls back the transaction that this object stands for. */
+    public void beforeCompletion(Object transaction) {
+        all.forEach(router -> router.beforeCompletion(transaction));
+    }
+
+    /** Called when the callbacks that follow the end of that transaction have run. */
+    public void afterCallbacks(Object transaction) {
+        all.forEach(router -> router.afterCallbacks(transaction));
+    }
+
     /** Called when a transactional method is entered inside another. */
     public void participate() {
         all.forEach(RoutedDataSource::participate);

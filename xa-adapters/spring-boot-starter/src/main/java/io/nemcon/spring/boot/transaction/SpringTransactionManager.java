@@ -104,6 +104,7 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     @Override
     protected void doCommit(DefaultTransactionStatus status) {
         Transaction committed = current();
+        routers.beforeCompletion(status.getTransaction());
         try {
             super.doCommit(status);
         } catch (UnexpectedRollbackException rolledBack) {
@@ -115,6 +116,18 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
             }
             throw failures.translate(rolledBack);
         }
+    }
+
+    @Override
+    protected void doRollback(DefaultTransactionStatus status) {
+        routers.beforeCompletion(status.getTransaction());
+        super.doRollback(status);
+    }
+
+    @Override
+    protected void doCleanupAfterCompletion(Object transaction) {
+        routers.afterCallbacks(transaction);
+        super.doCleanupAfterCompletion(transaction);
     }
 
     // ---- overridden only so that JdbcManagerAdapter may call them
@@ -145,19 +158,9 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     }
 
     @Override
-    protected void doRollback(DefaultTransactionStatus status) {
-        super.doRollback(status);
-    }
-
-    @Override
     protected void registerAfterCompletionWithExistingTransaction(
             Object transaction, List<TransactionSynchronization> synchronizations) {
         super.registerAfterCompletionWithExistingTransaction(transaction, synchronizations);
-    }
-
-    @Override
-    protected void doCleanupAfterCompletion(Object transaction) {
-        super.doCleanupAfterCompletion(transaction);
     }
 
     // ---- the transaction of this thread

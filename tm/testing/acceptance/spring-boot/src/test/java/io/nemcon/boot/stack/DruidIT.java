@@ -282,6 +282,6 @@ class DruidIT {
         }
 
         assertBothHave(1);
-        assertThat(output).contains("takes part in local mode", "XA_RECOVER_ADMIN");
+        assertThat(output).contains("takes part in local mode", "XA_RECOVER_ADMIN ON *.* TO 'limited'@'%'");
     }
 }

@@ -28,6 +28,8 @@ import org.springframework.context.annotation.Primary;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Switches of a router's key inside a transaction that {@link StackMatrixIT} does not play. */
@@ -92,7 +94,7 @@ class RoutersIT {
     @Test
     void aTransactionReadsItsOwnChangesUnderAKeyForTheSameDatabaseOrAReadOnlyPool() {
         HikariDataSource same = Pools.hikari(first);
-        same.setJdbcUrl(first.url() + "?ApplicationName=reports");
+        same.setJdbcUrl(first.url().replace("127.0.0.1", "localhost") + "?ApplicationName=reports");
         HikariDataSource replica = Pools.hikari(second);
         replica.setReadOnly(true);
         Map<String, DataSource> targets = Map.of("first", Pools.hikari(first), "same", same, "replica", replica);
@@ -202,10 +204,24 @@ class RoutersIT {
                 shop.add(2);
                 assertThat(shop.count()).isEqualTo(2);
                 assertThat(Pools.under("first", shop::count)).isZero();
+                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        assertThat(Pools.under("first", shop::count)).isZero();
+                        shop.add(3);
+                    }
+
+                    @Override
+                    public void afterCompletion(int status) {
+                        shop.jdbc().update("insert into item values (4)");
+                    }
+                });
             });
+            shop.add(5);
         }
 
-        assertThat(second.items()).containsExactly(1, 2);
+        assertThat(first.items()).containsExactly(5);
+        assertThat(second.items()).containsExactly(1, 2, 3, 4);
     }
 
     @Test
