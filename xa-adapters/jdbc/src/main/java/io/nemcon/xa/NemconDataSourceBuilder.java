@@ -143,7 +143,7 @@ public final class NemconDataSourceBuilder {
     }
 
     /**
-     * Sets where the connections outside a {@link #borrowFrom borrowed pool} get their login, if that may change.
+     * Sets where the connections outside the pool of {@link #borrowFrom} get their login, if that may change.
      * Default: {@link #user} and {@link #password}.
      */
     public NemconDataSourceBuilder login(Supplier<Credentials> current) {
