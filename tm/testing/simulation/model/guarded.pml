@@ -12,10 +12,10 @@
  *   what the application was told is so.
  *
  * MODES      CUT   the leader aborts the transaction because its owner's connection has closed, as in decider.pml
- *            SESS  the lock belongs to the session. It passes on at once when it is lost, unless the owner has
- * announced the commit; an announcement is refused if the lock is lost. Once the lock is back with a living holder,
- * that one may read too PLANTED    see the table in README.md. COVERn     asserts that something interesting never
- * happens, and must fail too.
+ *            SESS  the lock belongs to the session. It passes on at once when it is lost, unless the owner has announced the commit;
+ *                  an announcement is refused if the lock is lost. Once the lock is back with a living holder, that one may read too
+ * PLANTED    see the table in README.md.
+ * COVERn     asserts that something interesting never happens, and must fail too.
  */
 
 /* a branch */
