@@ -9,7 +9,10 @@ import io.nemcon.fixtures.database.InnoDbServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
+import javax.sql.DataSource;
+import org.apache.shardingsphere.driver.api.yaml.YamlShardingSphereDataSourceFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -53,6 +56,7 @@ class ShardingSphereIT {
 
     private static InnoDbServer server;
     private static JdbcTemplate admin;
+    private static Path rules;
     private static String url;
 
     @EnableAutoConfiguration
@@ -68,6 +72,14 @@ class ShardingSphereIT {
         }
     }
 
+    @EnableAutoConfiguration
+    static class ByBean {
+        @Bean
+        DataSource dataSource() throws SQLException, IOException {
+            return YamlShardingSphereDataSourceFactory.createDataSource(rules.toFile());
+        }
+    }
+
     @BeforeAll
     static void createShards(@TempDir Path folder) throws IOException {
         server = InnoDbServer.startMySql();
@@ -80,7 +92,7 @@ class ShardingSphereIT {
                     "grant all on " + shard + ".* to shop");
         }
         String address = "jdbc:mysql://127.0.0.1:" + server.port() + "/%s?allowPublicKeyRetrieval=true";
-        Path rules = Files.writeString(
+        rules = Files.writeString(
                 folder.resolve("shards.yaml"), RULES.formatted(address.formatted("even"), address.formatted("odd")));
         url = "jdbc:shardingsphere:absolutepath:" + rules;
     }
@@ -116,7 +128,7 @@ class ShardingSphereIT {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {ByUrl.class, ByPool.class})
+    @ValueSource(classes = {ByUrl.class, ByPool.class, ByBean.class})
     void twoShardsCommitTogetherOrNotAtAll(Class<?> application) {
         try (ConfigurableApplicationContext shop = start(application)) {
             addAnd(shop, 1, () -> {});
