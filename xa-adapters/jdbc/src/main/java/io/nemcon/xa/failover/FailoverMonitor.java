@@ -76,6 +76,9 @@ public final class FailoverMonitor {
         }
         if (!dialect.isReadOnly(pooled)) {
             usesPrimary = true;
+            if (before == null && hasLostCommits(pooled)) {
+                current = generation.incrementAndGet(); // Two starts of a server within a second look like one run.
+            }
             examined.put(physical, new Examined(current, false, System.nanoTime()));
             return Verdict.ADMIT;
         }
@@ -96,9 +99,13 @@ public final class FailoverMonitor {
         if (dialect.isReadOnly(pooled)) {
             LOG.warn("resource {}: its server has become read-only, so the pool's connections are replaced", name);
             generation.incrementAndGet();
-        } else if (commits != null && commits.loss(pooled).isPresent()) {
+        } else if (hasLostCommits(pooled)) {
             generation.incrementAndGet();
         }
+    }
+
+    private boolean hasLostCommits(Connection pooled) throws SQLException {
+        return commits != null && commits.loss(pooled).isPresent();
     }
 
     /**
