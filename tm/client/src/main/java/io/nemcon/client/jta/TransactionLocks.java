@@ -116,8 +116,7 @@ final class TransactionLocks {
                         "tx " + gtrid + ": lock " + wants.get(0).lock() + " is requested too late: "
                                 + branch.describe()
                                 + " already uses a snapshot (REPEATABLE READ or above), so it may read rows as they"
-                                + " were before the lock; lock first, then use the connection. On MySQL and MariaDB,"
-                                + " any statement counts as a read unless the user has the PROCESS privilege");
+                                + " were before the lock; lock first, then use the connection");
             }
         }
     }

@@ -464,7 +464,7 @@ public class BranchStateMachine implements Branch {
         }
         return writeRefusal != null && transaction.work().mayHaveWritten()
                 ? Optional.of(writeRefusal)
-                : transaction.obstacle();
+                : transaction.obstacle().or(connection::staleSnapshot);
     }
 
     /** Returns the error as text. Gives the connection up, unless the error is a plain refusal. */

@@ -1,6 +1,7 @@
 package io.nemcon.xa.engine;
 
 import java.sql.SQLException;
+import java.util.Optional;
 
 /** The one connection of a branch, as far as its state machine has to know it. Once lost it is never used again. */
 public interface ConnectionLease {
@@ -24,6 +25,11 @@ public interface ConnectionLease {
 
     /** Whether the transaction can be committed only while it holds its locks. */
     boolean reliesOnLocks();
+
+    /** Returns why the branch may have read rows as they were before one of its locks; empty if it has not. */
+    default Optional<String> staleSnapshot() {
+        return Optional.empty();
+    }
 
     /**
      * Gives the connection back to its pool if it is sound, and otherwise discards it.

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -53,7 +54,21 @@ public final class WorkGate {
 
     private final SessionPlace place;
 
+    /** Null if any statement may take the snapshot. */
+    private final @Nullable SnapshotCheck snapshot;
+
     public WorkGate(BranchId id, Connection connection, BranchContext context, WorkListener listener) {
+        this(id, connection, context, listener, null);
+    }
+
+    /** @param markers null unless the database takes a snapshot only at the first read without a row lock */
+    public WorkGate(
+            BranchId id,
+            Connection connection,
+            BranchContext context,
+            WorkListener listener,
+            @Nullable SnapshotMarkers markers) {
+        this.snapshot = markers == null ? null : new SnapshotCheck(markers, connection);
         this.id = id;
         this.connection = connection;
         this.context = context;
@@ -118,13 +133,27 @@ public final class WorkGate {
         }
     }
 
-    /** Whether the server shows that no statement has taken a snapshot so far. Only MySQL and MariaDB are asked. */
-    public boolean isKnownToHaveNoSnapshot() {
+    /**
+     * Whether a branch that {@link #keepsSnapshot} and has worked may still take a lock. If it turns out to have had a
+     * snapshot, its next query or its commit fails.
+     */
+    public boolean allowsLateLock() {
+        SnapshotCheck check = snapshot;
         try {
-            return Boolean.TRUE.equals(run(true, () -> InnoDbReadViews.isKnownToHaveNone(connection)));
+            // At SERIALIZABLE every read of InnoDB locks its rows, and returns their latest version.
+            return check != null
+                    && Boolean.TRUE.equals(run(
+                            true,
+                            () -> connection.getTransactionIsolation() == Connection.TRANSACTION_SERIALIZABLE
+                                    || check.allowsLock()));
         } catch (SQLException over) {
             return false;
         }
+    }
+
+    /** Returns why the branch may have read rows as they were before a lock. Call it when no work is running. */
+    public Optional<String> staleSnapshot() {
+        return snapshot == null ? Optional.empty() : snapshot.verify();
     }
 
     void setSchema(String schema) throws SQLException {
@@ -245,6 +274,12 @@ public final class WorkGate {
     }
 
     private @Nullable Object runInside(SqlText text, Work work) throws SQLException {
+        Optional<String> stale = snapshot == null ? Optional.empty() : snapshot.beforeStatement(text);
+        if (stale.isPresent()) {
+            SQLException refusal = new SQLException(stale.get(), "25000");
+            setRollbackOnly(stale.get(), refusal);
+            throw refusal;
+        }
         Object result;
         try {
             listener.starting(text);

@@ -11,6 +11,7 @@ import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.decision.Door;
 import io.nemcon.xa.decision.SharedConnection;
+import io.nemcon.xa.decision.SnapshotCounter;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.failover.PrimaryDataSource;
@@ -70,6 +71,9 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
     /** Null if the database has no other evidence of lost commits than its transaction numbers. */
     private final @Nullable FailoverDialect failover;
 
+    /** Null if any statement may take a snapshot. */
+    private final @Nullable SnapshotCounter snapshots;
+
     private final String limits;
     private final Decisions decisions;
 
@@ -84,7 +88,9 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
             @Nullable TransactionNumbers numbers,
             @Nullable ServerSessions sessions,
             @Nullable FailoverDialect failover,
+            @Nullable SnapshotCounter snapshots,
             String ownLimits) {
+        this.snapshots = snapshots;
         this.sessions = sessions;
         this.lockWaits = sessions == null || source != null
                 ? null
@@ -131,6 +137,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
                         dialect.transactionNumbers(settings.name(), connection),
                         dialect.sessions(connection),
                         failoverOf(dialect, settings, connection),
+                        SnapshotCounter.suits(connection) ? new SnapshotCounter(shared) : null,
                         dialect.localLimits(settings.url()));
             });
             if (reserving != null
@@ -214,7 +221,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
         Connection own = borrowed.connection();
         Session session = identify(borrowed);
         WatchedLocalWork work = new WatchedLocalWork(own, rules, dialect.workListener(own));
-        WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work);
+        WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
         return new TwoPhaseBranch(
                         id,
                         settings,

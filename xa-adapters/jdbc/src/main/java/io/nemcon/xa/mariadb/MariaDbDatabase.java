@@ -7,6 +7,7 @@ import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.decision.SnapshotCounter;
 import io.nemcon.xa.failover.PrimaryDataSource;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.socket.OverlappingSockets;
@@ -41,6 +42,7 @@ final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner 
     private final ReadOnlyHint readOnlyHint = new ReadOnlyHint();
     private final MariaDbKeeping keeping;
     private final DatabaseLockWaits lockWaits;
+    private final SnapshotCounter snapshots;
 
     /** Why a branch could not write its witness; empty if it can, or can create the table for it. */
     private volatile String hindrance;
@@ -53,6 +55,7 @@ final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner 
         this.hindrance = hindrance;
         this.tableMaker = new WitnessTableMaker(settings, table);
         this.keeping = new MariaDbKeeping(settings);
+        this.snapshots = MariaDbInspection.snapshotCounter(settings);
         this.lockWaits = new DatabaseLockWaits(
                 settings, MariaDbInspection.connectionFactory(settings), new InnoDbLockWaits(false));
     }
@@ -104,7 +107,7 @@ final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner 
             MariaDbSession session = new MariaDbSession(connection, owner, table, id, settings.answerTimeout(), kept);
             session.start(readOnly);
             MariaDbWork work = new MariaDbWork(readOnly, readsMayWrite);
-            WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work);
+            WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
             MariaDbCommands commands = new MariaDbCommands(
                     id,
                     settings,
@@ -153,6 +156,7 @@ final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner 
     @Override
     public void close() {
         lockWaits.close();
+        snapshots.close();
     }
 
     @Override

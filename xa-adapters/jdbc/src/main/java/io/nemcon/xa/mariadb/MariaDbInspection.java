@@ -6,6 +6,8 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.Door;
+import io.nemcon.xa.decision.SharedConnection;
+import io.nemcon.xa.decision.SnapshotCounter;
 import io.nemcon.xa.mariadb.undo.GuardWaits;
 import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -321,6 +323,11 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
     /** Opens connections like this one. */
     static Door connectionFactory(AdapterSettings settings) {
         return withinMs -> open(settings, withinMs).connection;
+    }
+
+    /** Returns snapshot markers that open a connection of their own when the first one is needed. */
+    static SnapshotCounter snapshotCounter(AdapterSettings settings) {
+        return new SnapshotCounter(new SharedConnection(connectionFactory(settings), settings.verifyTimeout(), false));
     }
 
     /** The connection itself, for queries that are not about one branch. */

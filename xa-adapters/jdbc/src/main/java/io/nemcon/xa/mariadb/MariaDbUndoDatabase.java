@@ -5,6 +5,7 @@ import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.decision.SnapshotCounter;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -41,6 +42,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, DatabaseLockWaits.Ow
     private final ReadOnlyHint readOnlyHint = new ReadOnlyHint();
     private final VoteNumbers numbers;
     private final DatabaseLockWaits lockWaits;
+    private final SnapshotCounter snapshots;
     private final RowLogging rowLogging = new RowLogging();
 
     /**
@@ -59,6 +61,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, DatabaseLockWaits.Ow
     private volatile boolean triggersLock;
 
     private MariaDbUndoDatabase(AdapterSettings settings, boolean readsMayWrite, boolean mySql) {
+        this.snapshots = MariaDbInspection.snapshotCounter(settings);
         this.lockWaits = new DatabaseLockWaits(
                 settings, MariaDbInspection.connectionFactory(settings), new InnoDbLockWaits(mySql));
         this.settings = settings;
@@ -107,7 +110,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, DatabaseLockWaits.Ow
                     log.triggersCount(),
                     () -> !showsDecidedRows && !isolatesSnapshots && !triggersLock);
             session.begin();
-            WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work);
+            WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
             return new TwoPhaseBranch(
                             id, settings, borrowed, gate, new UndoCommands(id, settings, session, log, settler))
                     .on(ConnectionOwners.isDirect(connection, owner) ? owner.seenBy(lockWaits) : null, false);
@@ -186,5 +189,6 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, DatabaseLockWaits.Ow
     public void close() {
         settler.close();
         lockWaits.close();
+        snapshots.close();
     }
 }

@@ -7,6 +7,7 @@ import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.Door;
+import io.nemcon.xa.decision.SnapshotCounter;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -38,6 +39,7 @@ final class MySqlDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
     private final ReadOnlyHint readOnlyHint = new ReadOnlyHint();
     private final MariaDbKeeping keeping;
     private final DatabaseLockWaits lockWaits;
+    private final SnapshotCounter snapshots;
 
     private MySqlDatabase(AdapterSettings settings, WitnessRows rows, boolean readsMayWrite) {
         Door connections = MariaDbInspection.connectionFactory(settings);
@@ -46,6 +48,7 @@ final class MySqlDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
         this.markers = new Witnesses(
                 settings, () -> connections.open(settings.verifyTimeout().toMillis()), rows);
         this.keeping = new MariaDbKeeping(settings);
+        this.snapshots = MariaDbInspection.snapshotCounter(settings);
         this.lockWaits = new DatabaseLockWaits(settings, connections, new InnoDbLockWaits(true));
     }
 
@@ -75,7 +78,7 @@ final class MySqlDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
             MySqlCommands commands = new MySqlCommands(
                     id, settings, connection, owner, work, markers, departures, captured ? keeping : null);
             commands.start();
-            WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work);
+            WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
             return new TwoPhaseBranch(id, settings, borrowed, gate, commands)
                     .on(ConnectionOwners.isDirect(connection, owner) ? owner.seenBy(lockWaits) : null, false);
         } catch (SQLException e) {
@@ -117,5 +120,6 @@ final class MySqlDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
     @Override
     public void close() {
         lockWaits.close();
+        snapshots.close();
     }
 }

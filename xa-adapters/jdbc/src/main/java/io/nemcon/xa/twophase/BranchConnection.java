@@ -5,6 +5,7 @@ import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
 import java.sql.SQLException;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,6 +62,11 @@ final class BranchConnection implements ConnectionLease {
     @Override
     public boolean reliesOnLocks() {
         return gate.reliesOnLocks();
+    }
+
+    @Override
+    public Optional<String> staleSnapshot() {
+        return gate.staleSnapshot();
     }
 
     @Override

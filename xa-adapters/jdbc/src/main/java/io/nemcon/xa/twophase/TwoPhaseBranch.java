@@ -94,7 +94,7 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
 
     @Override
     public boolean hasSnapshot() {
-        return database.work().any() && gate.keepsSnapshot() && !gate.isKnownToHaveNoSnapshot();
+        return database.work().any() && gate.keepsSnapshot() && !gate.allowsLateLock();
     }
 
     /** What is done over other connections does not overlap: phase two in undo mode, and the cancel of a statement. */

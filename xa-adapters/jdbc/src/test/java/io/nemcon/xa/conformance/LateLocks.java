@@ -1,12 +1,15 @@
 package io.nemcon.xa.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.client.lock.LockException;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.TestMariaDb;
 import io.nemcon.xa.testkit.TestMySql;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.Status;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -22,6 +25,8 @@ record LateLocks(ContractCase test, ContractApplication application) {
         assertGrantedAfter("update account set balance = balance + 1 where id = 2");
         assertRefusedAfter("select balance from account where id = 2");
         assertRefusedAfter(INSERT, "select balance from account where id = 2");
+        assertGrantedAfter("select 1");
+        assertGrantedAfter("select balance from account where id = 2 for update");
         assertGrantedAfter("insert into account select 100, balance from account where id = 2");
         if (test.login().mode() != Mode.UNDO) { // an undo log has to be installed again after such changes
             verifyHiddenReads();
@@ -38,12 +43,27 @@ record LateLocks(ContractCase test, ContractApplication application) {
             administer("create trigger conformance.reads_rate before insert on conformance.account for each row"
                     + " begin declare found int; select count(*) into found from conformance.rate; end");
             assertGrantedOnlyWithFreshReads(INSERT);
+            assertCommitFailsAfterHiddenRead();
         } finally {
             administer(
                     "drop trigger if exists conformance.reads_rate",
                     "drop function if exists conformance.rate_now",
                     "drop table if exists conformance.rate");
         }
+    }
+
+    /** No query follows the lock here, but the trigger reads from the old snapshot again. */
+    private void assertCommitFailsAfterHiddenRead() throws Exception {
+        LockingTransaction transaction = application.transaction();
+        transaction.begin();
+        try (Connection own = application.orders().getConnection()) {
+            ContractCase.execute(own, "select rate_now()");
+            transaction.lock("late");
+            ContractCase.execute(own, INSERT);
+        }
+        assertThatThrownBy(transaction::commit)
+                .isInstanceOf(RollbackException.class)
+                .hasMessageContaining("lock too late");
     }
 
     private void administer(String... statements) throws SQLException {
@@ -62,7 +82,7 @@ record LateLocks(ContractCase test, ContractApplication application) {
         assertThat(assertGrantedOnlyWithFreshReads(statements)).isFalse();
     }
 
-    /** Returns whether locks were granted. Asserts that this is so exactly if the next read is fresh. */
+    /** Returns whether the transaction may go on after its locks. Asserts that its next read is fresh then. */
     private boolean assertGrantedOnlyWithFreshReads(String... statements) throws Exception {
         LockingTransaction transaction = application.transaction();
         transaction.begin();
@@ -72,22 +92,30 @@ record LateLocks(ContractCase test, ContractApplication application) {
                 ContractCase.execute(own, statement);
             }
             ContractCase.execute(other, "update account set balance = balance + 1 where id = 9");
-            boolean granted = locksTwice(transaction);
-            boolean fresh = balance(own) == balance(other);
-            assertThat(granted).as("granted after %s", statements[0]).isEqualTo(fresh);
-            return granted;
+            if (!locksTwice(transaction, own)) {
+                return false;
+            }
+            try {
+                assertThat(balance(own)).as("read after %s", statements[0]).isEqualTo(balance(other));
+                return true;
+            } catch (SQLException refused) {
+                assertThat(refused.getMessage()).contains("lock too late");
+                assertThat(transaction.getStatus()).isEqualTo(Status.STATUS_MARKED_ROLLBACK);
+                return false;
+            }
         } finally {
             transaction.rollback();
         }
     }
 
-    private static boolean locksTwice(LockingTransaction transaction) throws InterruptedException {
+    private static boolean locksTwice(LockingTransaction transaction, Connection own) throws Exception {
         try {
             transaction.lock("late");
         } catch (LockException refused) {
             assertThat(refused.kind()).isEqualTo(LockException.Kind.TOO_LATE);
             return false;
         }
+        ContractCase.execute(own, "update account set balance = balance + 1 where id = 3");
         transaction.lock("later"); // the check for the first one has taken no snapshot
         return true;
     }

@@ -105,9 +105,10 @@ record OwnPools(ConfiguredDatabases databases) {
         }
         NemconDataSource database = databases.inPlaceOf(settings, resource, NamedDatabases.prefixOf(name));
         if (!(pool instanceof HikariDataSource hikari)) {
-            LOG.info(
+            LOG.warn(
                     "The data source '{}' is replaced by a HikariCP pool with its login and size, because Nemcon opens"
-                            + " the connections to H2 and to a list of servers itself.",
+                            + " the connections to H2 and to a list of servers itself. Its other settings, such as"
+                            + " timeouts, do not apply.",
                     name);
             return DataSourceProxies.of(pool, database);
         }
