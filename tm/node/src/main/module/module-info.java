@@ -24,6 +24,9 @@ module io.nemcon.node {
             io.nemcon.server,
             io.nemcon.spring.boot,
             io.nemcon.xa;
+    exports io.nemcon.node.internal to
+            io.nemcon.client,
+            io.nemcon.server;
     exports io.nemcon.node.log.local to
             io.nemcon.client,
             io.nemcon.server,

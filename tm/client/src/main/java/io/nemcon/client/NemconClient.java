@@ -82,7 +82,9 @@ final class NemconClient implements Nemcon {
                         config.transactionsMax(),
                         config.decidedBy() == DecidedBy.AUTO,
                         config.folder() != null),
-                metrics);
+                metrics,
+                config.closeTimeout(),
+                config.isInMemory());
         this.userTransaction = manager.userTransaction();
         userTransaction.keepLocksOf(holds);
         this.registry = manager.synchronizationRegistry();
@@ -242,6 +244,7 @@ final class NemconClient implements Nemcon {
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
+            manager.propagation().drain();
             closeAgent();
             services.close();
             locks.close();

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     60 s
  * @param requestTimeout how long one request to the group is tried before it fails; default 10 s
  * @param sessionTtl how long the group keeps the session of a silent client, 100 ms to 1 h; default 10 s
- * @param closeTimeout how long {@link Nemcon#close} waits for open transactions; default 10 s
+ * @param closeTimeout how long {@link Nemcon#close} waits for joined transactions, and then for its own; default 10 s
  * @param transactionsMax limit of open transactions; default 100,000
  * @param branchesMax limit of branches of one transaction, up to 256; default 64
  * @param threadsMax limit of threads that prepare and commit branches in parallel; default 64. With none free the
@@ -318,8 +318,8 @@ public record NemconConfig(
     }
 
     /**
-     * Sets how long {@link Nemcon#close} waits for open transactions before it rolls them back; zero for not at all.
-     * Default: 10 s.
+     * Sets how long {@link Nemcon#close} waits for joined transactions, and then for its own, before it rolls them
+     * back; zero for not at all. Default: 10 s.
      */
     public NemconConfig closeTimeout(Duration value) {
         return with(draft -> draft.closeTimeout = value);

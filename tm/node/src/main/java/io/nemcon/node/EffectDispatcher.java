@@ -24,6 +24,7 @@ final class EffectDispatcher {
     private final Host host;
     private final LeaderDuties duties;
     private final JoinedCommits joinedCommits;
+    private final PhaseTwoWaits phaseTwo;
     private final Attachments attachments;
     private final DeferrableCommands timeout;
 
@@ -31,6 +32,7 @@ final class EffectDispatcher {
             Host host,
             LeaderDuties duties,
             JoinedCommits joinedCommits,
+            PhaseTwoWaits phaseTwo,
             Attachments attachments,
             DeferrableCommands timeout,
             RoutineLog routine) {
@@ -38,6 +40,7 @@ final class EffectDispatcher {
         this.host = host;
         this.duties = duties;
         this.joinedCommits = joinedCommits;
+        this.phaseTwo = phaseTwo;
         this.attachments = attachments;
         this.timeout = timeout;
     }
@@ -66,6 +69,9 @@ final class EffectDispatcher {
             attachments.detach(ended.session());
             routine.log(LOG, "session {} ended: {}", ended.session(), ended.reason());
         } else if (effect instanceof Effect.JoinedDecided decided) {
+            if (duties.leading()) {
+                phaseTwo.decided(decided, joinedCommits.causeOf(decided));
+            }
             joinedCommits.decided(decided);
             decided.joins()
                     .forEach(session -> attachments.tell(

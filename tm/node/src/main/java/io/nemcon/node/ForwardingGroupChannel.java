@@ -10,6 +10,7 @@ import io.nemcon.core.protocol.JoinedVote;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.Topics;
+import io.nemcon.node.internal.PhaseTwo;
 import io.nemcon.node.recent.AgentReport;
 import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.node.watch.Watch;
@@ -61,6 +62,16 @@ public abstract class ForwardingGroupChannel implements GroupChannel {
     @Override
     public CompletableFuture<Result> commitJoined(Command.FromSession decide, long votesWithinMs) {
         return channel.commitJoined(decide, votesWithinMs);
+    }
+
+    @Override
+    public CompletableFuture<PhaseTwo.Progress> awaitPhaseTwo(PhaseTwo.Wait request) {
+        return channel.awaitPhaseTwo(request);
+    }
+
+    @Override
+    public CompletableFuture<Void> acknowledge(PhaseTwo.Acknowledgement acknowledgement) {
+        return channel.acknowledge(acknowledgement);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.nemcon.core.protocol.JoinedVote;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.Topics;
+import io.nemcon.node.internal.PhaseTwo;
 import io.nemcon.node.recent.AgentReport;
 import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.node.watch.Watch;
@@ -80,6 +81,19 @@ public interface GroupChannel extends AutoCloseable {
      * only in the leader's memory, and a new leader asks again.
      */
     CompletableFuture<Void> vote(JoinedVote vote);
+
+    /**
+     * Asks whether the sessions that joined a decided transaction have carried the decision out. Completes when they
+     * have, and otherwise after about a second: call again. An older node refuses.
+     */
+    default CompletableFuture<PhaseTwo.Progress> awaitPhaseTwo(PhaseTwo.Wait request) {
+        return CompletableFuture.completedFuture(PhaseTwo.Progress.OVER);
+    }
+
+    /** Tells the leader that a joined session has carried a decision out. An older node refuses. */
+    default CompletableFuture<Void> acknowledge(PhaseTwo.Acknowledgement acknowledgement) {
+        return CompletableFuture.completedFuture(null);
+    }
 
     /**
      * Tells the leader how a resource is, for people who ask. Completes when it knows. An older node refuses, and a

@@ -235,6 +235,30 @@ final class JoinedCommits {
     }
 
     /**
+     * Returns which joined session made a transaction abort, and why; empty if none did. Call it before {@link
+     * #decided}.
+     */
+    String causeOf(Effect.JoinedDecided decided) {
+        Commit commit = underWay.get(decided.gtrid());
+        JoinedVote refusal = commit == null ? null : commit.votes.refusal();
+        if (decided.reason() == Reason.JOINED_VOTED_NO && refusal != null) {
+            return service(List.of(refusal.session())) + " voted NO: " + ForeignText.shown(refusal.why());
+        } else if (decided.reason() == Reason.JOINED_UNANSWERED && commit != null) {
+            return service(commit.votes.missing()) + " did not vote in time";
+        } else if (decided.reason() == Reason.JOINED_SESSION_ENDED) {
+            List<SessionId> ended = decided.joins().stream()
+                    .filter(session -> !ledger.get().isAlive(session))
+                    .toList();
+            return service(ended) + " stopped or lost its session before the decision";
+        }
+        return "";
+    }
+
+    private String service(List<SessionId> sessions) {
+        return "the service " + PhaseTwoWaits.describe(ledger.get(), sessions);
+    }
+
+    /**
      * Answers the owner when the ledger has applied a decision, be it this node's or an earlier one of another node.
      */
     void decided(Effect.JoinedDecided decided) {

@@ -24,6 +24,7 @@ import io.nemcon.core.protocol.Topics;
 import io.nemcon.node.budget.LedgerAdmission;
 import io.nemcon.node.budget.StateBudget;
 import io.nemcon.node.host.Host;
+import io.nemcon.node.internal.PhaseTwo;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.LogListener;
 import io.nemcon.node.log.LogState;
@@ -76,6 +77,7 @@ public final class LedgerNode implements AutoCloseable {
     private final LedgerAdmission admission;
     private final LeaderDuties duties;
     private final JoinedCommits joinedCommits;
+    private final PhaseTwoWaits phaseTwo;
     private final DeadlockDetector detector;
     private final LedgerReads reads;
     private final SharedConfirmation heartbeats;
@@ -122,6 +124,7 @@ public final class LedgerNode implements AutoCloseable {
                 command -> proposeOwn(command, this.log.state().term()),
                 (session, gtrid) ->
                         attachments.tell(session, listener -> listener.votesWanted(session, List.of(gtrid))));
+        this.phaseTwo = new PhaseTwoWaits(host, () -> ledger, attachments);
         this.disconnections = new Disconnections(
                 () -> ledger,
                 duties.leases(),
@@ -129,7 +132,7 @@ public final class LedgerNode implements AutoCloseable {
                 command -> proposeOwn(command, this.log.state().term()));
         this.detector = new DeadlockDetector(host, () -> ledger, attachments);
         this.effectDispatcher =
-                new EffectDispatcher(host, duties, joinedCommits, attachments, timeout, config.routineLog());
+                new EffectDispatcher(host, duties, joinedCommits, phaseTwo, attachments, timeout, config.routineLog());
         this.leaderless = new Leaderless(host::nanoTime);
         this.reads = new LedgerReads(host, this.log, () -> ledger);
         this.heartbeats = new SharedConfirmation(host, ticker, reads, this.log.asked());
@@ -422,6 +425,17 @@ public final class LedgerNode implements AutoCloseable {
         return atLeader(answer -> joinedCommits.commit(decide, votesWithinMs, answer));
     }
 
+    CompletableFuture<PhaseTwo.Progress> awaitPhaseTwo(PhaseTwo.Wait request) {
+        return atLeader(answer -> phaseTwo.await(request, answer));
+    }
+
+    CompletableFuture<Void> acknowledge(PhaseTwo.Acknowledgement acknowledgement) {
+        return atLeader(taken -> {
+            phaseTwo.acknowledged(acknowledgement);
+            taken.complete(null);
+        });
+    }
+
     CompletableFuture<WaitNotice> reportWaits(WaitReport report) {
         return atLeader(answer -> answer.complete(detector.onReport(report)));
     }
@@ -504,6 +518,7 @@ public final class LedgerNode implements AutoCloseable {
         admission.tick(ledger);
         disconnections.tick(host.nanoTime());
         joinedCommits.tick(host.nanoTime());
+        phaseTwo.tick(host.nanoTime());
         reads.tick(host.nanoTime());
         tellWatchers(host.nanoTime());
         tellLeaderless();
@@ -513,6 +528,7 @@ public final class LedgerNode implements AutoCloseable {
         return log.state().role() != Role.CANDIDATE
                 && duties.isIdle()
                 && joinedCommits.isIdle()
+                && phaseTwo.isIdle()
                 && reads.isIdle()
                 && watches.size() == 0
                 && leaderless.isEmpty();
@@ -575,10 +591,12 @@ public final class LedgerNode implements AutoCloseable {
                 time.lead(ledger.timeMs());
                 admission.measure(ledger);
                 joinedCommits.follow(state.leader());
+                phaseTwo.follow(state.leader());
                 duties.lead(state.term());
             } else {
                 duties.follow();
                 joinedCommits.follow(state.leader());
+                phaseTwo.follow(state.leader());
             }
             if (state.role() == Role.STOPPED) {
                 reads.stop();
@@ -623,6 +641,7 @@ public final class LedgerNode implements AutoCloseable {
         public void onFailure(Throwable cause) {
             duties.follow();
             joinedCommits.follow("");
+            phaseTwo.follow("");
             onStopped.accept(cause);
         }
     }

@@ -12,6 +12,7 @@ import io.nemcon.core.protocol.Enums;
 import io.nemcon.core.protocol.JoinedVote;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.QueryCodec;
+import io.nemcon.node.internal.PhaseTwo;
 import io.nemcon.node.recent.AgentReport;
 import io.nemcon.node.recent.ReportHistory;
 import io.nemcon.node.watch.WatchCodec;
@@ -46,6 +47,12 @@ public final class LedgerProtocol {
 
     /** A {@link JoinedVote}; answered with nothing. */
     public static final int VOTE = 7;
+
+    /** A {@link PhaseTwo.Wait}; answered with a {@link PhaseTwo.Progress}. Nodes of earlier releases refuse it. */
+    public static final int AWAIT_PHASE_TWO = 8;
+
+    /** A {@link PhaseTwo.Acknowledgement}; answered with nothing. Nodes of earlier releases refuse it. */
+    public static final int ACKNOWLEDGE = 9;
 
     /** A {@link ReadCodec} read; answered by any node. */
     public static final int READ = 16;

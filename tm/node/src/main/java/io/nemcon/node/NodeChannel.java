@@ -13,6 +13,7 @@ import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.Topics;
+import io.nemcon.node.internal.PhaseTwo;
 import io.nemcon.node.watch.Watch;
 import io.nemcon.node.watch.WatchListener;
 import io.nemcon.node.watch.WatchPoint;
@@ -102,6 +103,16 @@ final class NodeChannel implements GroupChannel {
                             + " be a COMMIT of the sender's own transaction, and must not list those sessions"));
         }
         return node.commitJoined(decide, votesWithinMs);
+    }
+
+    @Override
+    public CompletableFuture<PhaseTwo.Progress> awaitPhaseTwo(PhaseTwo.Wait request) {
+        return node.awaitPhaseTwo(request);
+    }
+
+    @Override
+    public CompletableFuture<Void> acknowledge(PhaseTwo.Acknowledgement acknowledgement) {
+        return node.acknowledge(acknowledgement);
     }
 
     @Override

@@ -13,6 +13,8 @@ public final class WireRequest {
             Map.entry(5, "NODE_STATUS"),
             Map.entry(6, "COMMIT_JOINED"),
             Map.entry(7, "VOTE"),
+            Map.entry(8, "AWAIT_PHASE_TWO"),
+            Map.entry(9, "ACKNOWLEDGE"),
             Map.entry(16, "READ"),
             Map.entry(17, "MEMBERS"),
             Map.entry(18, "EVENTS"),

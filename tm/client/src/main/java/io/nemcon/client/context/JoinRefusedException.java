@@ -1,5 +1,7 @@
 package io.nemcon.client.context;
 
+import org.jspecify.annotations.Nullable;
+
 /** Thrown when this process can't join another one's transaction. No work was done in it. */
 public final class JoinRefusedException extends RuntimeException {
 
@@ -26,15 +28,30 @@ public final class JoinRefusedException extends RuntimeException {
     }
 
     private final Kind kind;
+    private final Receipt.@Nullable Kind redirection;
+
+    /** Creates a refusal of the kind {@link Kind#REFUSED} for a call that another instance of the service can serve. */
+    public JoinRefusedException(Receipt.Kind redirection, String message) {
+        super(message);
+        this.kind = Kind.REFUSED;
+        this.redirection = redirection;
+    }
 
     public JoinRefusedException(Kind kind, String message) {
         super(message);
         this.kind = kind;
+        this.redirection = null;
     }
 
     public JoinRefusedException(Kind kind, String message, Throwable cause) {
         super(message, cause);
+        this.redirection = null;
         this.kind = kind;
+    }
+
+    /** Returns the receipt that sends the caller to another instance; null if none would serve the call. */
+    public @Nullable Receipt receiptFor(@Nullable NumberedCall call) {
+        return redirection == null || call == null ? null : new Receipt(call.number(), redirection);
     }
 
     /** Returns why the transaction was not joined. */

@@ -20,6 +20,23 @@ public interface JoinedScope extends AutoCloseable {
     void setRollbackOnly();
 
     /**
+     * Like {@link #setRollbackOnly()}, with a reason that the caller's exception shows if it tries to commit.
+     *
+     * @param call names what has failed
+     */
+    default void setRollbackOnly(String call, Throwable failure) {
+        setRollbackOnly();
+    }
+
+    /**
+     * Returns the receipt for the reply to the call that this scope serves; null if that has no number. Ask for it when
+     * the work is done, because it says what was written and which services were called.
+     */
+    default @Nullable Receipt receipt() {
+        return null;
+    }
+
+    /**
      * Takes the transaction off the thread. The work done in it is committed or rolled back with the transaction, not
      * here. Idempotent.
      */

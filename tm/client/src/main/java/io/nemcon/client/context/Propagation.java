@@ -1,5 +1,6 @@
 package io.nemcon.client.context;
 
+import io.nemcon.node.host.Host;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,21 @@ public interface Propagation {
     }
 
     /**
+     * Begins a call of a service in the thread's transaction; null if the thread has none. Unlike a bare context, it
+     * lets the service refuse repeats and calls that reach the wrong instance, and checks that the service has joined.
+     *
+     * @throws IllegalStateException like {@link #current}
+     */
+    default @Nullable ServiceCall beginCall() {
+        TransactionContext context = current();
+        if (context == null) {
+            return null;
+        }
+        NumberedCall call = new NumberedCall(context, Host.real().randomLong());
+        return () -> call;
+    }
+
+    /**
      * Joins a transaction: the calling thread works in it until the scope is closed. The first time in this process
      * this blocks for one entry of the group's log.
      *
@@ -63,6 +79,36 @@ public interface Propagation {
     default JoinedScope joinOnce(NumberedCall call, String target) {
         return join(call.context());
     }
+
+    /**
+     * Like {@link #joinOnce(NumberedCall, String)}, but also refuses the call if another instance of this service has
+     * written in the transaction. Send {@link JoinedScope#receipt} with the reply.
+     *
+     * @param participants the call's header {@value ServiceCall#PARTICIPANTS_HEADER}, or null
+     */
+    default JoinedScope joinOnce(NumberedCall call, String target, @Nullable String participants) {
+        return joinOnce(call, target);
+    }
+
+    /**
+     * Refuses transactions and connections on the calling thread, until the scope is closed or the thread joins a
+     * transaction. This is for a request that carries a transaction which nobody is known to join.
+     *
+     * @param why the message of the exceptions
+     */
+    default JoinedScope refuseWorkUntilJoined(String why) {
+        return NoScope.INSTANCE;
+    }
+
+    /** Adds a listener for all threads that join a transaction from now on. */
+    default void addJoinListener(JoinListener listener) {}
+
+    /**
+     * Refuses to join further transactions, and waits until those that this process has joined are over, for the close
+     * timeout at most. Calls of these transactions are still served. {@code Nemcon.close()} does the same, so call this
+     * only to let them finish before your server stops accepting requests.
+     */
+    default void drain() {}
 
     /**
      * Whether the calling thread has joined a transaction and not yet closed the scope, even if it has suspended that

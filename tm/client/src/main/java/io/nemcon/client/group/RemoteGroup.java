@@ -26,6 +26,7 @@ import io.nemcon.node.ReadAnswer;
 import io.nemcon.node.ReadCodec;
 import io.nemcon.node.ReadLevel;
 import io.nemcon.node.host.Host;
+import io.nemcon.node.internal.PhaseTwo;
 import io.nemcon.node.recent.AgentReport;
 import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.node.watch.Watch;
@@ -213,6 +214,23 @@ public final class RemoteGroup implements GroupChannel {
     public CompletableFuture<Result> commitJoined(Command.FromSession decide, long votesWithinMs) {
         byte[] request = LedgerProtocol.encodeCommitJoined(decide, votesWithinMs);
         return proposeFor(decide.header().session(), LedgerProtocol.COMMIT_JOINED, request);
+    }
+
+    @Override
+    public CompletableFuture<PhaseTwo.Progress> awaitPhaseTwo(PhaseTwo.Wait request) {
+        return askFor(
+                request.gtrid().session(),
+                LedgerProtocol.AWAIT_PHASE_TWO,
+                request.toBytes(),
+                config.requestTimeout(),
+                PhaseTwo.Progress::fromBytes,
+                PhaseTwo.Progress.OVER);
+    }
+
+    @Override
+    public CompletableFuture<Void> acknowledge(PhaseTwo.Acknowledgement acknowledgement) {
+        return ask(
+                LedgerProtocol.ACKNOWLEDGE, acknowledgement.toBytes(), config.heartbeatTimeout(), RemoteGroup::nothing);
     }
 
     @Override

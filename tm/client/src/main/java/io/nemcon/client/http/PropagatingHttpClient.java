@@ -2,6 +2,8 @@ package io.nemcon.client.http;
 
 import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.Propagation;
+import io.nemcon.client.context.Receipt;
+import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
 import java.io.IOException;
 import java.net.Authenticator;
@@ -18,7 +20,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -83,50 +84,67 @@ public final class PropagatingHttpClient extends HttpClient {
         return new PropagatingHttpClient(client, propagation, takesPart, follows ? withoutRedirects(client) : null);
     }
 
-    private HttpRequest inTransaction(HttpRequest request) {
+    /** Returns null if the request is not to carry the thread's transaction. */
+    private @Nullable ServiceCall callFor(HttpRequest request) {
         boolean hasOne = request.headers().firstValue(TransactionContext.HEADER).isPresent();
-        if (hasOne || !takesPart.test(request.uri())) {
+        return hasOne || !takesPart.test(request.uri()) ? null : propagation.beginCall();
+    }
+
+    private static HttpRequest carrying(HttpRequest request, @Nullable ServiceCall call) {
+        if (call == null) {
             return request;
         }
-        TransactionContext context = propagation.current();
-        if (context == null) {
-            return request;
+        HttpRequest.Builder carrying = HttpRequest.newBuilder(request, (name, value) -> true);
+        call.forEachHeader(carrying::setHeader);
+        return carrying.build();
+    }
+
+    /** A redirect may have led to a service that did not get the transaction. */
+    private <T> HttpResponse<T> replied(HttpResponse<T> response, @Nullable ServiceCall call) {
+        if (call != null && takesPart.test(response.uri())) {
+            call.repliedOverHttp(
+                    response.uri().getHost()
+                            + (response.uri().getPort() < 0
+                                    ? ""
+                                    : ":" + response.uri().getPort()),
+                    response.request().method(),
+                    response.statusCode(),
+                    response.headers().firstValue(Receipt.HEADER).orElse(null));
         }
-        NumberedCall call =
-                new NumberedCall(context, ThreadLocalRandom.current().nextLong());
-        return HttpRequest.newBuilder(request, (name, value) -> true)
-                .setHeader(TransactionContext.HEADER, call.transactionHeader())
-                .setHeader(NumberedCall.HEADER, call.numberHeader())
-                .build();
+        return response;
     }
 
     @Override
     public <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> handler)
             throws IOException, InterruptedException {
-        HttpRequest first = inTransaction(request);
+        ServiceCall call = callFor(request);
+        HttpRequest first = carrying(request, call);
         HttpClient own = ownFor(first);
-        return own == null
-                ? client.send(first, handler)
-                : following(own, handler).send(first);
+        return replied(
+                own == null
+                        ? client.send(first, handler)
+                        : following(own, handler).send(first),
+                call);
     }
 
     @Override
     public <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpRequest request, BodyHandler<T> handler) {
-        HttpRequest first = inTransaction(request);
-        HttpClient own = ownFor(first);
-        return own == null
-                ? client.sendAsync(first, handler)
-                : following(own, handler).sendAsync(first, null);
+        return sendAsync(request, handler, null);
     }
 
     @Override
     public <T> CompletableFuture<HttpResponse<T>> sendAsync(
-            HttpRequest request, BodyHandler<T> handler, PushPromiseHandler<T> pushed) {
-        HttpRequest first = inTransaction(request);
+            HttpRequest request, BodyHandler<T> handler, @Nullable PushPromiseHandler<T> pushed) {
+        ServiceCall call = callFor(request);
+        HttpRequest first = carrying(request, call);
         HttpClient own = ownFor(first);
-        return own == null
-                ? client.sendAsync(first, handler, pushed)
-                : following(own, handler).sendAsync(first, pushed);
+        CompletableFuture<HttpResponse<T>> response;
+        if (own != null) {
+            response = following(own, handler).sendAsync(first, pushed);
+        } else {
+            response = pushed == null ? client.sendAsync(first, handler) : client.sendAsync(first, handler, pushed);
+        }
+        return call == null ? response : response.thenApply(answer -> replied(answer, call));
     }
 
     /** The client for a request that carries a transaction, so that its redirects can be checked. Null for others. */

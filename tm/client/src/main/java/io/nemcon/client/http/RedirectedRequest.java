@@ -1,7 +1,6 @@
 package io.nemcon.client.http;
 
-import io.nemcon.client.context.NumberedCall;
-import io.nemcon.client.context.TransactionContext;
+import io.nemcon.client.context.ServiceCall;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -90,7 +89,7 @@ record RedirectedRequest<T>(
     }
 
     private static boolean isOfTransaction(String header) {
-        return header.equalsIgnoreCase(TransactionContext.HEADER) || header.equalsIgnoreCase(NumberedCall.HEADER);
+        return ServiceCall.HEADERS.stream().anyMatch(header::equalsIgnoreCase);
     }
 
     private HttpRequest to(URI address, HttpRequest asked, int status) {

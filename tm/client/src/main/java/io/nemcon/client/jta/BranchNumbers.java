@@ -8,7 +8,7 @@ import io.nemcon.core.id.ResourceName;
 final class BranchNumbers {
 
     /** Branch numbers that one session has in one transaction. */
-    static final int MAX = 1 << 20;
+    static final int MAX = BranchId.NUMBERS_PER_SESSION;
 
     private final Gtrid gtrid;
     private final boolean decidedElsewhere;

@@ -15,7 +15,9 @@ record Environment(
         RecoveryNotice recovery,
         JtaConfig config,
         MetricSink metrics,
-        CommitLatencies latencies) {
+        CommitLatencies latencies,
+        Warnings warnings,
+        boolean inMemory) {
 
     /** Whether databases may decide transactions, by the configuration and by what the group's ledger knows. */
     boolean databasesDecide() {

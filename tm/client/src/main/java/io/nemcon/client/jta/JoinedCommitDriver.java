@@ -73,7 +73,7 @@ final class JoinedCommitDriver implements Terminator {
         this.environment = environment;
         this.deadline = TransactionDeadline.in(context.millisLeft(), environment.host());
         this.protocol = new JoinProtocol(session, context.gtrid());
-        this.transaction = new JoinedTransaction(context.gtrid(), place, deadline, environment, parts -> {
+        this.transaction = new JoinedTransaction(context.gtrid(), session, place, deadline, environment, parts -> {
             made = parts;
             return this;
         });
@@ -247,6 +247,7 @@ final class JoinedCommitDriver implements Terminator {
 
     private void prepare() {
         TransactionParts parts = parts();
+        transaction.awaitChecksOfCalls();
         parts.lifecycle().claimCommit();
         parts.synchronizations().before(transaction, parts.lifecycle(), environment.threads());
         if (!parts.lifecycle().startEnding()) {
@@ -400,7 +401,14 @@ final class JoinedCommitDriver implements Terminator {
         } finally {
             lock.unlock();
         }
-        all.remove(this);
+        try {
+            complete(known);
+        } finally {
+            all.finished(this, !failed && protocol.isOutcomeVisible());
+        }
+    }
+
+    private void complete(Outcome known) {
         release();
         TransactionParts parts = parts();
         int status =

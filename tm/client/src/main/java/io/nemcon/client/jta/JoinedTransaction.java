@@ -1,6 +1,7 @@
 package io.nemcon.client.jta;
 
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.SessionId;
 import java.util.function.Function;
 
 /**
@@ -11,11 +12,12 @@ final class JoinedTransaction extends NemconTransaction {
 
     JoinedTransaction(
             Gtrid gtrid,
+            SessionId session,
             int place,
             TransactionDeadline deadline,
             Environment environment,
             Function<TransactionParts, Terminator> end) {
-        super(gtrid, place, deadline, environment, end);
+        super(gtrid, session, place, deadline, environment, end);
     }
 
     @Override

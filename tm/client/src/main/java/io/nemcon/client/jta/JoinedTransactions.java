@@ -2,6 +2,7 @@ package io.nemcon.client.jta;
 
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinRefusedException.Kind;
+import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.session.JoinRequests;
 import io.nemcon.client.session.JoinedListener;
@@ -11,10 +12,13 @@ import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.JoinedVote;
 import io.nemcon.core.protocol.Outcome;
+import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
+import io.nemcon.node.internal.PhaseTwo;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +44,7 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
     private static final long ASK_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int ASKED_AT_ONCE_MAX = 1_000;
+    private static final long DRAIN_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int WAITING_MAX = 10_000;
 
     /** Limit of the time left in a context. A larger value is taken for this one, so that sums don't overflow. */
@@ -59,6 +64,8 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
     private Host.@Nullable Workforce pool;
 
     private boolean closed;
+
+    private final AtomicBoolean draining = new AtomicBoolean();
 
     /** Used by the ticking thread only. */
     private long askedNanos;
@@ -142,6 +149,7 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
         if (context.millisLeft() == 0) {
             throw new JoinRefusedException(Kind.OVER, "tx " + gtrid + " had already timed out when the caller sent it");
         }
+        requireNotDraining(gtrid);
         int partsMax = environment.config().resolvingMax();
         if (parts.size() >= partsMax) {
             throw new JoinRefusedException(
@@ -157,6 +165,46 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
             return part;
         }
         throw refused(gtrid, joining.result());
+    }
+
+    /** Returns the session under which this process has joined the transaction; null if it has not. */
+    @Nullable
+    SessionId sessionIn(Gtrid gtrid) {
+        JoinedCommitDriver part = parts.get(gtrid);
+        return part == null ? null : part.session();
+    }
+
+    void requireNotDraining(Gtrid gtrid) {
+        if (draining.get()) {
+            throw new JoinRefusedException(
+                    Receipt.Kind.STOPPING,
+                    "tx " + gtrid + " can't be joined, because this instance is shutting down: call another instance");
+        }
+    }
+
+    /** Refuses further joins. The first call waits for the joined transactions, and rolls back those that are left. */
+    void drain(Duration timeout) {
+        if (draining.getAndSet(true)) {
+            return;
+        }
+        Host host = environment.host();
+        long untilNanos = host.nanoTime() + timeout.toNanos();
+        try {
+            while ((!joining.isEmpty() || !parts.isEmpty()) && untilNanos - host.nanoTime() > 0) {
+                host.sleep(DRAIN_POLL_NANOS);
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        if (!parts.isEmpty()) {
+            LOG.warn(
+                    "client {} is closing with {} transactions that it has joined; those that are undecided are rolled"
+                            + " back. To wait longer, raise its close timeout",
+                    environment.config().name(),
+                    parts.size());
+            forEach(transaction ->
+                    transaction.rollBackSoon(new RollbackCause(Reason.SESSION_ENDED, "it was shut down")));
+        }
     }
 
     private JoinRequests.Joining ask(TransactionContext context) {
@@ -211,7 +259,18 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
         JoinedCommitDriver part = parts.get(gtrid);
         if (part != null && outcome != Outcome.PENDING) {
             part.decided(outcome);
+        } else if (outcome != Outcome.PENDING) {
+            acknowledge(new PhaseTwo.Acknowledgement(environment.sessions().id(), gtrid, false));
         }
+    }
+
+    /** If the acknowledgement gets lost, the leader tells the outcome again. */
+    private void acknowledge(PhaseTwo.Acknowledgement acknowledgement) {
+        requests.acknowledge(acknowledgement).whenComplete((taken, failure) -> {
+            if (failure != null) {
+                LOG.debug("tx {}: the end of phase two is not reported now", acknowledgement.gtrid(), failure);
+            }
+        });
     }
 
     /** Sends a vote. If it gets lost, the leader asks for it again. */
@@ -286,8 +345,11 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
         return workers.execute(task);
     }
 
-    void remove(JoinedCommitDriver part) {
-        parts.remove(part.transaction().gtrid(), part);
+    /** @param visible whether readers see the outcome in all of the part's branches */
+    void finished(JoinedCommitDriver part, boolean visible) {
+        Gtrid gtrid = part.transaction().gtrid();
+        parts.remove(gtrid, part);
+        acknowledge(new PhaseTwo.Acknowledgement(part.session(), gtrid, visible));
     }
 
     /** Stops the pool. Undecided parts end with the session; branches of decided ones are left to the agents. */

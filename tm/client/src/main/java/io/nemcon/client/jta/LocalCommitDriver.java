@@ -143,6 +143,13 @@ final class LocalCommitDriver {
         return drive(protocol.rollback(branches.participants(), reason, why));
     }
 
+    /** Whether other processes may have joined, and the group has told the outcome which they have to carry out. */
+    boolean isDecidedForServices(Told result) {
+        return propagated
+                && result.kind() != Told.Kind.UNKNOWN
+                && (decided == Outcome.COMMITTED || decided == Outcome.ABORTED);
+    }
+
     /** The transaction has timed out: cancels branches that are being asked for their votes. */
     void cancelVoting() {
         branches.cancelVoting();

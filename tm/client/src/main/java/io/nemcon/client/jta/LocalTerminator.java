@@ -61,10 +61,14 @@ final class LocalTerminator implements Terminator {
             return told;
         }
         RollbackCause cause = lifecycle.cause();
-        return end(
-                cause == null
-                        ? this::commitBranches
-                        : () -> begin(COMMIT_HAS_BEGUN).rollback(cause.reason(), cause.why()));
+        return end(() -> awaitServices(
+                cause == null ? commitBranches() : begin(COMMIT_HAS_BEGUN).rollback(cause.reason(), cause.why())));
+    }
+
+    /** Only the application's own thread waits: after a timeout nobody needs to see the end at once. */
+    private Told awaitServices(Told told) {
+        LocalCommitDriver driver = completion;
+        return driver != null && driver.isDecidedForServices(told) ? new ServicesPhaseTwo(parts).await(told) : told;
     }
 
     /**
@@ -93,7 +97,7 @@ final class LocalTerminator implements Terminator {
     @Override
     public Told rollback(RollbackCause why) {
         if (!lifecycle.isTaken()) {
-            return rollBack(why);
+            return end(() -> awaitServices(rollBackBranches(why)));
         }
         cancelAll(); // stops what a synchronization is doing, for that holds up the commit
         Told told = rollBack(why);
@@ -102,9 +106,13 @@ final class LocalTerminator implements Terminator {
     }
 
     private Told rollBack(RollbackCause why) {
+        return end(() -> rollBackBranches(why));
+    }
+
+    private Told rollBackBranches(RollbackCause why) {
         RollbackCause first = lifecycle.cause();
         RollbackCause cause = first == null ? why : first;
-        return end(() -> begin(cause.why()).rollback(cause.reason(), cause.why()));
+        return begin(cause.why()).rollback(cause.reason(), cause.why());
     }
 
     private Told end(Supplier<Told> steps) {

@@ -12,6 +12,7 @@ import io.nemcon.client.session.TransactionSlot;
 import io.nemcon.core.commit.Told;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.LockWant;
 import io.nemcon.core.protocol.Reason;
 import jakarta.transaction.HeuristicMixedException;
@@ -26,6 +27,7 @@ import java.sql.SQLTransactionRollbackException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,12 @@ public class NemconTransaction implements Transaction {
     private final Context context = new Context();
     private final Terminator terminator;
     private final TransactionWaits waits;
+    private final TransactionParts parts;
+    private final SessionId session;
+    private final AtomicInteger joins = new AtomicInteger();
+
+    /** Null until a call is sent or served in it. Written under the lock. */
+    private volatile @Nullable OutgoingCalls calls;
 
     private final Object lock = new Object();
 
@@ -66,11 +74,13 @@ public class NemconTransaction implements Transaction {
     private volatile boolean propagated;
 
     /**
+     * @param session the session under which this process takes part
      * @param place place of this process's session in it, see {@link BranchNumbers}
      * @param end creates what ends it
      */
     NemconTransaction(
             Gtrid gtrid,
+            SessionId session,
             int place,
             TransactionDeadline deadline,
             Environment environment,
@@ -92,8 +102,8 @@ public class NemconTransaction implements Transaction {
             branches.shareWithServices();
         }
         this.environment = environment;
-        TransactionParts parts =
-                new TransactionParts(this, deadline, branches, lifecycle, synchronizations, values, environment);
+        this.session = session;
+        this.parts = new TransactionParts(this, deadline, branches, lifecycle, synchronizations, values, environment);
         this.waits = new TransactionWaits(parts);
         this.terminator = end.apply(parts);
     }
@@ -101,7 +111,12 @@ public class NemconTransaction implements Transaction {
     /** Creates a transaction that begins here. */
     static NemconTransaction begun(TransactionSlot slot, TransactionDeadline deadline, Environment environment) {
         NemconTransaction begun = new NemconTransaction(
-                slot.gtrid(), 0, deadline, environment, parts -> new LocalTerminator(slot, parts));
+                slot.gtrid(),
+                slot.gtrid().session(),
+                0,
+                deadline,
+                environment,
+                parts -> new LocalTerminator(slot, parts));
         begun.associations = 1; // with the calling thread
         slot.attach(begun.waits);
         slot.onTimeout(begun.terminator::timeUp); // last, for from now on other threads know it
@@ -122,6 +137,31 @@ public class NemconTransaction implements Transaction {
         propagated = true; // before the check: the thread that ends it reads this once the end has begun
         requireBeforeEnd("it can't be propagated to another service");
         return new TransactionContext(gtrid, Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline.nanosLeft())));
+    }
+
+    /** Returns its calls of services, which are created when they are first needed. */
+    OutgoingCalls calls() {
+        synchronized (lock) {
+            OutgoingCalls known = calls;
+            if (known == null) {
+                known = new OutgoingCalls(parts, session);
+                calls = known;
+            }
+            return known;
+        }
+    }
+
+    /** See {@link OutgoingCalls#awaitChecks}. */
+    void awaitChecksOfCalls() {
+        OutgoingCalls known = calls;
+        if (known != null) {
+            known.awaitChecks();
+        }
+    }
+
+    /** Counts the times that a thread has joined it. */
+    AtomicInteger joins() {
+        return joins;
     }
 
     /** Returns what measures it. */
@@ -157,6 +197,7 @@ public class NemconTransaction implements Transaction {
     @Override
     public void commit()
             throws RollbackException, HeuristicMixedException, HeuristicRollbackException, SystemException {
+        awaitChecksOfCalls();
         switch (lifecycle.claimCommit()) {
             case MINE -> verdict(terminator.commit()).throwForCommit();
             case ENDED_MEANWHILE -> verdict(told()).throwForCommit();
@@ -171,6 +212,7 @@ public class NemconTransaction implements Transaction {
 
     @Override
     public void rollback() throws SystemException {
+        awaitChecksOfCalls();
         RollbackCause why = new RollbackCause(Reason.APPLICATION, "it was rolled back by the application");
         switch (lifecycle.claimRollback(why)) {
             case MINE -> verdict(terminator.rollback(why)).throwForRollback();
@@ -209,7 +251,10 @@ public class NemconTransaction implements Transaction {
     }
 
     void mark(Lifecycle.Mark how) {
-        RollbackCause why = new RollbackCause(Reason.APPLICATION, "it was marked for rollback by the application");
+        mark(how, new RollbackCause(Reason.APPLICATION, "it was marked for rollback by the application"));
+    }
+
+    void mark(Lifecycle.Mark how, RollbackCause why) {
         if (!lifecycle.mark(why, how) && (acknowledged || !lifecycle.isRollingBack())) {
             throw new IllegalStateException(
                     "tx " + gtrid() + " can't be marked for rollback: its commit or rollback has begun");

@@ -18,6 +18,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +46,21 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
     /** @param metrics receives measurements of transactions */
     public NemconTransactionManager(
             Host host, Sessions sessions, ThreadHolds holds, JtaConfig config, MetricSink metrics) {
+        this(host, sessions, holds, config, metrics, Duration.ZERO, false);
+    }
+
+    /**
+     * @param closeTimeout how long {@link Propagation#drain} waits
+     * @param inMemory whether the ledger is in memory, as in an application's tests
+     */
+    public NemconTransactionManager(
+            Host host,
+            Sessions sessions,
+            ThreadHolds holds,
+            JtaConfig config,
+            MetricSink metrics,
+            Duration closeTimeout,
+            boolean inMemory) {
         this.host = host;
         this.sessions = sessions;
         this.config = config;
@@ -58,9 +74,11 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
                 new RecoveryNotice(sessions, workers),
                 config,
                 metrics,
-                new CommitLatencies());
+                new CommitLatencies(),
+                new Warnings(),
+                inMemory);
         this.joined = new JoinedTransactions(environment);
-        this.propagation = new ThreadPropagation(threads, joined, new CallClaims(environment));
+        this.propagation = new ThreadPropagation(environment, joined, closeTimeout);
         this.waits = new WaitReporter(environment, this::forEachOpen);
         if (config.databasesDecide()) {
             sessions.deciders().find();
@@ -106,6 +124,10 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
                     + (there.isRollingBack()
                             ? ", which can only roll back: call rollback() first"
                             : ", and transactions can't be nested: end it first, or suspend() it"));
+        }
+        String refusal = threads.refusalOfWork();
+        if (refusal != null) {
+            throw new SystemException(refusal);
         }
         int seconds = threads.timeoutSeconds();
         TransactionDeadline deadline = TransactionDeadline.in(

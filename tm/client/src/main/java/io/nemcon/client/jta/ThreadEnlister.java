@@ -13,6 +13,10 @@ record ThreadEnlister(ThreadTransactions threads, boolean databasesDecide, Decid
     @Override
     public @Nullable Branch enlist(ResourceName resource, BranchFactory factory) throws SQLException {
         NemconTransaction own = threads.current();
+        String refusal = own == null ? threads.refusalOfWork() : null;
+        if (refusal != null) {
+            throw new SQLException(refusal, "25000");
+        }
         return own == null ? null : own.enlist(resource, factory);
     }
 

@@ -1,20 +1,36 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.context.JoinListener;
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.NumberedCall;
+import io.nemcon.client.context.Participant;
 import io.nemcon.client.context.Propagation;
+import io.nemcon.client.context.Receipt;
+import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.session.LockClaim;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
+import io.nemcon.core.id.SessionId;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Hands out the transactions of threads, and joins those of other processes. Thread-safe. */
 final class ThreadPropagation implements Propagation {
 
+    static final String MISDIRECTED = "another instance of that service has work in the transaction, and the two would"
+            + " not see each other's changes. Send all calls of a transaction to the same instance: use a load"
+            + " balancer that Nemcon supports, or let your proxy hash on the header " + ServiceCall.ID_HEADER;
+
+    private final Environment environment;
+    private final Duration closeTimeout;
+    private final List<JoinListener> listeners = new CopyOnWriteArrayList<>();
     private final ThreadTransactions threads;
     private final JoinedTransactions parts;
     private final CallClaims calls;
@@ -29,10 +45,12 @@ final class ThreadPropagation implements Propagation {
     /** Transactions that began here and were handed out: a call may come back to this process. */
     private final Map<Gtrid, NemconTransaction> propagated = new ConcurrentHashMap<>();
 
-    ThreadPropagation(ThreadTransactions threads, JoinedTransactions parts, CallClaims calls) {
-        this.threads = threads;
+    ThreadPropagation(Environment environment, JoinedTransactions parts, Duration closeTimeout) {
+        this.environment = environment;
+        this.closeTimeout = closeTimeout;
+        this.threads = environment.threads();
         this.parts = parts;
-        this.calls = calls;
+        this.calls = new CallClaims(environment);
     }
 
     @Override
@@ -49,6 +67,27 @@ final class ThreadPropagation implements Propagation {
     }
 
     @Override
+    public @Nullable ServiceCall beginCall() {
+        NemconTransaction own = threads.current();
+        return own == null ? null : own.calls().begin(require());
+    }
+
+    @Override
+    public JoinedScope refuseWorkUntilJoined(String why) {
+        return new UnjoinedScope(threads, why);
+    }
+
+    @Override
+    public void addJoinListener(JoinListener listener) {
+        listeners.add(listener);
+    }
+
+    @Override
+    public void drain() {
+        parts.drain(closeTimeout);
+    }
+
+    @Override
     public JoinedScope join(TransactionContext context) {
         Served before = served.get();
         return enter(context, before == null ? new Served(null) : before);
@@ -56,6 +95,39 @@ final class ThreadPropagation implements Propagation {
 
     @Override
     public JoinedScope joinOnce(NumberedCall call, String target) {
+        return joinOnce(call, target, null);
+    }
+
+    @Override
+    public JoinedScope joinOnce(NumberedCall call, String target, @Nullable String participants) {
+        List<Participant> known = ServiceCall.parseParticipants(participants, call);
+        requireRightInstance(call.context().gtrid(), known);
+        ThreadScope scope = claimAndEnter(call, target);
+        scope.serves(call, known);
+        return scope;
+    }
+
+    /** Comes before anything is logged for the call, so that the caller can send it to another instance. */
+    private void requireRightInstance(Gtrid gtrid, List<Participant> known) {
+        NemconTransaction own = propagated.get(gtrid);
+        SessionId self = own == null ? parts.sessionIn(gtrid) : gtrid.session();
+        if (self == null) {
+            parts.requireNotDraining(gtrid);
+        }
+        List<Participant> others =
+                known.stream().filter(one -> !one.session().equals(self)).toList();
+        Optional<Participant> writer = Participants.writerAmong(
+                others, environment.config().name(), environment.sessions().resources());
+        if (writer.isPresent()) {
+            throw new JoinRefusedException(
+                    Receipt.Kind.MISDIRECTED,
+                    "tx " + gtrid + " has reached a second instance of '"
+                            + environment.config().name() + "', after "
+                            + writer.get().session() + ": " + MISDIRECTED);
+        }
+    }
+
+    private ThreadScope claimAndEnter(NumberedCall call, String target) {
         LockName lock = CallClaims.lockOf(call, target);
         Served now = new Served(lock);
         if (now.equals(served.get())) {
@@ -98,6 +170,7 @@ final class ThreadPropagation implements Propagation {
         if (begunHere.isOver()) {
             throw new JoinRefusedException(JoinRefusedException.Kind.OVER, begunHere + " has already ended");
         }
+        begunHere.calls().servedHere();
         return scope(context, begunHere, now, () -> {});
     }
 
@@ -108,6 +181,8 @@ final class ThreadPropagation implements Propagation {
             onLeft.run();
         });
         served.set(now);
+        threads.refuseWork(null);
+        scope.notifyOfJoin(listeners);
         return scope;
     }
 

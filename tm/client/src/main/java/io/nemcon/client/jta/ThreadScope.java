@@ -1,8 +1,17 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.context.JoinListener;
 import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.context.NumberedCall;
+import io.nemcon.client.context.Participant;
+import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.TransactionContext;
+import io.nemcon.core.protocol.Reason;
 import jakarta.transaction.SystemException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +28,8 @@ final class ThreadScope implements JoinedScope {
     private final Runnable onLeft;
     private final @Nullable NemconTransaction before;
     private final int timeoutSecondsBefore;
+    private final Deque<Runnable> beforeLeaving = new ArrayDeque<>(1);
+    private @Nullable NumberedCall call;
     private boolean closed;
 
     ThreadScope(
@@ -33,6 +44,43 @@ final class ThreadScope implements JoinedScope {
             threads.set(transaction);
             transaction.associate();
         }
+    }
+
+    /** Calls the listeners, unless the thread had the transaction before. If one fails, the scope is closed. */
+    void notifyOfJoin(List<JoinListener> listeners) {
+        if (before == transaction) {
+            return;
+        }
+        transaction.joins().incrementAndGet();
+        try {
+            listeners.forEach(listener -> beforeLeaving.push(listener.joined()));
+        } catch (RuntimeException | Error failed) {
+            close();
+            throw failed;
+        }
+    }
+
+    /** @param participants those that the caller knows of */
+    void serves(NumberedCall served, List<Participant> participants) {
+        call = served;
+        transaction.calls().participants().add(participants);
+    }
+
+    @Override
+    public @Nullable Receipt receipt() {
+        return call == null
+                ? null
+                : new Receipt(
+                        call.number(),
+                        Receipt.Kind.JOINED,
+                        transaction.calls().participants().all(Set.of()));
+    }
+
+    @Override
+    public void setRollbackOnly(String failed, Throwable failure) {
+        transaction.mark(
+                Lifecycle.Mark.BY_APPLICATION,
+                new RollbackCause(Reason.APPLICATION, failed + " failed: " + failure, failure));
     }
 
     NemconTransaction transaction() {
@@ -60,11 +108,23 @@ final class ThreadScope implements JoinedScope {
         }
         closed = true;
         try {
-            takeOff(threads.current());
+            leave();
         } finally {
             threads.set(before);
             threads.timeoutSeconds(timeoutSecondsBefore);
             onLeft.run();
+        }
+    }
+
+    private void leave() {
+        try {
+            beforeLeaving.forEach(Runnable::run);
+        } catch (RuntimeException | Error failed) {
+            transaction.markForRollback(
+                    new RollbackCause(Reason.APPLICATION, "the end of a call failed: " + failed, failed));
+            throw failed;
+        } finally {
+            takeOff(threads.current());
         }
     }
 

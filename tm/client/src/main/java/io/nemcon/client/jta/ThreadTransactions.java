@@ -21,6 +21,10 @@ final class ThreadTransactions {
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable Integer> timeoutsSeconds = new ThreadLocal<>();
 
+    /** Why the thread may not work outside of a joined transaction; null if it may. */
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<@Nullable String> refusals = new ThreadLocal<>();
+
     /** Null until {@link #keepLocksOf} is called. */
     private volatile @Nullable ThreadHolds locks;
 
@@ -99,6 +103,15 @@ final class ThreadTransactions {
         if (entered != null) {
             entered.metrics().entered();
         }
+    }
+
+    void refuseWork(@Nullable String why) {
+        refusals.set(why);
+    }
+
+    @Nullable
+    String refusalOfWork() {
+        return refusals.get();
     }
 
     int timeoutSeconds() {

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a framework's transaction manager needs of a transaction, and Jakarta Transactions lacks: an isolation level, a
@@ -42,6 +43,7 @@ public final class TransactionControl {
     private final List<Point> open = new ArrayList<>(0);
 
     private volatile BranchSettings settings = BranchSettings.DEFAULTS;
+    private volatile boolean hasFailedCall;
 
     TransactionControl(NemconTransaction transaction, Lifecycle lifecycle, BranchList branches) {
         this.transaction = transaction;
@@ -87,17 +89,60 @@ public final class TransactionControl {
 
     /** Whether the transaction is marked for rollback only because the application asked for that. */
     public boolean isMarkedByApplication() {
-        return lifecycle.isMarkedByApplication();
+        return lifecycle.isMarkedByApplication() && !hasFailedCall;
     }
 
     /** Marks the transaction for rollback. If a savepoint is open, a rollback to it removes the mark. */
     public void setRollbackOnlyUntilSavepoint() {
+        setRollbackOnlyUntilSavepoint("it was marked for rollback by the application");
+    }
+
+    /**
+     * Marks the transaction for rollback, with the reason that the process which commits is told. Does nothing once its
+     * end has begun.
+     */
+    public void setRollbackOnly(String why, @Nullable Throwable failure) {
+        lifecycle.mark(new RollbackCause(Reason.APPLICATION, why, failure), Lifecycle.Mark.BY_APPLICATION);
+    }
+
+    /**
+     * Marks the transaction for rollback, because a call of a service has failed.
+     *
+     * @throws IllegalStateException if its commit has begun
+     */
+    public void setRollbackOnlyAfterFailedCall(String why) {
+        transaction.mark(Lifecycle.Mark.BY_APPLICATION, new RollbackCause(Reason.APPLICATION, why));
+        hasFailedCall = true;
+    }
+
+    /** Like {@link #setRollbackOnlyUntilSavepoint()}, with the reason that the process which commits is told. */
+    public void setRollbackOnlyUntilSavepoint(String why) {
         lock.lock();
         try {
-            transaction.mark(open.isEmpty() ? Lifecycle.Mark.BY_APPLICATION : Lifecycle.Mark.UNTIL_SAVEPOINT);
+            transaction.mark(
+                    open.isEmpty() ? Lifecycle.Mark.BY_APPLICATION : Lifecycle.Mark.UNTIL_SAVEPOINT,
+                    new RollbackCause(Reason.APPLICATION, why));
         } finally {
             lock.unlock();
         }
+    }
+
+    /**
+     * Returns how often a thread of this process has joined the transaction to serve a call. When that number changes,
+     * rows that a framework has cached may be out of date.
+     */
+    public int joinCount() {
+        return transaction.joins().get();
+    }
+
+    /** Whether this process waits for the reply of a service, so that a call which joins now is a call back. */
+    public boolean awaitsService() {
+        return transaction.calls().isAnyUnanswered();
+    }
+
+    /** Whether another process began the transaction. */
+    public boolean isJoined() {
+        return transaction instanceof JoinedTransaction;
     }
 
     /**

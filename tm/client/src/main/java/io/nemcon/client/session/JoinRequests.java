@@ -9,6 +9,7 @@ import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.node.internal.PhaseTwo;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -67,6 +68,30 @@ public final class JoinRequests {
     /** Sends the vote of this process's part to the leader. */
     public CompletableFuture<Void> vote(JoinedVote vote) {
         return sessions.group().vote(vote);
+    }
+
+    /** Tells the leader that this process has carried a decision out. */
+    public CompletableFuture<Void> acknowledge(PhaseTwo.Acknowledgement acknowledgement) {
+        return sessions.group().acknowledge(acknowledgement);
+    }
+
+    /** Asks the leader whether the sessions that joined a transaction have carried its decision out. */
+    public CompletableFuture<PhaseTwo.Progress> awaitPhaseTwo(PhaseTwo.Wait request) {
+        try {
+            return sessions.group().awaitPhaseTwo(request);
+        } catch (RuntimeException broken) { // The transaction is decided, so no failure here may change its result.
+            return CompletableFuture.failedFuture(broken);
+        }
+    }
+
+    /** Whether the client has closed its channel to the group. */
+    public boolean isClosed() {
+        return sessions.channelClosed();
+    }
+
+    /** Asks what the group knows of a transaction, such as the sessions that have joined it. */
+    public CompletableFuture<Answer> describe(Gtrid gtrid) {
+        return sessions.group().query(new Query.Transaction(gtrid));
     }
 
     /** Asks what became of these transactions. */

@@ -215,6 +215,11 @@ public final class Sessions implements AutoCloseable {
         return agentOf.contains(resource);
     }
 
+    /** Returns the resources for which this process has registered an agent. */
+    public Set<ResourceName> resources() {
+        return Set.copyOf(agentOf);
+    }
+
     /** Returns the requests about transactions that other processes began. */
     public JoinRequests joinRequests() {
         return new JoinRequests(this);

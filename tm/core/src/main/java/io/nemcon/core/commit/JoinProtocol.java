@@ -81,6 +81,15 @@ public final class JoinProtocol implements Step.Answers {
         return vote;
     }
 
+    /** Whether readers see the outcome in every branch. Work in undo mode is visible from its vote on. */
+    public boolean isOutcomeVisible() {
+        return phase == Phase.DONE
+                && branches.all().stream()
+                        .allMatch(branch -> branch.state == State.ENDED
+                                || branch.state == State.READ_ONLY
+                                || (decision == Decision.COMMIT && branch.participant.visibleOncePrepared()));
+    }
+
     /** Begins phase one: the leader asks for this session's vote. */
     public List<Step> prepare(List<Participant> participants) {
         begin(participants);

@@ -21,6 +21,9 @@ public record BranchId(Gtrid gtrid, long resourceHash, int number) {
     /** Flag in the numbers of such branches. */
     private static final int ELSEWHERE = 1 << 30;
 
+    /** Branch numbers that one session has in one transaction. The session that began it has the lowest. */
+    public static final int NUMBERS_PER_SESSION = 1 << 20;
+
     public static BranchId of(Gtrid gtrid, ResourceName resource, int number) {
         return new BranchId(gtrid, resource.hash(), number);
     }
@@ -50,6 +53,11 @@ public record BranchId(Gtrid gtrid, long resourceHash, int number) {
      */
     public boolean mayBeDecidedElsewhere() {
         return (number & ELSEWHERE) != 0;
+    }
+
+    /** Whether the branch belongs to a session that has joined the transaction. */
+    public boolean isJoined() {
+        return (number & ~ELSEWHERE) >= NUMBERS_PER_SESSION;
     }
 
     /** Returns the format id of the branch's xid. */

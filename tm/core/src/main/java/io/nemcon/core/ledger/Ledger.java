@@ -182,6 +182,14 @@ public final class Ledger {
         return List.copyOf(joins.of(gtrid));
     }
 
+    /** Whether a decided transaction has a branch of a joined session that nobody has reported as finished. */
+    public boolean hasUnfinishedJoinedBranch(Gtrid gtrid) {
+        Transactions.Transaction unfinished = transactions.find(gtrid);
+        return unfinished != null
+                && unfinished.branches.stream()
+                        .anyMatch(branch -> branch.id(gtrid).isJoined());
+    }
+
     /** Returns the resources in which a transaction is finished, while it is unfinished in others or has an incident. */
     public List<ResourceName> finishedResources(Gtrid gtrid) {
         return new UsedDatabases(this).finished(gtrid);

@@ -58,6 +58,8 @@ class WireRolesTest {
             ledger(LedgerProtocol.HEARTBEAT, "operator application"),
             ledger(LedgerProtocol.INQUIRE, "operator application"),
             ledger(LedgerProtocol.COMMIT_JOINED, "operator application"),
+            ledger(LedgerProtocol.AWAIT_PHASE_TWO, "operator application"),
+            ledger(LedgerProtocol.ACKNOWLEDGE, "operator application"),
             ledger(LedgerProtocol.VOTE, "operator application"),
             ledger(LedgerProtocol.REPORT, "operator application"),
             ledger(LedgerProtocol.REPORT_WAITS, "operator application"),

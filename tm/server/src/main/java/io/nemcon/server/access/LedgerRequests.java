@@ -8,6 +8,7 @@ import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.QueryCodec;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.ReadCodec;
+import io.nemcon.node.internal.PhaseTwo;
 import io.nemcon.node.recent.AgentReport;
 import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.server.members.MemberRequest;
@@ -50,6 +51,17 @@ record LedgerRequests(Credential credential, Permissions may, LedgerFacts facts)
             case LedgerProtocol.VOTE -> {
                 if (isApplication()) {
                     ApplicationRules.check(JoinedVote.fromBytes(payload), may);
+                }
+            }
+            case LedgerProtocol.AWAIT_PHASE_TWO -> {
+                if (isApplication()) {
+                    may.requireSession(PhaseTwo.Wait.fromBytes(payload).gtrid().session());
+                }
+            }
+            case LedgerProtocol.ACKNOWLEDGE -> {
+                if (isApplication()) {
+                    may.requireSession(
+                            PhaseTwo.Acknowledgement.fromBytes(payload).session());
                 }
             }
             case LedgerProtocol.REPORT ->

@@ -34,6 +34,8 @@ public final class RequestRules {
             Map.entry(LedgerProtocol.INQUIRE, APPLICATIONS),
             Map.entry(LedgerProtocol.COMMIT_JOINED, APPLICATIONS),
             Map.entry(LedgerProtocol.VOTE, APPLICATIONS),
+            Map.entry(LedgerProtocol.AWAIT_PHASE_TWO, APPLICATIONS),
+            Map.entry(LedgerProtocol.ACKNOWLEDGE, APPLICATIONS),
             Map.entry(LedgerProtocol.REPORT, APPLICATIONS),
             Map.entry(LedgerProtocol.REPORT_WAITS, APPLICATIONS),
             Map.entry(LedgerProtocol.ROW_WAITS, READERS),

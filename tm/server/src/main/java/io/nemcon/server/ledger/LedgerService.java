@@ -18,6 +18,7 @@ import io.nemcon.node.NotLeaderException;
 import io.nemcon.node.ReadCodec;
 import io.nemcon.node.Reply;
 import io.nemcon.node.host.Host;
+import io.nemcon.node.internal.PhaseTwo;
 import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.Role;
 import io.nemcon.node.recent.AgentReport;
@@ -201,6 +202,13 @@ public final class LedgerService implements WireService {
             }
             case LedgerProtocol.VOTE ->
                 reply(call, channel.vote(JoinedVote.fromBytes(call.payload())), taken -> new byte[0]);
+            case LedgerProtocol.AWAIT_PHASE_TWO ->
+                reply(call, channel.awaitPhaseTwo(PhaseTwo.Wait.fromBytes(call.payload())), PhaseTwo.Progress::toBytes);
+            case LedgerProtocol.ACKNOWLEDGE ->
+                reply(
+                        call,
+                        channel.acknowledge(PhaseTwo.Acknowledgement.fromBytes(call.payload())),
+                        taken -> new byte[0]);
             case LedgerProtocol.READ -> {
                 ReadCodec.Read read = ReadCodec.decode(call.payload());
                 reply(

@@ -22,8 +22,8 @@ final class RequestKinds {
             case LedgerProtocol.HEARTBEAT -> "heartbeat";
             case LedgerProtocol.INQUIRE -> "inquire";
             case LedgerProtocol.NODE_STATUS -> "node_status";
-            case LedgerProtocol.COMMIT_JOINED -> "commit_joined";
-            case LedgerProtocol.VOTE -> "vote";
+            case LedgerProtocol.COMMIT_JOINED, LedgerProtocol.AWAIT_PHASE_TWO -> "commit_joined";
+            case LedgerProtocol.VOTE, LedgerProtocol.ACKNOWLEDGE -> "vote";
             case LedgerProtocol.MEMBERS, LedgerProtocol.MEMBERS_BY -> "members";
             case LedgerProtocol.EVENTS -> "events";
             case LedgerProtocol.BACKUP -> "backup";

@@ -43,6 +43,7 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.ReadCodec;
 import io.nemcon.node.ReadLevel;
+import io.nemcon.node.internal.PhaseTwo;
 import io.nemcon.node.recent.AgentReport;
 import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.node.recent.SessionClient;
@@ -136,6 +137,8 @@ final class DamagedRequests {
                 LedgerProtocol.NODE_STATUS,
                 LedgerProtocol.COMMIT_JOINED,
                 LedgerProtocol.VOTE,
+                LedgerProtocol.AWAIT_PHASE_TWO,
+                LedgerProtocol.ACKNOWLEDGE,
                 LedgerProtocol.MEMBERS,
                 LedgerProtocol.MEMBERS_BY,
                 LedgerProtocol.BACKUP,
@@ -164,6 +167,8 @@ final class DamagedRequests {
                 LedgerProtocol.encodeCommitJoined(request(decide(Decision.COMMIT)), random.nextInt(2_000));
             case LedgerProtocol.VOTE ->
                 new JoinedVote(any(sessions), gtrid(), any(List.of(Vote.values())), branches(), "why").toBytes();
+            case LedgerProtocol.AWAIT_PHASE_TWO -> new PhaseTwo.Wait(gtrid(), List.of(any(sessions))).toBytes();
+            case LedgerProtocol.ACKNOWLEDGE -> new PhaseTwo.Acknowledgement(any(sessions), gtrid(), true).toBytes();
             case LedgerProtocol.WATCH ->
                 WatchCodec.encode(new WatchCodec.Request(
                         random.nextInt(9), new Topics(any(TEXTS), random.nextBoolean()), WatchPoint.NOWHERE));

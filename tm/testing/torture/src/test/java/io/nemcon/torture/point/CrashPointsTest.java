@@ -74,6 +74,7 @@ class CrashPointsTest {
             Map.entry("io.nemcon.agent.RecoverableResource", Set.of("commit", "rollback")),
             Map.entry("io.nemcon.agent.RecoveryWait", Set.of("knownResources", "openIncidents", "hasOnlyLostBranches")),
             Map.entry("io.nemcon.client.branch.Branch", Set.of("prepare", "commitLater")),
+            Map.entry("io.nemcon.client.session.JoinRequests", Set.of("describe")),
             Map.entry("io.nemcon.client.session.Sessions", Set.of("request")),
             Map.entry("io.nemcon.node.ForwardingGroupChannel", OF_A_CHANNEL),
             Map.entry("io.nemcon.node.GroupChannel", Set.of("propose")),

@@ -1,0 +1,61 @@
+package io.nemcon.client.context;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a service says, in the header {@value #HEADER} of its reply, about the transaction of one call. Immutable.
+ *
+ * @param call the number of that call
+ * @param participants if it has joined: the service itself, and then all others that it knows of
+ */
+public record Receipt(long call, Kind kind, List<Participant> participants) {
+
+    /** Name of the reply's header. */
+    public static final String HEADER = "nemcon-receipt";
+
+    /** What the service did with the call. */
+    public enum Kind {
+        /** It served the call in the transaction. */
+        JOINED,
+        /** It is not configured to join transactions for such calls. */
+        DECLINED,
+        /** It did no work, because it is shutting down. Another instance can serve the call. */
+        STOPPING,
+        /** It did no work, because another instance has written in the transaction. That one can serve the call. */
+        MISDIRECTED
+    }
+
+    public Receipt {
+        participants = List.copyOf(participants);
+    }
+
+    /** Creates the receipt of a call that was not served in its transaction. */
+    public Receipt(long call, Kind kind) {
+        this(call, kind, List.of());
+    }
+
+    /** Whether the call may be sent to another instance of the service. */
+    public boolean asksForAnotherInstance() {
+        return kind == Kind.STOPPING || kind == Kind.MISDIRECTED;
+    }
+
+    /** Returns the header's value. */
+    public String toHeader() {
+        return HexFormat.of().toHexDigits(call) + "-" + kind.name().toLowerCase(Locale.ROOT) + "-"
+                + Participant.format(participants);
+    }
+
+    /** Returns null if the header is missing, can't be read, or was passed on from the reply to another call. */
+    public static @Nullable Receipt parse(@Nullable String header, NumberedCall call) {
+        for (Kind kind : Kind.values()) {
+            String start = new Receipt(call.number(), kind).toHeader();
+            if (header != null && header.startsWith(start)) {
+                return new Receipt(call.number(), kind, Participant.parse(header.substring(start.length())));
+            }
+        }
+        return null;
+    }
+}

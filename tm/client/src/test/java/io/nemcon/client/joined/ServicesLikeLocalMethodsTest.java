@@ -1,0 +1,350 @@
+package io.nemcon.client.joined;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.nemcon.client.HostedClient;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.client.branch.BranchEnd;
+import io.nemcon.client.context.JoinRefusedException;
+import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.context.Receipt;
+import io.nemcon.client.context.ServiceCall;
+import io.nemcon.client.context.TransactionContext;
+import io.nemcon.client.fake.FakeBranch;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.node.ForwardingGroupChannel;
+import io.nemcon.node.GroupChannel;
+import io.nemcon.node.GroupException;
+import io.nemcon.node.LedgerNode;
+import io.nemcon.node.LedgerNodeConfig;
+import io.nemcon.node.host.Host;
+import io.nemcon.node.internal.PhaseTwo;
+import io.nemcon.node.log.local.LocalLog;
+import io.nemcon.node.log.local.LocalLogConfig;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.Transaction;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a caller can rely on when it has called services. Each process is a client of its own over one node. */
+class ServicesLikeLocalMethodsTest {
+
+    private static final ResourceName SHELF = new ResourceName("shelf");
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<Nemcon> clients = new ArrayList<>();
+    private final FakeBranch shelf = new FakeBranch("shelf");
+    private final List<String> events = new CopyOnWriteArrayList<>();
+    private LedgerNode node;
+    private Nemcon orders;
+    private Nemcon stock;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        node = new LedgerNode(
+                Host.real(), LedgerNodeConfig.forGroup(), new LocalLog(LocalLogConfig.of(folder)), cause -> {});
+        node.start();
+        node.leading().get(20, TimeUnit.SECONDS);
+        orders = client("orders", UnaryOperator.identity());
+        stock = instanceOf("stock");
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        if (orders.transactionManager().getTransaction() != null) {
+            orders.transactionManager().rollback();
+        }
+        clients.forEach(Nemcon::close);
+        node.close();
+        threads.shutdownNow();
+    }
+
+    private Nemcon client(String name, UnaryOperator<GroupChannel> channel) {
+        NemconConfig config = NemconConfig.group("127.0.0.1:1").name(name).closeTimeout(TIMEOUT);
+        Nemcon client = HostedClient.open(Host.real(), config, channel.apply(node.channel(name)));
+        clients.add(client);
+        return client;
+    }
+
+    private Nemcon instanceOf(String service) throws Exception {
+        Nemcon client = client(service, UnaryOperator.identity());
+        client.agentPort().request(new SessionCommand.RegisterAgent(SHELF, 1)).get(20, TimeUnit.SECONDS);
+        return client;
+    }
+
+    /** A service of an earlier release sends no acknowledgements. */
+    private Nemcon olderService() {
+        return client("older", channel -> new ForwardingGroupChannel(channel) {
+            @Override
+            public CompletableFuture<Void> acknowledge(PhaseTwo.Acknowledgement acknowledgement) {
+                return CompletableFuture.completedFuture(null);
+            }
+        });
+    }
+
+    private interface Work {
+        void run(JoinedScope scope) throws Exception;
+    }
+
+    /** Calls the service in the calling thread's transaction, as the HTTP client and the filter do. */
+    private void call(Nemcon caller, Nemcon service, boolean withReceipt, Work work) throws Exception {
+        ServiceCall call = caller.propagation().beginCall();
+        Map<String, String> headers = new HashMap<>();
+        call.forEachHeader(headers::put);
+        Receipt receipt = result(threads.submit(() -> {
+            try (JoinedScope scope = service.propagation()
+                    .joinOnce(call.numbered(), "POST /", headers.get(ServiceCall.PARTICIPANTS_HEADER))) {
+                work.run(scope);
+                return scope.receipt();
+            }
+        }));
+        call.repliedOverHttp("stock", "POST", 200, withReceipt ? receipt.toHeader() : null);
+    }
+
+    private static <T> T result(Future<T> future) throws Exception {
+        try {
+            return future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException failed) {
+            throw failed.getCause() instanceof Exception cause ? cause : failed;
+        }
+    }
+
+    private Work writesIn(Nemcon service) {
+        return scope -> service.enlister().enlist(SHELF, shelf);
+    }
+
+    /** Ends the transaction on another thread, and returns once that thread has asked the leader for phase two. */
+    private Future<?> endInBackground(Nemcon caller, CountDownLatch asked, boolean commits) throws Exception {
+        Transaction transaction = caller.transactionManager().suspend();
+        Callable<Boolean> end = () -> {
+            if (commits) {
+                transaction.commit();
+            } else {
+                transaction.rollback();
+            }
+            return events.add("returned");
+        };
+        Future<?> ended = threads.submit(end);
+        FakeBranch.await(asked);
+        return ended;
+    }
+
+    /** Counts the latch down when the leader has answered that phase two is still going on. */
+    private Nemcon callerThatReportsWaiting(CountDownLatch waited) {
+        return client("caller", channel -> new ForwardingGroupChannel(channel) {
+            @Override
+            public CompletableFuture<PhaseTwo.Progress> awaitPhaseTwo(PhaseTwo.Wait request) {
+                return super.awaitPhaseTwo(request).whenComplete((progress, failure) -> waited.countDown());
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void commitReturnsOnlyAfterTheServiceHasCommitted(boolean ofEarlierRelease) throws Exception {
+        Nemcon service = ofEarlierRelease ? olderService() : stock;
+        CountDownLatch waited = new CountDownLatch(1);
+        Nemcon caller = callerThatReportsWaiting(waited);
+        shelf.commits(() -> {
+            FakeBranch.await(waited);
+            events.add("committed");
+            return BranchEnd.COMMITTED;
+        });
+        caller.transactionManager().begin();
+        call(caller, service, !ofEarlierRelease, writesIn(service));
+
+        result(endInBackground(caller, waited, true));
+
+        assertThat(events).containsExactly("committed", "returned");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theEndReturnsOnlyAfterTheSynchronizationsOfAServiceWithoutBranches(boolean commits) throws Exception {
+        CountDownLatch waited = new CountDownLatch(1);
+        Nemcon caller = callerThatReportsWaiting(waited);
+        caller.transactionManager().begin();
+        call(caller, stock, true, scope -> stock.synchronizationRegistry()
+                .registerInterposedSynchronization(new Synchronization() {
+                    @Override
+                    public void beforeCompletion() {}
+
+                    @Override
+                    public void afterCompletion(int status) {
+                        FakeBranch.await(waited);
+                        events.add("completed");
+                    }
+                }));
+
+        result(endInBackground(caller, waited, commits));
+
+        assertThat(events).containsExactly("completed", "returned");
+    }
+
+    @Test
+    void aGroupOfAnEarlierReleaseCommitsWithoutTheWait() throws Exception {
+        Nemcon caller = client("caller", channel -> new ForwardingGroupChannel(channel) {
+            @Override
+            public CompletableFuture<PhaseTwo.Progress> awaitPhaseTwo(PhaseTwo.Wait request) {
+                events.add("asked");
+                return CompletableFuture.failedFuture(
+                        new GroupException(GroupException.Knowledge.REFUSED, "unknown request"));
+            }
+        });
+        caller.transactionManager().begin();
+        call(caller, stock, true, writesIn(stock));
+
+        caller.transactionManager().commit();
+
+        shelf.awaitHeard("commit");
+        assertThat(events).containsExactly("asked");
+    }
+
+    @Test
+    void theExceptionNamesTheServiceThatVotedNoAndItsReason() throws Exception {
+        orders.transactionManager().begin();
+        call(orders, stock, true, scope -> scope.setRollbackOnly("POST /take", new IllegalStateException("sold out")));
+
+        assertThatThrownBy(orders.transactionManager()::commit)
+                .isInstanceOf(RollbackException.class)
+                .hasMessageContainingAll("JOINED_VOTED_NO", "'stock'", "POST /take", "sold out");
+    }
+
+    @Test
+    void aServiceThatNeitherSendsAReceiptNorJoinsMakesTheCommitFail() throws Exception {
+        orders.transactionManager().begin();
+        call(orders, stock, true, writesIn(stock));
+        orders.propagation().beginCall().repliedOverHttp("mail", "POST", 200, null);
+
+        assertThatThrownBy(orders.transactionManager()::commit)
+                .isInstanceOf(RollbackException.class)
+                .hasMessageContainingAll("mail has not joined", "nemcon.services.join");
+    }
+
+    @Test
+    void readsErrorsAndDeclinedCallsNeedNoJoin() throws Exception {
+        orders.transactionManager().begin();
+        call(orders, stock, true, writesIn(stock));
+        orders.propagation().beginCall().repliedOverHttp("prices", "GET", 200, null);
+        orders.propagation().beginCall().repliedOverHttp("login", "POST", 401, null);
+        ServiceCall audit = orders.propagation().beginCall();
+        audit.repliedOverHttp(
+                "audit", "POST", 200, new Receipt(audit.numbered().number(), Receipt.Kind.DECLINED).toHeader());
+
+        orders.transactionManager().commit();
+
+        assertThat(shelf.heard()).contains("commit");
+    }
+
+    @Test
+    void theReceiptOfAnotherCallConfirmsNothing() throws Exception {
+        orders.transactionManager().begin();
+        ServiceCall call = orders.propagation().beginCall();
+        call.repliedOverHttp(
+                "mail", "POST", 200, new Receipt(call.numbered().number() + 1, Receipt.Kind.JOINED).toHeader());
+
+        assertThatThrownBy(orders.transactionManager()::commit).hasMessageContaining("mail has not joined");
+    }
+
+    @Test
+    void aSecondInstanceRefusesOnlyOnceTheFirstHasWritten() throws Exception {
+        Nemcon second = instanceOf("stock");
+        Nemcon otherService = instanceOf("reports");
+        orders.transactionManager().begin();
+        call(orders, second, true, scope -> {});
+        call(orders, otherService, true, scope -> call(otherService, stock, true, writesIn(stock)));
+
+        assertThatThrownBy(() -> call(orders, second, true, scope -> events.add("worked")))
+                .isInstanceOf(JoinRefusedException.class)
+                .hasMessageContainingAll("second instance of 'stock'", ServiceCall.ID_HEADER);
+        call(orders, otherService, true, scope -> {});
+        call(orders, stock, true, scope -> {});
+        orders.transactionManager().commit();
+
+        assertThat(events).isEmpty();
+        assertThat(shelf.heard()).contains("commit");
+    }
+
+    @Test
+    void aCallBackHasToReachTheInstanceThatWaitsEvenIfThatHasNotWrittenYet() throws Exception {
+        Nemcon caller = instanceOf("shop");
+        Nemcon otherInstance = instanceOf("shop");
+        caller.transactionManager().begin();
+
+        call(caller, stock, true, scope -> {
+            assertThatThrownBy(() -> call(stock, otherInstance, true, writesIn(otherInstance)))
+                    .hasMessageContaining("second instance");
+            call(stock, caller, true, writesIn(caller));
+        });
+        caller.transactionManager().commit();
+
+        assertThat(shelf.heard()).contains("commit");
+    }
+
+    @Test
+    void aServiceThatClosesRefusesNewTransactionsAndFinishesThoseThatItHasJoined() throws Exception {
+        orders.transactionManager().begin();
+        call(orders, stock, true, writesIn(stock));
+        Transaction joined = orders.transactionManager().suspend();
+
+        Future<?> closed = threads.submit(stock::close);
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            orders.transactionManager().begin();
+            try {
+                assertThatThrownBy(() -> call(orders, stock, true, scope -> {})).hasMessageContaining("shutting down");
+            } finally {
+                orders.transactionManager().rollback();
+            }
+        });
+        orders.transactionManager().resume(joined);
+        call(orders, stock, true, scope -> {});
+        assertThat(closed).isNotDone();
+        orders.transactionManager().commit();
+
+        result(closed);
+        assertThat(shelf.heard()).contains("commit");
+    }
+
+    @Test
+    void aThreadThatIsToJoinGetsNeitherTransactionNorConnectionBeforeItHas() throws Exception {
+        orders.transactionManager().begin();
+        TransactionContext context = orders.propagation().require();
+
+        try (JoinedScope guard = stock.propagation().refuseWorkUntilJoined("join first")) {
+            assertThat(guard.context()).isNull();
+            assertThatThrownBy(stock.transactionManager()::begin).hasMessage("join first");
+            assertThatThrownBy(() -> stock.enlister().enlist(SHELF, shelf)).hasMessage("join first");
+            try (JoinedScope joined = stock.propagation().join(context)) {
+                writesIn(stock).run(joined);
+            }
+        }
+
+        assertThat(stock.enlister().enlist(SHELF, shelf)).isNull();
+    }
+}
