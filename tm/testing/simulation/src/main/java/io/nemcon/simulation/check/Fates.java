@@ -68,6 +68,9 @@ final class Fates {
         @Nullable
         SimDatabase decidedIn;
 
+        /** When its decision became durable in the log. */
+        long decidedNs;
+
         /** Whether DECIDE(COMMIT) was handed to a sender. */
         boolean commitSent;
 

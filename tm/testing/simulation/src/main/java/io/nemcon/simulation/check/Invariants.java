@@ -47,6 +47,9 @@ import java.util.Set;
 /** Checks the rules on everything that happens. */
 public final class Invariants implements Wiretap, DatabaseTap, DecisionListener {
 
+    /** A little less than the time for which a client waits for its services, because its clock may run fast. */
+    private static final long PHASE_TWO_WAIT_NS = 4_500_000_000L;
+
     private final Scheduler scheduler;
     private final LeaseRules leases;
     private final boolean embedded;
@@ -137,6 +140,7 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
     public void decided(Gtrid gtrid, LoggedDecisions.Decided decided) {
         scheduler.trace("log", () -> decided.decision() + " " + TraceFormat.of(gtrid) + " is decided");
         Transaction transaction = fates.of(gtrid);
+        transaction.decidedNs = scheduler.nowNs();
         if (decided.decision() != Decision.COMMIT || transaction.disturbed || transaction.decidedIn != null) {
             return;
         }
@@ -418,8 +422,25 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
         scheduler.trace(app, () -> TraceFormat.of(gtrid) + " ended: " + end);
         if (end == Told.COMMITTED) {
             reads.committed(app, gtrid);
+            checkVisible(app, fates.of(gtrid));
         }
         told.told(app, gtrid, end);
+    }
+
+    /** Checks VISIBLE. */
+    private void checkVisible(String app, Transaction transaction) {
+        if (transaction.disturbed || scheduler.nowNs() - transaction.decidedNs >= PHASE_TWO_WAIT_NS) {
+            return;
+        }
+        for (Known branch : transaction.branches.values()) {
+            if (branch.id.isJoined()
+                    && branch.fate == Fate.PREPARED
+                    && !branch.database.undoRows().shows(branch.id)) {
+                violated(
+                        Rule.VISIBLE,
+                        app + " is told of the commit while " + Gids.message(branch.id) + " is still prepared");
+            }
+        }
     }
 
     /** Checks P3 when a process that joined is told how the transaction ended. */

@@ -82,6 +82,8 @@ public final class TraceFormat {
             case LedgerProtocol.INQUIRE -> "INQUIRE";
             case LedgerProtocol.COMMIT_JOINED -> "COMMIT JOINED";
             case LedgerProtocol.VOTE -> "VOTE";
+            case LedgerProtocol.AWAIT_PHASE_TWO -> "AWAIT PHASE TWO";
+            case LedgerProtocol.ACKNOWLEDGE -> "ACKNOWLEDGE";
             case LedgerProtocol.REPORT_WAITS -> "WAITS";
             case LedgerProtocol.WATCH -> "WATCH";
             case LedgerProtocol.UNWATCH -> "UNWATCH";

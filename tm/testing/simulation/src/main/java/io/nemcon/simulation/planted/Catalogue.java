@@ -285,6 +285,9 @@ final class Catalogue {
                 scenario(
                         "joins race with the commit",
                         seconds(8).apps(3).joined().thinkMs(200));
+            case COMMIT_DOES_NOT_WAIT_FOR_SERVICES ->
+                scenario("joined commits are slow", seconds(8).apps(3).joined().thinkMs(100))
+                        .throughout(SLOW_NETWORK, 30);
             case LEADER_IGNORES_A_NO ->
                 scenario("joined branch is refused", seconds(8).apps(3).joined())
                         .every(300, PREPARE, fault(DATABASE_REFUSED));

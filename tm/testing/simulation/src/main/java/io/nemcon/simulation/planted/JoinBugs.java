@@ -37,6 +37,7 @@ public final class JoinBugs {
                 new Planting(LEDGER + "Ledger", "outcome", 1, OnOutcome.class),
                 new Planting(LEDGER + "Joins", "of", 1, OnJoinsOf.class),
                 new Planting(LEDGER + "Joins", "add", 2, OnAdd.class),
+                new Planting("io.nemcon.node.PhaseTwoWaits", "isOver", 2, OnIsOver.class),
                 new Planting(VOTES, "missing", 0, OnMissing.class),
                 new Planting(VOTES, "refusal", 0, OnRefusal.class),
                 new Planting(VOTES, "branches", 0, OnBranches.class),
@@ -133,6 +134,13 @@ public final class JoinBugs {
             if (Plant.PLACES_COME_AGAIN.grows()) {
                 place = 1;
             }
+        }
+    }
+
+    static final class OnIsOver {
+        @Advice.OnMethodExit
+        static void exit(@Advice.Return(readOnly = false) boolean over) {
+            over |= Plant.COMMIT_DOES_NOT_WAIT_FOR_SERVICES.grows();
         }
     }
 

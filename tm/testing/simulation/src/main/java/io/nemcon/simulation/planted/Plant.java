@@ -96,6 +96,7 @@ public enum Plant {
     SILENCE_AFTER_YES_IS_AN_ABORT("a process that joined voted YES, hears nothing and rolls back"),
     UNKNOWN_VOTES_READ_ONLY("a process agrees to what it knows nothing of"),
     OWNER_FORGETS_THAT_OTHERS_JOIN("an owner commits as if it had called nobody"),
+    COMMIT_DOES_NOT_WAIT_FOR_SERVICES("the leader says that phase two is over as soon as the transaction is decided"),
     STILL_UNDECIDED_IS_AN_ABORT("votes that are still being asked for are told as an abort"),
 
     // services, watches and reads

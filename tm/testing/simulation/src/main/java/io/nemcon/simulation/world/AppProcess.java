@@ -48,8 +48,8 @@ final class AppProcess extends SimProcess {
     private static final long PAUSE_NS = 500_000_000L;
 
     /** Requests to the group that can fail. */
-    private static final Set<String> OF_GROUP =
-            Set.of("propose", "query", "read", "heartbeat", "inquire", "commitJoined", "vote");
+    private static final Set<String> OF_GROUP = Set.of(
+            "propose", "query", "read", "heartbeat", "inquire", "commitJoined", "vote", "awaitPhaseTwo", "acknowledge");
 
     /** Calls of an agent's resource that can fail. */
     private static final Set<String> OF_RESOURCE = Set.of(
