@@ -2,8 +2,9 @@ package io.nemcon.services;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.Propagation;
-import io.nemcon.client.context.TransactionContext;
+import io.nemcon.client.context.ServiceCall;
 import jakarta.transaction.InvalidTransactionException;
+import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
@@ -14,13 +15,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The services that take part in this application's transactions when it calls them. Each has to join, or refuse: a
  * service that knows nothing of the header does its work by itself. Once a transaction was carried to one, the group
- * has to decide it, even if only one database was changed. Immutable.
+ * has to decide it, even if only one database was changed. Thread-safe.
  *
  * <pre>{@code
  * CalledServices called = CalledServices.named(nemcon, "stock.internal", "localhost:8081");
@@ -28,11 +33,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CalledServices {
 
+    private static final Logger LOG = LoggerFactory.getLogger(CalledServices.class);
+
+    /** Services that are not named, and whose calls are reported. */
+    private static final int REPORTED_MAX = 100;
+
     private static final Pattern NAME = Pattern.compile("(\\[[0-9a-f:.]+]|[\\w.$-]+)(:\\d{1,5})?");
     private static final Pattern PORT = Pattern.compile(":\\d+$");
 
     private final Propagation propagation;
     private final TransactionManager transactions;
+
+    private final Affinities affinities = new Affinities();
+    private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
     /** Null for all services. */
     private final @Nullable Set<String> names;
@@ -102,6 +115,7 @@ public final class CalledServices {
                     return carried(source, name);
                 }
             }
+            reportUnnamed(String.join(" ", names), Level.WARN);
         }
         return null;
     }
@@ -112,8 +126,27 @@ public final class CalledServices {
      */
     public Sender ofThisThread() {
         Source source = source();
-        return address ->
-                source == null || !isNamed(authority(address)) ? null : carried(source, String.valueOf(address));
+        Level level = propagation.isJoined() ? Level.WARN : Level.INFO; // Callers often use APIs of other parties.
+        return address -> {
+            if (source == null) {
+                return null;
+            } else if (isNamed(authority(address))) {
+                return carried(source, String.valueOf(address));
+            }
+            reportUnnamed(authority(address), level);
+            return null;
+        };
+    }
+
+    private void reportUnnamed(String service, Level level) {
+        if (reported.size() < REPORTED_MAX && reported.add(service)) {
+            LOG.atLevel(level)
+                    .log(
+                            "{} is called in a transaction, but is not among the services that take part, so its work"
+                                    + " commits independently. If it should not, add it to nemcon.services.called or"
+                                    + " CalledServices. This is logged once for each service",
+                            service);
+        }
     }
 
     /**
@@ -125,6 +158,16 @@ public final class CalledServices {
         return source == null
                 ? new ThreadHandOff(transactions, null, null)
                 : new ThreadHandOff(transactions, source.transaction(), source.handOff());
+    }
+
+    /**
+     * Returns the affinity of a call that is being sent, for a load balancer that sees only its headers. Null if there
+     * is no such call.
+     *
+     * @param numberHeader the value of the header {@value NumberedCall#HEADER}, or null
+     */
+    public @Nullable InstanceAffinity affinityOf(@Nullable String numberHeader) {
+        return numberHeader == null ? null : affinities.of(numberHeader);
     }
 
     /** Carries one thread's transaction from other threads. Thread-safe. */
@@ -176,27 +219,28 @@ public final class CalledServices {
                 throw new IllegalStateException(own + " can only roll back, so " + service
                         + " is not called in it. If a call has failed, repeat the whole transaction");
             }
-            return new CarriedTransaction(own, contextOf(own));
+            ServiceCall call = callIn(own);
+            return new CarriedTransaction(own, call, affinities.begin(own, call), () -> affinities.end(own, call));
         } catch (InvalidTransactionException over) {
             throw new IllegalStateException(
                     "the call of " + service + " was made in a transaction that has already ended: wait for the answer"
                             + " before the commit",
                     over);
-        } catch (SystemException broken) {
+        } catch (SystemException | RollbackException broken) {
             throw new IllegalStateException("the transaction can't be sent to " + service, broken);
         }
     }
 
-    private TransactionContext contextOf(Transaction own) throws SystemException, InvalidTransactionException {
+    private ServiceCall callIn(Transaction own) throws SystemException, InvalidTransactionException {
         Transaction there = transactions.getTransaction();
         if (own.equals(there)) {
-            return propagation.require();
+            return beginCall();
         }
         transactions.suspend();
         try {
             transactions.resume(own);
             try {
-                return propagation.require();
+                return beginCall();
             } finally {
                 transactions.suspend();
             }
@@ -207,6 +251,14 @@ public final class CalledServices {
         }
     }
 
+    private ServiceCall beginCall() {
+        ServiceCall call = propagation.beginCall();
+        if (call == null) {
+            throw new IllegalStateException("the thread has no transaction that could be propagated to a service");
+        }
+        return call;
+    }
+
     private boolean isNamed(String authority) {
         if (names == null) {
             return true;
@@ -215,7 +267,7 @@ public final class CalledServices {
         return names.contains(one) || names.contains(PORT.matcher(one).replaceFirst(""));
     }
 
-    private static String authority(URI address) {
+    static String authority(URI address) {
         String host = address.getHost();
         if (host == null) { // a name with an underscore, which URI takes for no host
             return String.valueOf(address.getRawAuthority());

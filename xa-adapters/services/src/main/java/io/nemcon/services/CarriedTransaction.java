@@ -1,16 +1,14 @@
 package io.nemcon.services;
 
-import io.nemcon.client.context.NumberedCall;
+import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
+import io.nemcon.client.jta.TransactionControl;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
-import java.net.ConnectException;
-import java.net.UnknownHostException;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.URI;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,22 +18,30 @@ import org.slf4j.LoggerFactory;
 public final class CarriedTransaction {
 
     private static final Logger LOG = LoggerFactory.getLogger(CarriedTransaction.class);
-    private static final int CAUSES_MAX = 20;
 
     /** Bad Gateway, Service Unavailable and Gateway Timeout: what a proxy sends in place of an answer that it lost. */
     private static final Set<Integer> STATUSES_OF_PROXIES = Set.of(502, 503, 504);
 
     private final Transaction transaction;
     private final TransactionContext context;
-    private final NumberedCall numbered;
+    private final ServiceCall serviceCall;
+    private final InstanceAffinity affinity;
+    private final Runnable onEnd;
 
     private volatile boolean sent;
     private volatile boolean answered;
 
-    CarriedTransaction(Transaction transaction, TransactionContext context) {
+    CarriedTransaction(Transaction transaction, ServiceCall serviceCall, InstanceAffinity affinity, Runnable onEnd) {
         this.transaction = transaction;
-        this.context = context;
-        this.numbered = new NumberedCall(context, ThreadLocalRandom.current().nextLong());
+        this.context = serviceCall.numbered().context();
+        this.serviceCall = serviceCall;
+        this.affinity = affinity;
+        this.onEnd = onEnd;
+    }
+
+    /** Returns where the call has to go. */
+    public InstanceAffinity affinity() {
+        return affinity;
     }
 
     /** Returns the transaction's context. */
@@ -43,10 +49,9 @@ public final class CarriedTransaction {
         return context;
     }
 
-    /** Gives name and value of each header that the call has to send: the transaction, and the call's number. */
+    /** Gives name and value of each header that the call has to send. */
     public void forEachHeader(BiConsumer<String, String> header) {
-        header.accept(TransactionContext.HEADER, numbered.transactionHeader());
-        header.accept(NumberedCall.HEADER, numbered.numberHeader());
+        serviceCall.forEachHeader(header);
     }
 
     /**
@@ -104,6 +109,31 @@ public final class CarriedTransaction {
     }
 
     /**
+     * Takes the reply to an HTTP request: like {@link #answered(String, int)}, and checks that the service has joined.
+     *
+     * @param address as the application has named it, not as a load balancer has replaced it
+     * @param receiptHeader the reply's header {@value Receipt#HEADER}, or null
+     */
+    public void answered(String method, URI address, int status, @Nullable String receiptHeader) {
+        affinity.received(receiptHeader);
+        serviceCall.repliedOverHttp(CalledServices.authority(address), method, status, receiptHeader);
+        answered(method + " " + address, status);
+        onEnd.run();
+    }
+
+    /**
+     * Takes the receipt of a reply over another protocol than HTTP, and checks that the service has joined. Call it
+     * before {@link #answered()} or {@link #failed}.
+     *
+     * @param receiptHeader the reply's header {@value Receipt#HEADER}, or null
+     */
+    public void received(String service, boolean succeeded, @Nullable String receiptHeader) {
+        affinity.received(receiptHeader);
+        serviceCall.replied(service, succeeded, true, receiptHeader);
+        onEnd.run();
+    }
+
+    /**
      * Marks the transaction for rollback, because the call has failed: nobody knows whether its work was done there,
      * and whoever repeats the call may have it done twice. Does nothing if the service was not reached at all.
      *
@@ -111,21 +141,24 @@ public final class CarriedTransaction {
      * @param failure null if it was given up
      */
     public void failed(String call, @Nullable Throwable failure) {
-        if (sent || !wasNotSent(failure)) {
+        if (sent || !Failures.isFailureToConnect(failure)) {
             markForRollback(call, failure == null ? "it was cancelled" : failure.toString());
         }
         answered = true; // last, so that no commit comes in between
+        onEnd.run();
     }
 
     private void markForRollback(String call, String why) {
         try {
-            transaction.setRollbackOnly();
+            TransactionControl.of(transaction)
+                    .setRollbackOnlyAfterFailedCall("the call " + call + " has failed: " + why);
             LOG.warn(
-                    "{} has failed in tx {}, which can only roll back now, because it is unknown whether that work was done: {}",
+                    "{} has failed in tx {}, which can only roll back now, because some of that work may have been"
+                            + " done: {}",
                     call,
                     context.gtrid(),
                     why);
-        } catch (SystemException | IllegalStateException itsEndHasBegun) {
+        } catch (IllegalStateException itsEndHasBegun) {
             LOG.warn(
                     "{} failed after the commit or rollback of tx {} had begun, so the failure does not affect the"
                             + " outcome: {}",
@@ -133,18 +166,5 @@ public final class CarriedTransaction {
                     context.gtrid(),
                     why);
         }
-    }
-
-    private static boolean wasNotSent(@Nullable Throwable failure) {
-        Throwable cause = failure;
-        for (int i = 0; i < CAUSES_MAX && cause != null; i++) {
-            if (cause instanceof ConnectException
-                    || cause instanceof UnknownHostException
-                    || cause instanceof UnresolvedAddressException) {
-                return true;
-            }
-            cause = cause.getCause();
-        }
-        return false;
     }
 }

@@ -50,7 +50,18 @@ public final class JoinedCalls {
      * @param target what is called; the same at every instance of the service
      */
     public JoinedScope join(@Nullable String header, @Nullable String number, String target) {
+        return join(header, number, null, target);
+    }
+
+    /**
+     * Like {@link #join(String, String, String)}, but also refuses a call that belongs to another instance of the
+     * service.
+     *
+     * @param participants what the call sent as {@value ServiceCall#PARTICIPANTS_HEADER}, or null
+     */
+    public JoinedScope join(
+            @Nullable String header, @Nullable String number, @Nullable String participants, String target) {
         NumberedCall call = NumberedCall.parse(header, number);
-        return call == null ? join(header) : propagation.joinOnce(call, target);
+        return call == null ? join(header) : propagation.joinOnce(call, target, participants);
     }
 }

@@ -32,7 +32,7 @@ record JoinedAsyncContext(AsyncContext container, Propagation propagation, Trans
                 refuse(refused);
                 return;
             }
-            JoinedWork.run(joined, work::run);
+            JoinedWork.run(joined, "an asynchronous task", work::run);
         });
     }
 

@@ -4,6 +4,8 @@ import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.Propagation;
+import io.nemcon.client.context.Receipt;
+import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
@@ -14,8 +16,10 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Makes a request's work part of its caller's transaction, by the header {@value TransactionContext#HEADER}. This holds
@@ -28,7 +32,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A refused request is answered without the chain: 400 if the header can't be parsed, 409 if the transaction is
  * over or the request is a repeat of a {@link NumberedCall}, 428 if a header is required and there is none, 503 if the
- * group does not answer or a limit is reached.
+ * group does not answer, a limit is reached, the service is shutting down, or the request belongs to another instance.
  *
  * <p>Work that a servlet hands to another thread is not part of the transaction. So {@code startAsync} throws in a
  * request with a transaction, unless the filter is {@link #allowingAsync}.
@@ -80,21 +84,50 @@ public final class TransactionFilter implements Filter {
         try {
             joined = join(http);
         } catch (JoinRefusedException refused) {
-            LOG.warn("{} {} is refused: {}", http.getMethod(), http.getRequestURI(), refused.getMessage());
-            answer.sendError(statusOf(refused.kind()), refused.getMessage());
+            refuse(http, answer, refused);
             return;
         }
         TransactionContext transaction = joined.context();
-        ServletRequest passedOn =
-                transaction == null ? request : new JoinedRequest(http, propagation, transaction, async);
-        JoinedWork.<IOException, ServletException>run(joined, () -> chain.doFilter(passedOn, response));
+        if (transaction == null) {
+            JoinedWork.<IOException, ServletException>run(
+                    joined, targetOf(http), () -> chain.doFilter(request, response));
+            return;
+        }
+        ReceiptResponse withReceipt = new ReceiptResponse(answer, joined);
+        JoinedWork.<IOException, ServletException>run(joined, targetOf(http), () -> {
+            withReceipt.renewReceipt();
+            chain.doFilter(new JoinedRequest(http, propagation, transaction, async), withReceipt);
+            if (!http.isAsyncStarted()) {
+                withReceipt.renewReceipt();
+            }
+        });
+    }
+
+    private static void refuse(HttpServletRequest request, HttpServletResponse response, JoinRefusedException refused)
+            throws IOException {
+        Receipt receipt =
+                refused.kind() == JoinRefusedException.Kind.REFUSED ? refused.receiptFor(callOf(request)) : null;
+        if (receipt != null) {
+            response.setHeader(Receipt.HEADER, receipt.toHeader());
+        }
+        LOG.atLevel(receipt == null ? Level.WARN : Level.INFO)
+                .log("{} is refused: {}", targetOf(request), refused.getMessage());
+        response.sendError(statusOf(refused.kind()), refused.getMessage());
+    }
+
+    private static @Nullable NumberedCall callOf(HttpServletRequest request) {
+        return NumberedCall.parse(request.getHeader(TransactionContext.HEADER), request.getHeader(NumberedCall.HEADER));
+    }
+
+    private static String targetOf(HttpServletRequest request) {
+        return request.getMethod() + " " + request.getRequestURI();
     }
 
     private JoinedScope join(HttpServletRequest request) {
         String header = request.getHeader(TransactionContext.HEADER);
-        NumberedCall call = NumberedCall.parse(header, request.getHeader(NumberedCall.HEADER));
+        NumberedCall call = callOf(request);
         if (call != null && request.getDispatcherType() == DispatcherType.REQUEST) { // a dispatch is no repeat
-            return propagation.joinOnce(call, request.getMethod() + " " + request.getRequestURI());
+            return propagation.joinOnce(call, targetOf(request), request.getHeader(ServiceCall.PARTICIPANTS_HEADER));
         }
         return required ? propagation.joinRequired(header) : propagation.joinIfPresent(header);
     }

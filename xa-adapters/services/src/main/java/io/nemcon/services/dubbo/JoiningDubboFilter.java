@@ -3,8 +3,11 @@ package io.nemcon.services.dubbo;
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.NumberedCall;
+import io.nemcon.client.context.Receipt;
+import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.JoinedCalls;
+import io.nemcon.services.internal.Refusals;
 import io.nemcon.services.internal.RollbackMark;
 import org.apache.dubbo.common.constants.CommonConstants;
 import org.apache.dubbo.common.extension.Activate;
@@ -55,21 +58,26 @@ public final class JoiningDubboFilter implements Filter {
             return header == null
                     ? invoker.invoke(invocation)
                     : refused(
-                            call + " is called in a transaction, which this service does not join: register a"
-                                    + " JoinedCalls, or don't name the service in the caller's CalledServices",
+                            call + " is called in a transaction, which this service does not join: set"
+                                    + " nemcon.services.join or register a JoinedCalls, or don't name the service"
+                                    + " in the caller's nemcon.services.called or CalledServices",
                             invocation);
         }
         if (header != null && Streams.takesRequests(invocation)) {
             return refused(Streams.requestsRefused(call), invocation);
         }
         String number = invocation.getAttachment(NumberedCall.HEADER);
-        RpcContext.getServerAttachment().removeAttachment(TransactionContext.HEADER); // or further calls would send it
-        RpcContext.getServerAttachment().removeAttachment(NumberedCall.HEADER);
+        String participants = invocation.getAttachment(ServiceCall.PARTICIPANTS_HEADER);
+        ServiceCall.HEADERS.forEach(
+                RpcContext.getServerAttachment()::removeAttachment); // or further calls would send them
         JoinedScope scope;
         try {
-            scope = joined.join(header, number, call);
+            scope = joined.join(header, number, participants, call);
         } catch (JoinRefusedException refusal) {
-            return refused(call + " is refused: " + refusal.getMessage(), invocation);
+            return refused(
+                    call + " is refused: " + refusal.getMessage(),
+                    invocation,
+                    Refusals.receiptOf(refusal, header, number));
         }
         try (scope) {
             return scope.context() == null ? invoker.invoke(invocation) : work(invoker, invocation, scope, call);
@@ -84,27 +92,32 @@ public final class JoiningDubboFilter implements Filter {
     }
 
     private static Result work(Invoker<?> invoker, Invocation invocation, JoinedScope scope, String call) {
-        boolean done = false;
         try {
             Result result = invoker.invoke(invocation);
-            boolean goesOn = result instanceof AsyncRpcResult later
-                    && !later.getResponseFuture().isDone();
-            done = !goesOn && !result.hasException();
-            return goesOn
-                    ? refused(
-                            call + " continues asynchronously after it has returned, so it can't be part of a"
-                                    + " transaction: work on other threads would commit independently",
-                            invocation)
-                    : result;
-        } finally {
-            if (!done) {
-                RollbackMark.set(scope);
+            if (result instanceof AsyncRpcResult later
+                    && !later.getResponseFuture().isDone()) {
+                result = refused(
+                        call + " continues asynchronously after it has returned, so it can't be part of a"
+                                + " transaction: work on other threads would commit independently",
+                        invocation);
             }
+            if (result.hasException()) {
+                RollbackMark.set(scope, call, result.getException());
+            }
+            return DubboReceipts.attach(result, scope.receipt());
+        } catch (RuntimeException | Error failed) {
+            RollbackMark.set(scope, call, failed);
+            throw failed;
         }
     }
 
     private static Result refused(String why, Invocation invocation) {
-        LOG.warn(why);
-        return AsyncRpcResult.newDefaultAsyncResult(new RpcException(why), invocation);
+        return refused(why, invocation, null);
+    }
+
+    private static Result refused(String why, Invocation invocation, @Nullable Receipt receipt) {
+        LOG.atLevel(Refusals.levelOf(receipt)).log(why);
+        RuntimeException refusal = receipt == null ? new RpcException(why) : DubboReceipts.refusal(why, receipt);
+        return AsyncRpcResult.newDefaultAsyncResult(refusal, invocation);
     }
 }

@@ -4,9 +4,11 @@ import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.CarriedTransaction;
+import io.nemcon.services.InstanceAffinity;
 import org.apache.dubbo.common.URL;
 import org.apache.dubbo.common.constants.CommonConstants;
 import org.apache.dubbo.common.extension.Activate;
+import org.apache.dubbo.rpc.AsyncRpcResult;
 import org.apache.dubbo.rpc.Invocation;
 import org.apache.dubbo.rpc.Invoker;
 import org.apache.dubbo.rpc.Result;
@@ -50,22 +52,45 @@ public final class PropagatingDubboFilter implements ClusterFilter {
         carried.forEachHeader(invocation::setAttachment);
         if (invoker.getUrl().getParameter(CommonConstants.CLUSTER_KEY, "").equals("broadcast")) {
             invocation.getObjectAttachments().remove(NumberedCall.HEADER); // every instance is meant to serve it
+        } else {
+            AffinityRouting.attach(invocation, carried.affinity());
         }
         boolean answersLater = Streams.watchAnswers(invocation, carried, call);
-        RpcContext.getClientAttachment().setObjectAttachment(CommonConstants.RETRIES_KEY, 0);
         carried.awaitAnswer(call);
         try {
-            return invoker.invoke(invocation).whenCompleteWithContext((answer, failure) -> {
-                Throwable thrown = failure == null ? answer.getException() : failure;
-                if (thrown != null) {
-                    carried.failed(call, thrown);
-                } else if (!answersLater) {
-                    carried.answered();
-                }
-            });
+            return sendToRightInstance(invoker, invocation, carried.affinity())
+                    .whenCompleteWithContext((answer, failure) -> {
+                        Throwable thrown = failure == null ? answer.getException() : failure;
+                        if (!answersLater) {
+                            carried.received(
+                                    invoker.getInterface().getName(),
+                                    thrown == null,
+                                    failure == null ? DubboReceipts.of(answer) : null);
+                        }
+                        if (thrown != null) {
+                            carried.failed(call, thrown);
+                        } else if (!answersLater) {
+                            carried.answered();
+                        }
+                    });
         } catch (RpcException failed) {
             carried.failed(call, failed);
             throw failed;
+        }
+    }
+
+    /** An asynchronous call is not sent again, because its refusal arrives on a thread without the caller's context. */
+    private static Result sendToRightInstance(Invoker<?> invoker, Invocation invocation, InstanceAffinity affinity) {
+        while (true) {
+            RpcContext.getClientAttachment().setObjectAttachment(CommonConstants.RETRIES_KEY, 0);
+            Result result = invoker.invoke(invocation);
+            AffinityRouting.pinInvoked(invocation);
+            boolean answered = !(result instanceof AsyncRpcResult later)
+                    || (later.getResponseFuture().isDone()
+                            && !later.getResponseFuture().isCompletedExceptionally());
+            if (!answered || !affinity.triesAnotherAfter(DubboReceipts.of(result))) {
+                return result;
+            }
         }
     }
 

@@ -61,6 +61,7 @@ final class Streams {
 
         @Override
         public void onCompleted() {
+            carried.received(call, true, null);
             carried.answered();
             answers.onCompleted();
         }

@@ -4,9 +4,11 @@ import feign.Capability;
 import feign.Client;
 import feign.Request;
 import feign.Response;
+import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.CarriedTransaction;
+import io.nemcon.services.InstanceAffinity;
 import io.nemcon.services.internal.WatchedAnswer;
 import java.io.IOException;
 import java.net.URI;
@@ -14,6 +16,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the calling thread's transaction with the requests of Feign's clients, in the header
@@ -48,8 +51,10 @@ public final class PropagatingFeign implements Capability {
         }
         String call = request.httpMethod() + " " + request.url();
         try {
-            Response answer = client.execute(carrying(request, carried), withoutRedirects(options));
-            carried.answered(call, answer.status());
+            Response answer = sendToRightInstance(
+                    carrying(request, carried), withoutRedirects(options), client, carried.affinity());
+            carried.answered(
+                    request.httpMethod().name(), URI.create(request.url()), answer.status(), receiptOf(answer));
             Response.Body body = answer.body();
             return body == null || body.isRepeatable()
                     ? answer
@@ -62,6 +67,30 @@ public final class PropagatingFeign implements Capability {
             carried.failed(call, failed);
             throw failed;
         }
+    }
+
+    /** Sends the request only once, unless a load balancer below has used the affinity. */
+    private static Response sendToRightInstance(
+            Request request, Request.Options options, Client client, InstanceAffinity affinity) throws IOException {
+        while (true) {
+            try {
+                Response answer = client.execute(request, options);
+                if (!affinity.triesAnotherAfter(receiptOf(answer))) {
+                    return answer;
+                }
+                answer.close();
+            } catch (IOException failed) {
+                if (!affinity.triesAnotherAfterFailure(failed)) {
+                    throw failed;
+                }
+            }
+        }
+    }
+
+    private static @Nullable String receiptOf(Response answer) {
+        return answer.headers().getOrDefault(Receipt.HEADER, List.of()).stream()
+                .findFirst()
+                .orElse(null);
     }
 
     /** A redirect could lead to a service that was not named, and takes the header with it. */

@@ -5,6 +5,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.context.Receipt;
 import io.nemcon.services.internal.RollbackMark;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -31,13 +32,13 @@ final class AnsweredCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     void runIn(JoinedScope joined, Runnable method) {
         try (joined) {
             begin(joined);
-            boolean returned = false;
             try {
                 method.run();
-                returned = true;
-            } finally {
-                end(joined, returned);
+            } catch (RuntimeException | Error failed) {
+                end(joined, failed);
+                throw failed;
             }
+            end(joined, null);
         }
     }
 
@@ -51,7 +52,8 @@ final class AnsweredCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         }
     }
 
-    private void end(JoinedScope joined, boolean returned) {
+    private void end(JoinedScope joined, @Nullable Throwable failure) {
+        boolean returned = failure == null;
         boolean answered;
         lock.lock();
         try {
@@ -62,7 +64,7 @@ final class AnsweredCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
             lock.unlock();
         }
         if (!returned || !answered || isCancelled()) {
-            RollbackMark.set(joined);
+            RollbackMark.set(joined, getMethodDescriptor().getFullMethodName(), failure);
         }
         if (returned && !answered) {
             super.close(late(), new Metadata());
@@ -92,8 +94,18 @@ final class AnsweredCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         }
         Status told = elsewhere && status.isOk() ? late() : status;
         if (joined != null && !told.isOk()) {
-            RollbackMark.set(joined); // before the caller can commit
+            // This has to be done before the caller can commit.
+            RollbackMark.set(joined, getMethodDescriptor().getFullMethodName(), told.asRuntimeException());
         }
-        super.close(told, trailers);
+        super.close(told, withReceipt(trailers, joined == null ? null : joined.receipt()));
+    }
+
+    /** Replaces a receipt that the service may have copied from the trailers of its own call. */
+    static Metadata withReceipt(Metadata trailers, @Nullable Receipt receipt) {
+        if (receipt != null) {
+            trailers.discardAll(PropagatingGrpcCalls.RECEIPT);
+            trailers.put(PropagatingGrpcCalls.RECEIPT, receipt.toHeader());
+        }
+        return trailers;
     }
 }

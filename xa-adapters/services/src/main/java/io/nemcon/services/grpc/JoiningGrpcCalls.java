@@ -8,8 +8,10 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.JoinedCalls;
+import io.nemcon.services.internal.Refusals;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +59,7 @@ public final class JoiningGrpcCalls implements ServerInterceptor {
         }
         String refusal = refusal(call, headers);
         if (refusal != null) {
-            refuse(call, Status.FAILED_PRECONDITION.withDescription(refusal));
+            refuse(call, Status.FAILED_PRECONDITION.withDescription(refusal), null);
             return new ServerCall.Listener<>() {};
         }
         String number = headers.get(PropagatingGrpcCalls.NUMBER);
@@ -69,9 +71,15 @@ public final class JoiningGrpcCalls implements ServerInterceptor {
                 JoinedScope scope;
                 try {
                     scope = joined.join(
-                            header, number, call.getMethodDescriptor().getFullMethodName());
+                            header,
+                            number,
+                            headers.get(PropagatingGrpcCalls.PARTICIPANTS),
+                            call.getMethodDescriptor().getFullMethodName());
                 } catch (JoinRefusedException refused) {
-                    refuse(call, statusOf(refused.kind()).withDescription(refused.getMessage()));
+                    refuse(
+                            call,
+                            statusOf(refused.kind()).withDescription(refused.getMessage()),
+                            Refusals.receiptOf(refused, header, number));
                     return;
                 }
                 answered.runIn(scope, super::onHalfClose);
@@ -100,9 +108,10 @@ public final class JoiningGrpcCalls implements ServerInterceptor {
         return null;
     }
 
-    private static void refuse(ServerCall<?, ?> call, Status status) {
-        LOG.warn("{} is refused: {}", call.getMethodDescriptor().getFullMethodName(), status.getDescription());
-        call.close(status, new Metadata());
+    private static void refuse(ServerCall<?, ?> call, Status status, @Nullable Receipt receipt) {
+        LOG.atLevel(Refusals.levelOf(receipt))
+                .log("{} is refused: {}", call.getMethodDescriptor().getFullMethodName(), status.getDescription());
+        call.close(status, AnsweredCall.withReceipt(new Metadata(), receipt));
     }
 
     private static Status statusOf(JoinRefusedException.Kind kind) {

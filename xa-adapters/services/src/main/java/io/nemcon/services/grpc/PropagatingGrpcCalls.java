@@ -11,6 +11,8 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.nemcon.client.context.NumberedCall;
+import io.nemcon.client.context.Receipt;
+import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.CarriedTransaction;
@@ -25,6 +27,9 @@ import java.util.concurrent.TimeUnit;
  *         .build();
  * }</pre>
  *
+ * <p>If the service has several instances, give the channel the load-balancing policy {@value
+ * AffinityLoadBalancerProvider#POLICY}.
+ *
  * <p>After any status but OK the transaction can only roll back, unless the service was not reached; and so it can if
  * there is no answer at the commit. A call ends with
  * the transaction's timeout at the latest. Methods with a stream of requests are refused in a transaction: a service
@@ -34,6 +39,8 @@ public final class PropagatingGrpcCalls implements ClientInterceptor {
 
     static final Metadata.Key<String> HEADER = key(TransactionContext.HEADER);
     static final Metadata.Key<String> NUMBER = key(NumberedCall.HEADER);
+    static final Metadata.Key<String> PARTICIPANTS = key(ServiceCall.PARTICIPANTS_HEADER);
+    static final Metadata.Key<String> RECEIPT = key(Receipt.HEADER);
 
     private final CalledServices called;
 
@@ -58,7 +65,10 @@ public final class PropagatingGrpcCalls implements ClientInterceptor {
                         && options.getDeadline().timeRemaining(TimeUnit.MILLISECONDS) <= millisLeft
                 ? options
                 : options.withDeadlineAfter(millisLeft, TimeUnit.MILLISECONDS);
-        return new SimpleForwardingClientCall<>(next.newCall(method, inTime.withStreamTracerFactory(noting(carried)))) {
+        CallOptions carrying = inTime.withStreamTracerFactory(noting(carried))
+                .withOption(AffinityLoadBalancer.AFFINITY, carried.affinity());
+        return new SimpleForwardingClientCall<>(
+                new RedirectedCall<>(() -> next.newCall(method, carrying), carried.affinity())) {
             @Override
             public void start(Listener<A> answers, Metadata headers) {
                 carried.awaitAnswer(method.getFullMethodName());
@@ -103,6 +113,7 @@ public final class PropagatingGrpcCalls implements ClientInterceptor {
 
             @Override
             public void onClose(Status status, Metadata trailers) {
+                carried.received(String.valueOf(method.getServiceName()), status.isOk(), trailers.get(RECEIPT));
                 if (status.isOk()) {
                     carried.answered();
                 } else {

@@ -1,5 +1,6 @@
 package io.nemcon.services.spring;
 
+import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.CarriedTransaction;
@@ -48,7 +49,12 @@ public final class PropagatingRequests implements ClientHttpRequestInterceptor {
         String call = request.getMethod() + " " + request.getURI();
         try {
             ClientHttpResponse answer = execution.execute(request, body);
-            carried.answered(call, statusOf(answer));
+            int status = statusOf(answer);
+            carried.answered(
+                    request.getMethod().name(),
+                    request.getURI(),
+                    status,
+                    answer.getHeaders().getFirst(Receipt.HEADER));
             return new Answer(answer, failure -> carried.failed(call, failure));
         } catch (IOException | RuntimeException failed) {
             carried.failed(call, failed);

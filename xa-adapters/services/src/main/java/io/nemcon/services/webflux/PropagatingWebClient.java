@@ -1,10 +1,13 @@
 package io.nemcon.services.webflux;
 
+import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.CarriedTransaction;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.client.reactive.ClientHttpRequest;
 import org.springframework.web.reactive.function.BodyInserter;
 import org.springframework.web.reactive.function.client.ClientRequest;
@@ -60,15 +63,15 @@ public final class PropagatingWebClient implements Consumer<WebClient.Builder> {
         }
         String call = request.method() + " " + request.url();
         carried.awaitAnswer(call);
-        ClientRequest carrying = ClientRequest.from(request)
-                .headers(headers -> carried.forEachHeader(headers::set))
-                .body(sentOnce(request.body(), carried, call))
-                .build();
         AtomicBoolean answered = new AtomicBoolean();
-        return next.exchange(carrying)
+        return sendToRightInstance(request, next, carried, call)
                 .map(answer -> {
                     answered.set(true);
-                    carried.answered(call, answer.statusCode().value());
+                    carried.answered(
+                            request.method().name(),
+                            request.url(),
+                            answer.statusCode().value(),
+                            receiptOf(answer));
                     return answer.mutate()
                             .body(body -> body.doOnError(failure -> carried.failed(call, failure)))
                             .build();
@@ -79,6 +82,26 @@ public final class PropagatingWebClient implements Consumer<WebClient.Builder> {
                         carried.failed(call, null);
                     }
                 });
+    }
+
+    /** Sends the request only once, unless a load balancer below has used the affinity. */
+    private static Mono<ClientResponse> sendToRightInstance(
+            ClientRequest request, ExchangeFunction next, CarriedTransaction carried, String call) {
+        ClientRequest carrying = ClientRequest.from(request)
+                .headers(headers -> carried.forEachHeader(headers::set))
+                .body(sentOnce(request.body(), carried, call))
+                .build();
+        Mono<ClientResponse> again = Mono.defer(() -> sendToRightInstance(request, next, carried, call));
+        return next.exchange(carrying)
+                .map(answer -> carried.affinity().triesAnotherAfter(receiptOf(answer))
+                        ? answer.releaseBody().then(again)
+                        : Mono.just(answer))
+                .onErrorReturn(carried.affinity()::triesAnotherAfterFailure, again)
+                .flatMap(Function.identity());
+    }
+
+    private static @Nullable String receiptOf(ClientResponse answer) {
+        return answer.headers().header(Receipt.HEADER).stream().findFirst().orElse(null);
     }
 
     /**
