@@ -34,6 +34,7 @@ open module io.nemcon.spring.boot {
     requires static org.hibernate.orm.core;
     requires static org.mybatis;
     requires static org.mybatis.spring;
+    requires static org.reactivestreams;
     requires static pooled.jms;
     requires static reactor.core;
     requires static spring.boot.actuator;

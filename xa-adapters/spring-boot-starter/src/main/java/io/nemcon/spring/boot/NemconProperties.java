@@ -58,6 +58,9 @@ public class NemconProperties {
     /** Time after which a transaction is rolled back, unless it has a timeout of its own. */
     private Duration transactionTimeout = NemconConfig.TRANSACTION_TIMEOUT;
 
+    /** How long a shutdown waits for the transactions that this application has joined, and then for its own. */
+    private Duration closeTimeout = NemconConfig.CLOSE_TIMEOUT;
+
     /**
      * Whether the group decides transactions that span several databases, or (auto) one of the databases where
      * possible, which saves the wait for the group.
@@ -149,6 +152,14 @@ public class NemconProperties {
         this.privateKey = privateKey;
     }
 
+    public Duration getCloseTimeout() {
+        return closeTimeout;
+    }
+
+    public void setCloseTimeout(Duration closeTimeout) {
+        this.closeTimeout = closeTimeout;
+    }
+
     public Duration getTransactionTimeout() {
         return transactionTimeout;
     }
@@ -184,6 +195,7 @@ public class NemconProperties {
         NemconConfig config = ledger(own)
                 .name(name == null ? application : name)
                 .transactionTimeout(transactionTimeout)
+                .closeTimeout(closeTimeout)
                 .decidedBy(decidedBy);
         if (secret != null) {
             config = config.secret(secret);

@@ -1,11 +1,7 @@
 package io.nemcon.spring.boot.cloud;
 
 import io.nemcon.client.Nemcon;
-import io.nemcon.services.CalledServices;
-import io.nemcon.services.spring.PropagatingRequests;
-import io.nemcon.services.webflux.PropagatingWebClient;
 import io.nemcon.spring.boot.services.ServicesAutoConfiguration;
-import java.util.List;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -18,6 +14,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.cloud.client.ConditionalOnBlockingDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnReactiveDiscoveryEnabled;
 import org.springframework.cloud.commons.util.InetUtils;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -25,9 +22,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
-import org.springframework.web.client.RestClient;
-import org.springframework.web.client.RestTemplate;
-import org.springframework.web.reactive.function.client.WebClient;
 
 /**
  * Makes Nemcon the service registry of Spring Cloud, if {@link OnDiscoveryCondition} matches. It comes as late as
@@ -109,49 +103,10 @@ public class CloudAutoConfiguration {
             return new AutoRegistration(
                     registry, registration, properties, new ActuatorHealth(beans, properties), events);
         }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(name = "org.springframework.web.client.RestClient")
-    @ConditionalOnBean(CalledServices.class)
-    static class BlockingHttpClients {
 
         @Bean
-        static LoadBalancedClients<RestClient.Builder> nemconLoadBalancedRestClients(
-                ConfigurableListableBeanFactory beans) {
-            return new LoadBalancedClients<>(
-                    beans,
-                    RestClient.Builder.class,
-                    (builder, called) -> builder.requestInterceptors(interceptors -> addOnce(interceptors, called)));
-        }
-
-        @Bean
-        static LoadBalancedClients<RestTemplate> nemconLoadBalancedRestTemplates(
-                ConfigurableListableBeanFactory beans) {
-            return new LoadBalancedClients<>(
-                    beans, RestTemplate.class, (template, called) -> addOnce(template.getInterceptors(), called));
-        }
-
-        /** A client from Spring Boot's builders has the interceptor already. */
-        private static void addOnce(List<? super PropagatingRequests> interceptors, CalledServices called) {
-            if (interceptors.stream().noneMatch(PropagatingRequests.class::isInstance)) {
-                interceptors.add(new PropagatingRequests(called));
-            }
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(name = "org.springframework.web.reactive.function.client.WebClient")
-    @ConditionalOnBean(CalledServices.class)
-    static class ReactiveHttpClients {
-
-        @Bean
-        static LoadBalancedClients<WebClient.Builder> nemconLoadBalancedWebClients(
-                ConfigurableListableBeanFactory beans) {
-            return new LoadBalancedClients<>(
-                    beans,
-                    WebClient.Builder.class,
-                    (builder, called) -> builder.apply(new PropagatingWebClient(called)));
+        DrainRegistrationFirst nemconDrainRegistrationFirst(ApplicationContext context, AutoRegistration registration) {
+            return new DrainRegistrationFirst(context, registration);
         }
     }
 }

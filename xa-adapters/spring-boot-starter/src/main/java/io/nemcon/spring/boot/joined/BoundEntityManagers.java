@@ -5,6 +5,7 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.spi.PersistenceUnitInfo;
 import java.util.ArrayList;
 import java.util.List;
+import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.orm.jpa.DefaultJpaDialect;
@@ -53,6 +54,23 @@ final class BoundEntityManagers {
             if (bound.usesJta() || bound.manager().isJoinedToTransaction()) {
                 EntityManagerFactoryUtils.getTransactionalEntityManager(bound.factory());
             }
+        }
+    }
+
+    /** Whether one of them manages an entity. Only Hibernate can deny that. */
+    static boolean mayHaveEntities() {
+        return all().stream().anyMatch(bound -> mayHaveEntities(bound.manager()));
+    }
+
+    static boolean mayHaveEntities(EntityManager manager) {
+        return !Jpa.HAS_HIBERNATE || !HibernateSessions.isEmpty(manager);
+    }
+
+    /** Loaded only in applications with Hibernate. */
+    private static final class HibernateSessions {
+        static boolean isEmpty(EntityManager manager) {
+            return manager.getDelegate() instanceof Session session
+                    && session.getStatistics().getEntityCount() == 0;
         }
     }
 

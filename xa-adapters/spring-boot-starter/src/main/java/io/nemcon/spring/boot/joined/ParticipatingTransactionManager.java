@@ -10,7 +10,6 @@ import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.SmartTransactionObject;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 
 /**
  * Flushes JPA at the end of the outermost {@code @Transactional} method, if Spring did not begin the transaction.
@@ -21,8 +20,6 @@ import org.springframework.util.ClassUtils;
 public class ParticipatingTransactionManager extends JtaTransactionManager {
 
     private final transient Propagation propagation;
-    private final boolean hasJpa = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
-            && isPresent("jakarta.persistence.EntityManager");
 
     public ParticipatingTransactionManager(Nemcon nemcon) {
         super(nemcon.userTransaction(), nemcon.transactionManager());
@@ -30,25 +27,37 @@ public class ParticipatingTransactionManager extends JtaTransactionManager {
         this.propagation = nemcon.propagation();
     }
 
-    private static boolean isPresent(String type) {
-        return ClassUtils.isPresent(type, ParticipatingTransactionManager.class.getClassLoader());
-    }
-
     /**
      * Whether the end of this scope has to flush. In a joined request that includes new transactions: the entity
      * manager of open-in-view has registered with the caller's transaction, and their commit does not reach it.
      */
     private boolean flushes(DefaultTransactionStatus status) {
-        return hasJpa
+        return Jpa.IS_PRESENT
                 && status.isNewSynchronization()
                 && status.hasTransaction()
                 && (!status.isNewTransaction() || propagation.isJoined());
     }
 
+    /** An entity manager that was opened outside of any method must not become that of the method which begins. */
+    @Override
+    protected Object doGetTransaction() {
+        JoinedSynchronization joined = JoinedSynchronization.current();
+        if (joined != null && !joined.isInMethod()) {
+            joined.closeEntityManagers(true);
+        }
+        return super.doGetTransaction();
+    }
+
     @Override
     protected void prepareSynchronization(DefaultTransactionStatus status, TransactionDefinition definition) {
         super.prepareSynchronization(status, definition);
-        if (!hasJpa || !status.isNewSynchronization() || !status.hasTransaction()) {
+        JoinedSynchronization joined = JoinedSynchronization.current();
+        boolean outermost = status.isNewSynchronization();
+        if (joined != null && status.hasTransaction() && !joined.isInMethod()) {
+            joined.beginMethod(status);
+            outermost = true;
+        }
+        if (!Jpa.IS_PRESENT || !outermost || !status.hasTransaction()) {
             return;
         }
         try {
@@ -67,7 +76,10 @@ public class ParticipatingTransactionManager extends JtaTransactionManager {
      * manager for a savepoint, so the method's changes would be lost.
      */
     protected final void requireMethodAroundSavepoint() {
-        if (hasJpa && propagation.isJoined() && !TransactionSynchronizationManager.isSynchronizationActive()) {
+        JoinedSynchronization joined = JoinedSynchronization.current();
+        boolean inMethod =
+                joined == null ? TransactionSynchronizationManager.isSynchronizationActive() : joined.isInMethod();
+        if (Jpa.IS_PRESENT && propagation.isJoined() && !inMethod) {
             throw new NestedTransactionNotSupportedException("In a request that joins its caller's transaction, the"
                     + " outermost @Transactional method can't be NESTED, because JPA would not write its changes: call"
                     + " it from a method with the propagation REQUIRED");
@@ -77,10 +89,28 @@ public class ParticipatingTransactionManager extends JtaTransactionManager {
     @Override
     protected void prepareForCommit(DefaultTransactionStatus status) {
         super.prepareForCommit(status);
-        if (flushes(status) && !status.isReadOnly() && !status.isGlobalRollbackOnly()) {
+        JoinedSynchronization joined = JoinedSynchronization.current();
+        if (joined != null && joined.isOutermost(status)) {
+            if (!status.isGlobalRollbackOnly()) {
+                joined.flushEntities(status.isReadOnly());
+            }
+            endOutermostMethod(status, true);
+        } else if (flushes(status) && !status.isReadOnly() && !status.isGlobalRollbackOnly()) {
             TransactionSynchronizationManager.registerSynchronization(new Flush(propagation.isJoined()));
         }
     }
+
+    /** Ends the method's use of JPA, if it is the outermost one of a call that has joined a transaction. */
+    protected final void endOutermostMethod(DefaultTransactionStatus status, boolean succeeded) {
+        JoinedSynchronization joined = JoinedSynchronization.current();
+        if (joined != null && joined.isOutermost(status)) {
+            joined.endMethod(succeeded);
+            outermostMethodEnded();
+        }
+    }
+
+    /** Called when the outermost method of a call that has joined a transaction has ended. */
+    protected void outermostMethodEnded() {}
 
     /**
      * Is registered last, so that it writes what listeners change before the commit.
@@ -120,6 +150,6 @@ public class ParticipatingTransactionManager extends JtaTransactionManager {
     }
 
     private boolean endsWithMethod(TransactionSynchronization synchronization) {
-        return synchronization instanceof Flush || (hasJpa && BoundEntityManagers.areResetBy(synchronization));
+        return synchronization instanceof Flush || (Jpa.IS_PRESENT && BoundEntityManagers.areResetBy(synchronization));
     }
 }

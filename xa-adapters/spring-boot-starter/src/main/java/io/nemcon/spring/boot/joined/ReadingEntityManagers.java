@@ -1,5 +1,6 @@
 package io.nemcon.spring.boot.joined;
 
+import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.Propagation;
 import jakarta.persistence.EntityManager;
 import java.lang.reflect.Proxy;
@@ -27,10 +28,10 @@ public final class ReadingEntityManagers implements BeanPostProcessor, Ordered {
     private static final String OPEN_IN_VIEW_FILTER =
             "org.springframework.orm.jpa.support.OpenEntityManagerInViewFilter";
 
-    private final Supplier<Propagation> propagation;
+    private final Supplier<Nemcon> nemcon;
 
-    public ReadingEntityManagers(Supplier<Propagation> propagation) {
-        this.propagation = propagation;
+    public ReadingEntityManagers(Supplier<Nemcon> nemcon) {
+        this.nemcon = nemcon;
     }
 
     /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
@@ -47,20 +48,44 @@ public final class ReadingEntityManagers implements BeanPostProcessor, Ordered {
             JpaDialect dialect = factory.getJpaDialect();
             if (adapter != null && dialect != null) {
                 factory.setJpaVendorAdapter(watching(adapter, dialect));
+                factory.setJpaDialect(readingOutsideOfMethods(dialect));
             }
         }
         return bean;
     }
 
+    /** Spring lets an entity manager write whenever it is used while synchronization is active. */
+    private JpaDialect readingOutsideOfMethods(JpaDialect dialect) {
+        Nemcon client = nemcon.get();
+        ProxyFactory proxy = new ProxyFactory(dialect);
+        proxy.addAdvice((MethodInterceptor) call -> {
+            if (call.getMethod().getName().equals("prepareTransaction")
+                    && call.getArguments()[0] instanceof EntityManager used) {
+                PersistenceContexts.add(client, used);
+                JoinedSynchronization joined = JoinedSynchronization.current();
+                if (joined != null && !joined.writesEntities()) {
+                    call.getArguments()[1] = true;
+                }
+            }
+            return call.proceed();
+        });
+        return (JpaDialect) proxy.getProxy(dialect.getClass().getClassLoader());
+    }
+
+    private static boolean isInMethod() {
+        JoinedSynchronization joined = JoinedSynchronization.current();
+        return joined == null ? TransactionSynchronizationManager.isSynchronizationActive() : joined.isInMethod();
+    }
+
     private JpaVendorAdapter watching(JpaVendorAdapter adapter, JpaDialect dialect) {
-        Propagation threads = propagation.get();
+        Propagation threads = nemcon.get().propagation();
         ProxyFactory proxy = new ProxyFactory(adapter);
         proxy.addAdvice((MethodInterceptor) call -> {
             Object result = call.proceed();
             if (call.getMethod().getName().equals("postProcessEntityManager")
                     && call.getArguments()[0] instanceof EntityManager opened
                     && threads.isJoined()
-                    && !TransactionSynchronizationManager.isSynchronizationActive()
+                    && !isInMethod()
                     && isOpenedBySpring()) {
                 dialect.prepareTransaction(opened, true, null);
             }

@@ -64,6 +64,9 @@ final class SessionInterceptor implements Interceptor {
     /** What the routers were asked for by the last statement; null before the first. */
     private @Nullable List<@Nullable Object> lastRequests;
 
+    /** A call that has joined the transaction since the last statement may have written through another session. */
+    private int lastJoins;
+
     SessionInterceptor(Nemcon nemcon, Routers routers) {
         this.nemcon = nemcon;
         this.routers = routers;
@@ -72,12 +75,15 @@ final class SessionInterceptor implements Interceptor {
     @Override
     public Object intercept(Invocation call) throws Throwable {
         List<@Nullable Object> requests = routers.requests();
-        if (lastRequests != null && !lastRequests.equals(requests)) {
+        Transaction current = nemcon.transactionManager().getTransaction();
+        int joins = current == null ? lastJoins : TransactionControl.of(current).joinCount();
+        if (lastRequests != null && (!lastRequests.equals(requests) || joins != lastJoins)) {
             Executor session = (Executor) call.getTarget();
             session.flushStatements();
             session.clearLocalCache();
         }
         lastRequests = requests;
+        lastJoins = joins;
         if (call.getArgs()[0] instanceof MappedStatement query
                 && query.getCache() != null
                 && query.isUseCache()

@@ -3,6 +3,7 @@ package io.nemcon.spring.boot.routing;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.OwnStatements;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import io.nemcon.spring.boot.joined.JoinedSynchronization;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
@@ -132,11 +133,30 @@ public final class RoutedDataSource {
 
     /** Notes the key with which a transaction begins, or with which Spring first takes part in one. */
     void begin(boolean newTransaction) {
-        Routes routes = new Routes(newTransaction && router.hasOwnTransaction());
-        keep(routes);
+        // The connections of a joined call outlast its methods, and follow only the routes that they were opened with.
+        Routes routes = JoinedSynchronization.current() == null ? null : routes();
+        if (routes == null) {
+            routes = new Routes(newTransaction && router.hasOwnTransaction());
+            keep(routes);
+        }
+        forgetKey();
         Route first = namedIfAny(routes);
         routes.whileNoKey = first != null && router.key() != null ? first : null;
         routes.home = behindLazyProxy ? null : first;
+    }
+
+    void forgetKey() {
+        Routes routes = routes();
+        if (routes != null) {
+            routes.home = null;
+            routes.whileNoKey = null;
+        }
+    }
+
+    /** Calls that are served at the same time, or while the caller waits, each have routes of their own. */
+    private Object keyOfRoutes() {
+        JoinedSynchronization joined = JoinedSynchronization.current();
+        return joined == null ? this : List.of(this, joined);
     }
 
     /** Keeps the routes of a transaction for its after-commit and after-completion callbacks. */
@@ -211,7 +231,7 @@ public final class RoutedDataSource {
 
     private void keep(Routes routes) {
         try {
-            nemcon.synchronizationRegistry().putResource(this, routes);
+            nemcon.synchronizationRegistry().putResource(keyOfRoutes(), routes);
         } catch (IllegalStateException ended) {
             LOG.debug("the transaction has ended, so its statements will be refused", ended);
         }
@@ -228,7 +248,7 @@ public final class RoutedDataSource {
             return null;
         }
         try {
-            return (Routes) nemcon.synchronizationRegistry().getResource(this);
+            return (Routes) nemcon.synchronizationRegistry().getResource(keyOfRoutes());
         } catch (IllegalStateException ended) {
             return null;
         }

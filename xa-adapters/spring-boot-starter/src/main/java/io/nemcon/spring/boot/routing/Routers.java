@@ -19,6 +19,11 @@ public final class Routers {
         all.forEach(router -> router.begin(newTransaction));
     }
 
+    /** Called when the outermost method of a joined call has ended, so that the next statement chooses anew. */
+    public void forgetKeys() {
+        all.forEach(RoutedDataSource::forgetKey);
+    }
+
     /** Called before Spring commits or rolls back the transaction that this object stands for. */
     public void beforeCompletion(Object transaction) {
         all.forEach(router -> router.beforeCompletion(transaction));

@@ -1,55 +1,30 @@
 package io.nemcon.spring.boot.services;
 
-import io.nemcon.client.Nemcon;
-import io.nemcon.services.CalledServices;
-import io.nemcon.services.feign.PropagatingFeign;
-import io.nemcon.services.grpc.PropagatingGrpcCalls;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.time.Duration;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.context.LifecycleProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.grpc.client.GlobalClientInterceptor;
+import org.springframework.core.env.Environment;
 
 /** Makes the clients that Spring gives out carry transactions to the services that the application names. */
 @Configuration(proxyBeanMethods = false)
 @Conditional(ServicesAreCalled.class)
-@Import(ClientCustomizers.class)
+@Import({ClientCustomizers.class, LoadBalancingConfiguration.class})
 class CallingConfiguration {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CallingConfiguration.class);
-
-    /** Also used by Dubbo's filter, which asks for it by this name. */
     @Bean
-    @ConditionalOnMissingBean
-    CalledServices nemconCalledServices(Nemcon nemcon, ServicesProperties properties) {
-        try {
-            CalledServices called = CalledServices.named(nemcon, properties.getCalled());
-            LOG.info(
-                    "Transactions span {}. Those services must use the same coordinator group as this application,"
-                            + " which uses {}",
-                    called,
-                    nemcon.describe());
-            return called;
-        } catch (IllegalArgumentException wrong) {
-            throw new IllegalArgumentException("nemcon.services.called: " + wrong.getMessage(), wrong);
-        }
-    }
-
-    /** Spring Cloud gives it to each of its Feign clients. */
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(name = "feign.Capability")
-    static class FeignClients {
-
-        @Bean
-        @ConditionalOnMissingBean
-        PropagatingFeign nemconFeignClients(CalledServices called) {
-            return new PropagatingFeign(called);
-        }
+    @ConditionalOnClass(name = "org.apache.dubbo.config.spring.context.DubboDeployApplicationListener")
+    RequestsEndBeforeDubbo nemconRequestsEndBeforeDubbo(ApplicationContext context, Environment environment) {
+        Duration timeout = Binder.get(environment)
+                .bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
+                .orElseGet(() -> new LifecycleProperties().getTimeoutPerShutdownPhase());
+        return new RequestsEndBeforeDubbo(context, timeout);
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -59,18 +34,6 @@ class CallingConfiguration {
         @Bean
         static PropagatingCircuitBreakers nemconCircuitBreakers(ConfigurableListableBeanFactory beans) {
             return new PropagatingCircuitBreakers(beans);
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(name = "io.grpc.ClientInterceptor")
-    static class GrpcClients {
-
-        @Bean
-        @GlobalClientInterceptor
-        @ConditionalOnMissingBean
-        PropagatingGrpcCalls nemconPropagatingGrpcCalls(CalledServices called) {
-            return new PropagatingGrpcCalls(called);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.nemcon.services.grpc.JoiningGrpcCalls;
 import io.nemcon.servlet.TransactionFilter;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import io.nemcon.spring.boot.joined.ReadingEntityManagers;
+import io.nemcon.spring.boot.joined.SynchronizationOpener;
 import io.nemcon.spring.boot.services.ServicesProperties.Join;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
@@ -17,14 +18,19 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 import org.springframework.grpc.server.GlobalServerInterceptor;
 
 /**
@@ -34,10 +40,48 @@ import org.springframework.grpc.server.GlobalServerInterceptor;
 @AutoConfiguration(after = NemconAutoConfiguration.class)
 @ConditionalOnBean(Nemcon.class)
 @EnableConfigurationProperties(ServicesProperties.class)
-@Import(CallingConfiguration.class)
+@Import({CalledServicesConfiguration.class, CallingConfiguration.class})
 public class ServicesAutoConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServicesAutoConfiguration.class);
+
+    @Bean
+    DrainAtShutdown nemconDrainAtShutdown(ApplicationContext context, Nemcon nemcon) {
+        return new DrainAtShutdown(context, nemcon.propagation());
+    }
+
+    @Bean
+    UnjoinedCalls nemconUnjoinedCalls(Nemcon nemcon, Environment environment) {
+        return new UnjoinedCalls(
+                nemcon.propagation(),
+                Binder.get(environment).bind("nemcon.services.join", Join.class).isBound());
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(Filter.class)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+    static class UnjoinedServlets {
+
+        @Bean
+        FilterRegistrationBean<UnjoinedRequests> nemconUnjoinedRequests(UnjoinedCalls calls) {
+            FilterRegistrationBean<UnjoinedRequests> filter = new FilterRegistrationBean<>(new UnjoinedRequests(calls));
+            filter.setDispatcherTypes(DispatcherType.REQUEST);
+            filter.setOrder(Ordered.LOWEST_PRECEDENCE - 11);
+            return filter;
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "io.grpc.ServerInterceptor")
+    @ConditionalOnProperty(name = "nemcon.services.join", havingValue = "never", matchIfMissing = true)
+    static class UnjoinedGrpcServers {
+
+        @Bean
+        @GlobalServerInterceptor
+        UnjoinedGrpcCalls nemconUnjoinedGrpcCalls(UnjoinedCalls calls) {
+            return new UnjoinedGrpcCalls(calls);
+        }
+    }
 
     /** Also used by Dubbo's filter, which asks for it by this name. */
     @Configuration(proxyBeanMethods = false)
@@ -49,6 +93,20 @@ public class ServicesAutoConfiguration {
         JoinedCalls nemconJoinedCalls(Nemcon nemcon, ServicesProperties properties) {
             return properties.getJoin() == Join.REQUIRED ? JoinedCalls.required(nemcon) : JoinedCalls.supported(nemcon);
         }
+
+        /** Is created with the other singletons, so before any server accepts calls. */
+        @Bean
+        @Lazy(false)
+        SynchronizationOpener nemconSynchronizationOpener(Nemcon nemcon) {
+            SynchronizationOpener opener = new SynchronizationOpener(nemcon);
+            nemcon.propagation().addJoinListener(opener);
+            return opener;
+        }
+
+        @Bean
+        LocalManagerCheck nemconLocalManagerCheck(ListableBeanFactory beans) {
+            return new LocalManagerCheck(beans);
+        }
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -58,7 +116,7 @@ public class ServicesAutoConfiguration {
 
         @Bean
         static ReadingEntityManagers nemconReadingEntityManagers(BeanFactory beans) {
-            return new ReadingEntityManagers(() -> beans.getBean(Nemcon.class).propagation());
+            return new ReadingEntityManagers(() -> beans.getBean(Nemcon.class));
         }
 
         @Bean
@@ -93,7 +151,7 @@ public class ServicesAutoConfiguration {
         FilterRegistrationBean<ServerErrorsRollBack> nemconServerErrorsRollBack(
                 Nemcon nemcon, ServicesProperties properties) {
             FilterRegistrationBean<ServerErrorsRollBack> filter =
-                    new FilterRegistrationBean<>(new ServerErrorsRollBack(nemcon.userTransaction()));
+                    new FilterRegistrationBean<>(new ServerErrorsRollBack(nemcon));
             filter.setUrlPatterns(properties.getJoinPaths());
             filter.setDispatcherTypes(DispatcherType.REQUEST);
             filter.setOrder(Ordered.LOWEST_PRECEDENCE - 9);

@@ -27,7 +27,8 @@ public class ServicesProperties {
 
     /**
      * Whether requests that this application gets become part of their callers' transactions: never, supported (if they
-     * are sent in one), or required (others are refused).
+     * are sent in one), or required (others are refused). While this is not set, a request that is sent in a
+     * transaction and may write gets no connection.
      */
     private Join join = Join.NEVER;
 

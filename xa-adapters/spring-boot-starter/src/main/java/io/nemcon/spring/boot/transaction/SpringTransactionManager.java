@@ -3,6 +3,7 @@ package io.nemcon.spring.boot.transaction;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.jta.TransactionControl;
+import io.nemcon.spring.boot.joined.JoinedSynchronization;
 import io.nemcon.spring.boot.joined.ParticipatingTransactionManager;
 import io.nemcon.spring.boot.routing.LazyProxies;
 import io.nemcon.spring.boot.routing.Routers;
@@ -21,6 +22,7 @@ import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.jta.JtaTransactionObject;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.util.StringUtils;
 
 /**
  * Runs Spring's transactions as Nemcon's, and behaves like Spring's local transaction managers: it applies isolation
@@ -69,7 +71,8 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         if (!status.hasTransaction() || !nemcon.enlister().inTransaction()) {
             return;
         }
-        if (status.isNewSynchronization()) {
+        JoinedSynchronization joined = JoinedSynchronization.current();
+        if (status.isNewSynchronization() || (joined != null && joined.isOutermost(status))) {
             routers.begin(status.isNewTransaction());
         } else {
             routers.participate();
@@ -87,11 +90,22 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     /** A method that fails inside a nested transaction spoils only that one. */
     @Override
     protected void doSetRollbackOnly(DefaultTransactionStatus status) {
-        if (nemcon.synchronizationRegistry().getTransactionStatus() == Status.STATUS_ACTIVE) {
-            control().setRollbackOnlyUntilSavepoint();
-        } else {
+        if (nemcon.synchronizationRegistry().getTransactionStatus() != Status.STATUS_ACTIVE) {
             super.doSetRollbackOnly(status);
+        } else if (control().isJoined()) {
+            String method = StringUtils.hasText(status.getTransactionName()) ? " " + status.getTransactionName() : "";
+            control()
+                    .setRollbackOnlyUntilSavepoint(
+                            "its transactional method" + method + " has failed or asked for a rollback");
+        } else {
+            control().setRollbackOnlyUntilSavepoint();
         }
+        endOutermostMethod(status, false);
+    }
+
+    @Override
+    protected void outermostMethodEnded() {
+        routers.forgetKeys();
     }
 
     /** The commit is tried where Nemcon has marked the transaction, because its exception gives the reason. */

@@ -1,4 +1,4 @@
-package io.nemcon.spring.boot.cloud;
+package io.nemcon.spring.boot.services;
 
 import io.nemcon.services.CalledServices;
 import java.util.function.BiConsumer;

@@ -1,0 +1,224 @@
+package io.nemcon.spring.boot.joined;
+
+import jakarta.transaction.Status;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
+import jakarta.transaction.TransactionManager;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Spring's transaction synchronization for the calls that this process serves in one transaction. It moves from each
+ * call's thread to the next, with the resources that are bound to it, and is completed once, with the transaction.
+ *
+ * <p>Entity managers do not move along. Each outermost {@code @Transactional} method has its own, as it does without
+ * Nemcon, because a controller may change entities only for its response. Used by one thread at a time.
+ */
+public final class JoinedSynchronization {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JoinedSynchronization.class);
+
+    private static final ThreadLocal<@Nullable JoinedSynchronization> OF_THREAD = new ThreadLocal<>();
+
+    private final TransactionManager transactions;
+    private final Transaction transaction;
+
+    /** Those whose {@code beforeCommit} has been called. */
+    private final Set<TransactionSynchronization> calledBeforeCommit =
+            Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private ThreadState state = ThreadState.BEGUN;
+    private @Nullable DefaultTransactionStatus outermostMethod;
+    private List<TransactionSynchronization> olderThanMethod = List.of();
+    private boolean completing;
+    private boolean calledBeforeCompletion;
+
+    JoinedSynchronization(TransactionManager transactions, Transaction transaction) {
+        this.transactions = transactions;
+        this.transaction = transaction;
+    }
+
+    /** Returns that of the calling thread; null if it serves no call, or has suspended the call's transaction. */
+    public static @Nullable JoinedSynchronization current() {
+        JoinedSynchronization own = OF_THREAD.get();
+        try {
+            return own != null && own.transaction.equals(own.transactions.getTransaction()) ? own : null;
+        } catch (SystemException unknown) {
+            throw new IllegalStateException("the thread's transaction could not be determined", unknown);
+        }
+    }
+
+    /** Puts it on the calling thread, which has no active synchronization. Returns what takes it off again. */
+    Runnable enter() {
+        JoinedSynchronization outer = OF_THREAD.get();
+        Set<Object> ofThread =
+                new HashSet<>(TransactionSynchronizationManager.getResourceMap().keySet());
+        state.restore();
+        OF_THREAD.set(this);
+        return () -> {
+            try {
+                if (!completing) {
+                    outermostMethod = null;
+                    closeEntityManagers(true);
+                }
+            } finally {
+                state = ThreadState.take(ofThread);
+                OF_THREAD.set(outer);
+            }
+        };
+    }
+
+    // ---- @Transactional methods
+
+    boolean isInMethod() {
+        return completing || (outermostMethod != null && !outermostMethod.isCompleted());
+    }
+
+    /** Whether changes of entities are to be written now. */
+    boolean writesEntities() {
+        return completing || (outermostMethod != null && isInMethod() && !outermostMethod.isReadOnly());
+    }
+
+    /** Whether this is the status of the outermost {@code @Transactional} method that is running. */
+    @SuppressWarnings("ReferenceEquality") // each method has a status of its own
+    public boolean isOutermost(DefaultTransactionStatus method) {
+        return method == outermostMethod;
+    }
+
+    void beginMethod(DefaultTransactionStatus method) {
+        outermostMethod = method;
+        olderThanMethod = TransactionSynchronizationManager.getSynchronizations();
+    }
+
+    /**
+     * Writes the entities of the outermost method. Its listeners may still change them before the commit, so those are
+     * called now. MyBatis is left out, because it would publish uncommitted rows in its second-level cache.
+     */
+    void flushEntities(boolean readOnly) {
+        List<TransactionSynchronization> all = TransactionSynchronizationManager.getSynchronizations();
+        if (!Jpa.IS_PRESENT || all.stream().noneMatch(BoundEntityManagers::areResetBy)) {
+            return;
+        }
+        if (BoundEntityManagers.mayHaveEntities()) {
+            all.stream()
+                    .filter(one -> !olderThanMethod.contains(one)
+                            && !one.getClass().getName().startsWith("org.mybatis."))
+                    .forEach(one -> beforeCommit(one, readOnly));
+        }
+        if (!readOnly) {
+            BoundEntityManagers.flush();
+        }
+    }
+
+    void endMethod(boolean succeeded) {
+        outermostMethod = null;
+        closeEntityManagers(succeeded);
+    }
+
+    /** Closes the entity managers that Spring has opened so far, and resets that of open-in-view. */
+    void closeEntityManagers(boolean succeeded) {
+        if (!Jpa.IS_PRESENT || !TransactionSynchronizationManager.isSynchronizationActive()) {
+            return;
+        }
+        List<TransactionSynchronization> all = TransactionSynchronizationManager.getSynchronizations();
+        if (all.stream().noneMatch(BoundEntityManagers::areResetBy)) {
+            return;
+        }
+        BoundEntityManagers.disableFlushing();
+        TransactionSynchronizationManager.clearSynchronization();
+        TransactionSynchronizationManager.initSynchronization();
+        for (TransactionSynchronization one : all) {
+            if (BoundEntityManagers.areResetBy(one)) {
+                call(one, TransactionSynchronization::beforeCompletion);
+                call(
+                        one,
+                        ended -> ended.afterCompletion(
+                                succeeded
+                                        ? TransactionSynchronization.STATUS_COMMITTED
+                                        : TransactionSynchronization.STATUS_ROLLED_BACK));
+            } else {
+                TransactionSynchronizationManager.registerSynchronization(one);
+            }
+        }
+        BoundEntityManagers.disableFlushing();
+    }
+
+    // ---- completion
+
+    /** Runs the callbacks before the commit. One that throws makes the transaction roll back. */
+    void beforeCommit() {
+        complete(() -> {
+            TransactionSynchronizationManager.getSynchronizations().forEach(one -> beforeCommit(one, false));
+            beforeCompletion();
+        });
+    }
+
+    /** @param status as Jakarta Transactions defines it */
+    void afterCompletion(int status) {
+        complete(() -> {
+            beforeCompletion();
+            if (status == Status.STATUS_COMMITTED) {
+                callAll(TransactionSynchronization::afterCommit);
+            }
+            List<TransactionSynchronization> all = TransactionSynchronizationManager.getSynchronizations();
+            TransactionSynchronizationManager.clearSynchronization();
+            all.forEach(one -> call(one, ended -> ended.afterCompletion(statusInSpring(status))));
+        });
+    }
+
+    private static int statusInSpring(int status) {
+        return switch (status) {
+            case Status.STATUS_COMMITTED -> TransactionSynchronization.STATUS_COMMITTED;
+            case Status.STATUS_ROLLEDBACK -> TransactionSynchronization.STATUS_ROLLED_BACK;
+            default -> TransactionSynchronization.STATUS_UNKNOWN;
+        };
+    }
+
+    /** After a call back to the caller, the completing thread has a synchronization of its own, which is set aside. */
+    private void complete(Runnable callbacks) {
+        completing = true;
+        ThreadState ofThread = ThreadState.take(Set.of());
+        Runnable leave = enter();
+        try {
+            callbacks.run();
+        } finally {
+            leave.run();
+            ofThread.restore();
+        }
+    }
+
+    private void beforeCommit(TransactionSynchronization synchronization, boolean readOnly) {
+        if (calledBeforeCommit.add(synchronization)) {
+            synchronization.beforeCommit(readOnly);
+        }
+    }
+
+    private void beforeCompletion() {
+        if (!calledBeforeCompletion) {
+            calledBeforeCompletion = true;
+            callAll(TransactionSynchronization::beforeCompletion);
+        }
+    }
+
+    private void callAll(Consumer<TransactionSynchronization> callback) {
+        TransactionSynchronizationManager.getSynchronizations().forEach(one -> call(one, callback));
+    }
+
+    private void call(TransactionSynchronization synchronization, Consumer<TransactionSynchronization> callback) {
+        try {
+            callback.accept(synchronization);
+        } catch (RuntimeException | Error thrown) { // The others have to be called all the same.
+            LOG.error("{}: the synchronization {} threw an exception", transaction, synchronization, thrown);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.nemcon.spring.boot.services;
+
+import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.jta.JtaTransactionManager;
+import org.springframework.transaction.support.ResourceTransactionManager;
+import org.springframework.util.ClassUtils;
+
+/** Stops a service that is to join transactions, if its {@code @Transactional} methods would commit by themselves. */
+record LocalManagerCheck(ListableBeanFactory beans) implements SmartInitializingSingleton {
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        Map<String, TransactionManager> all = beans.getBeansOfType(TransactionManager.class);
+        TransactionManager used =
+                beans.getBeanProvider(TransactionManager.class).getIfUnique();
+        if (used == null && all.values().stream().anyMatch(JtaTransactionManager.class::isInstance)) {
+            return;
+        }
+        all.forEach((name, manager) -> {
+            if ((used == null || used.equals(manager)) && isForOneDatabase(manager)) {
+                throw new UnsafeBeanException(
+                        "nemcon.services.join is set, but the transaction manager '" + name + "' is a "
+                                + manager.getClass().getName() + ". It commits each @Transactional method by itself, so"
+                                + " the work would stay if the caller rolls back.",
+                        "Remove the bean '" + name + "', so that Nemcon's transaction manager is used.");
+            }
+        });
+    }
+
+    /** The managers for JDBC, JPA and Hibernate. Those for brokers and other stores leave the databases to Nemcon. */
+    private static boolean isForOneDatabase(TransactionManager manager) {
+        return manager instanceof ResourceTransactionManager local
+                && (local.getResourceFactory() instanceof DataSource
+                        || ClassUtils.getAllInterfacesAsSet(local.getResourceFactory()).stream()
+                                .map(Class::getName)
+                                .anyMatch(type ->
+                                        type.startsWith("jakarta.persistence.") || type.startsWith("org.hibernate.")));
+    }
+}

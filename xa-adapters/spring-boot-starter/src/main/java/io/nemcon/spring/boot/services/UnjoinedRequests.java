@@ -1,0 +1,45 @@
+package io.nemcon.spring.boot.services;
+
+import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.context.NumberedCall;
+import io.nemcon.client.context.Receipt;
+import io.nemcon.client.context.TransactionContext;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Set;
+
+/** Applies {@link UnjoinedCalls} to HTTP requests. It comes before the filter that joins. */
+record UnjoinedRequests(UnjoinedCalls calls) implements Filter {
+
+    private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
+
+    @Override
+    @SuppressWarnings("try") // the scope only has to be closed
+    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        if (!(request instanceof HttpServletRequest http)
+                || !(response instanceof HttpServletResponse answer)
+                || http.getHeader(TransactionContext.HEADER) == null) {
+            chain.doFilter(request, response);
+            return;
+        }
+        String receipt = UnjoinedCalls.receiptFor(
+                http.getHeader(TransactionContext.HEADER), http.getHeader(NumberedCall.HEADER));
+        if (receipt != null && !answer.containsHeader(Receipt.HEADER)) {
+            answer.setHeader(Receipt.HEADER, receipt);
+        }
+        if (READING.contains(http.getMethod())) {
+            chain.doFilter(request, response);
+            return;
+        }
+        try (JoinedScope guarded = calls.guard(http.getMethod() + " " + http.getRequestURI())) {
+            chain.doFilter(request, response);
+        }
+    }
+}
