@@ -15,6 +15,7 @@ command -v systemd-sysusers >/dev/null || missing+=(systemd-standalone-sysusers)
 command -v spin >/dev/null && command -v gcc >/dev/null || missing+=(spin gcc libc6-dev) # for the models
 [ -x /usr/sbin/firebird ] && command -v isql-fb >/dev/null || missing+=(firebird3.0-server firebird3.0-utils)
 [ -x /usr/sbin/pgbouncer ] || command -v pgbouncer >/dev/null || missing+=(pgbouncer)
+[ -x /usr/sbin/nginx ] || command -v nginx >/dev/null || missing+=(nginx-light)
 /usr/bin/python3 -c 'import kazoo' 2>/dev/null || missing+=(python3 python3-kazoo)
 if [ ${#missing[@]} -gt 0 ]; then
     command -v apt-get >/dev/null || fail "install the programs of these Debian packages: ${missing[*]}"

@@ -8,14 +8,14 @@ import java.net.ServerSocket;
  * Keeps Dubbo on {@code [::1]}. It replaces 127.0.0.1 by another address of the machine, listens on all interfaces, and
  * pings them to find that address.
  */
-final class DubboOnLoopback {
+public final class DubboOnLoopback {
 
-    static final String HOST = "::1";
+    public static final String HOST = "::1";
 
     private DubboOnLoopback() {}
 
     /** Has to be called before a class of Dubbo is used. */
-    static void configure() {
+    public static void configure() {
         System.setProperty("dubbo.network.interface.ignored", ".*");
         System.setProperty("DUBBO_IP_TO_BIND", HOST);
         System.setProperty("DUBBO_IP_TO_REGISTRY", HOST);
@@ -25,7 +25,7 @@ final class DubboOnLoopback {
     }
 
     /** Whether the machine has that address. */
-    static boolean isPossible() {
+    public static boolean isPossible() {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
             return socket.isBound();
         } catch (IOException noSuchAddress) {
