@@ -174,8 +174,9 @@ class DruidIT {
     }
 
     @Test
-    void aLateLockIsRefusedOnlyAfterARead() {
+    void aLateLockIsRefusedOnlyAfterAReadAndNeedsNoProcessPrivilege() {
         create(Database.MYSQL);
+        Database.MYSQL.admin().execute("revoke process on *.* from shop");
         try (Shop shop = start()) {
             shop.inTransaction(() -> {
                 addToBoth(shop, 1);
@@ -183,6 +184,8 @@ class DruidIT {
                 shop.count();
                 assertThatThrownBy(() -> shop.lock("after a read")).hasMessageContaining("too late");
             });
+        } finally {
+            Database.MYSQL.admin().execute("grant process on *.* to shop");
         }
         assertBothHave(1);
     }
