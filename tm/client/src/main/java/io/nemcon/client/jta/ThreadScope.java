@@ -54,7 +54,7 @@ final class ThreadScope implements JoinedScope {
         transaction.joins().incrementAndGet();
         try {
             listeners.forEach(listener -> beforeLeaving.push(listener.joined()));
-        } catch (RuntimeException | Error failed) {
+        } catch (Throwable failed) {
             close();
             throw failed;
         }
@@ -119,7 +119,7 @@ final class ThreadScope implements JoinedScope {
     private void leave() {
         try {
             beforeLeaving.forEach(Runnable::run);
-        } catch (RuntimeException | Error failed) {
+        } catch (Throwable failed) {
             transaction.markForRollback(
                     new RollbackCause(Reason.APPLICATION, "the end of a call failed: " + failed, failed));
             throw failed;

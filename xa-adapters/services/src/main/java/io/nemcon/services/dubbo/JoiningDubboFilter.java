@@ -105,7 +105,7 @@ public final class JoiningDubboFilter implements Filter {
                 RollbackMark.set(scope, call, result.getException());
             }
             return DubboReceipts.attach(result, scope.receipt());
-        } catch (RuntimeException | Error failed) {
+        } catch (Throwable failed) {
             RollbackMark.set(scope, call, failed);
             throw failed;
         }

@@ -34,7 +34,7 @@ final class AnsweredCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
             begin(joined);
             try {
                 method.run();
-            } catch (RuntimeException | Error failed) {
+            } catch (Throwable failed) {
                 end(joined, failed);
                 throw failed;
             }

@@ -83,6 +83,15 @@ class DubboFiltersTest extends OneLedger {
     }
 
     @Test
+    void anUndeclaredCheckedExceptionRollsBack() throws Exception {
+        Exception failure = new Exception("42");
+        propagating.invoke(next(DubboFiltersTest::done), call);
+        assertThatThrownBy(() -> joining.invoke(next(sent -> throwUndeclared(failure)), call))
+                .isSameAs(failure);
+        assertThat(rollsBack()).isTrue();
+    }
+
+    @Test
     void aRepeatedCallIsRefused() throws Exception {
         propagating.invoke(next(DubboFiltersTest::done), call);
         assertThat(joining.invoke(next(DubboFiltersTest::done), call).getValue())

@@ -162,6 +162,19 @@ class GrpcCallsTest extends OneLedger {
         assertThat(rollsBack()).isTrue();
     }
 
+    /** The caller only sends the header, so it is the service that has to mark the transaction. */
+    @Test
+    void anUndeclaredCheckedExceptionRollsBack() throws Exception {
+        work = (request, answers) -> throwUndeclared(new IOException("42"));
+        Metadata sent = new Metadata();
+        sent.put(
+                Metadata.Key.of("nemcon-tx", Metadata.ASCII_STRING_MARSHALLER),
+                NEMCON.propagation().require().toHeader());
+        Channel plain = ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(sent));
+        assertThatThrownBy(() -> take(plain)).isInstanceOf(StatusRuntimeException.class);
+        assertThat(rollsBack()).isTrue();
+    }
+
     @Test
     void anAnswerFromAnotherThreadIsRefused() throws Exception {
         CompletableFuture<StreamObserver<String>> later = new CompletableFuture<>();

@@ -38,4 +38,10 @@ public abstract class OneLedger {
             return true;
         }
     }
+
+    /** Throws a checked exception without declaring it, as code that is written in Kotlin or with Lombok does. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    protected static <T, E extends Exception> T throwUndeclared(Exception failure) throws E {
+        throw (E) failure;
+    }
 }

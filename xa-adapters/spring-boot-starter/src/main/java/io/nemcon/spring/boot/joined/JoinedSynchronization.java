@@ -217,7 +217,7 @@ public final class JoinedSynchronization {
     private void call(TransactionSynchronization synchronization, Consumer<TransactionSynchronization> callback) {
         try {
             callback.accept(synchronization);
-        } catch (RuntimeException | Error thrown) { // The others have to be called all the same.
+        } catch (Throwable thrown) { // The others have to be called all the same.
             LOG.error("{}: the synchronization {} threw an exception", transaction, synchronization, thrown);
         }
     }
