@@ -110,6 +110,9 @@ class ReferencePageTest {
         if (initializer == null || initializer.endsWith("()")) {
             return null;
         }
+        if (initializer.equals("NemconConfig.CLOSE_TIMEOUT")) {
+            return NemconConfig.CLOSE_TIMEOUT.toSeconds() + "s";
+        }
         if (initializer.equals("NemconConfig.TRANSACTION_TIMEOUT")) {
             return NemconConfig.TRANSACTION_TIMEOUT.toSeconds() + "s";
         }
