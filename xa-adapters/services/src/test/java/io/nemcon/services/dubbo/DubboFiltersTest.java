@@ -24,6 +24,7 @@ import org.apache.dubbo.rpc.Result;
 import org.apache.dubbo.rpc.RpcContext;
 import org.apache.dubbo.rpc.RpcException;
 import org.apache.dubbo.rpc.RpcInvocation;
+import org.apache.dubbo.rpc.listener.ListenerInvokerWrapper;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -86,8 +87,16 @@ class DubboFiltersTest extends OneLedger {
     void anUndeclaredCheckedExceptionRollsBack() throws Exception {
         Exception failure = new Exception("42");
         propagating.invoke(next(DubboFiltersTest::done), call);
-        assertThatThrownBy(() -> joining.invoke(next(sent -> throwUndeclared(failure)), call))
-                .isSameAs(failure);
+        @SuppressWarnings("unchecked")
+        Invoker<Stock> stock = (Invoker<Stock>) next(DubboFiltersTest::done);
+        // A mock is a proxy of the JDK, which would wrap the exception in an unchecked one.
+        Invoker<Stock> throwing = new ListenerInvokerWrapper<>(stock, List.of()) {
+            @Override
+            public Result invoke(Invocation invocation) {
+                return throwUndeclared(failure);
+            }
+        };
+        assertThatThrownBy(() -> joining.invoke(throwing, call)).isSameAs(failure);
         assertThat(rollsBack()).isTrue();
     }
 
