@@ -11,6 +11,7 @@ import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.JoinedVote;
+import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.QueryCodec;
@@ -398,6 +399,8 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
             fates.of(decide.gtrid()).commitSent = true;
         } else if (body instanceof SessionCommand.Scanned scan) {
             rounds.reports(client.name(), session, scan);
+        } else if (body instanceof LockCommand.Release release) {
+            decisions.locks().releaseSent(session, release);
         }
     }
 

@@ -81,6 +81,9 @@ final class LocksRead {
     /** Claims that were released before their request arrived. */
     private final Set<Key> releasedBefore = new HashSet<>();
 
+    /** Claims for which the application has sent a release, whether or not that has reached the log. */
+    private final Set<Key> releasesSent = new HashSet<>();
+
     private final Set<SessionId> ownersOfTransactions = new HashSet<>();
 
     /** Transactions that have announced a last resource commit under locks of their session. */
@@ -128,6 +131,14 @@ final class LocksRead {
                 }
             }
         }
+    }
+
+    /**
+     * Notes that an application has sent a release. A transaction does that only for a request that it has stopped
+     * waiting for. It then works without that lock, even if the ledger grants it before the release arrives.
+     */
+    void releaseSent(SessionId sender, LockCommand.Release release) {
+        release.claims().forEach(number -> releasesSent.add(new Key(sender, number)));
     }
 
     private void add(Claim claim) {
@@ -247,7 +258,7 @@ final class LocksRead {
                         && !granted.isOfSameThread(other)) { // it may have had both, and learns late of this one
                     return who + " had it before";
                 }
-                if (other.asked.sequence() > 0 && !other.givenUp) {
+                if (other.asked.sequence() > 0 && !releasesSent.contains(other.key)) {
                     without.add(transactionOf(other));
                     other.under.add(transactionOf(other)); // a database may have decided it, and not the log
                 }
