@@ -122,6 +122,7 @@ final class JoinedCommitDriver implements Terminator {
 
     /** Unregisters a thread that has finished working in the transaction. */
     void leaveTransaction() {
+        locks.awaitWithdrawals();
         lock.lock();
         try {
             activeThreadCount--;

@@ -4,6 +4,7 @@ import io.nemcon.client.lock.Claiming;
 import io.nemcon.client.lock.LockException;
 import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.session.LockClaim;
+import io.nemcon.client.session.SessionException;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.CommandCodec;
@@ -12,6 +13,8 @@ import io.nemcon.core.protocol.LockWant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 
 /**
  * The distributed locks that this process takes for a transaction that it has joined. The coordinator checks and
@@ -29,6 +32,9 @@ final class JoinedLocks {
     private final long lockOwnerId;
 
     private final List<LockClaim> grantedLocks = new CopyOnWriteArrayList<>();
+
+    /** The requests that are not granted, and that the coordinator may still have. */
+    private final List<LockClaim> openRequests = new CopyOnWriteArrayList<>();
 
     /** Creates the locks of the session that has joined the transaction. */
     JoinedLocks(SessionId session, TransactionParts parts) {
@@ -61,20 +67,41 @@ final class JoinedLocks {
                 ? Math.min(timeoutNanos, parts.deadline().nanosLeft())
                 : parts.deadline().nanosLeft();
         Environment environment = parts.environment();
-        LockClaim claim = Claiming.awaitOnce(
-                environment.host(),
-                missing,
-                () -> parts.transaction()
-                        .lockWaits()
-                        .onLockRequest(environment.sessions().joinRequests().claim(session, command)),
-                timeout);
+        LockClaim claim = Claiming.awaitOnce(environment.host(), missing, () -> request(command), timeout);
         if (claim == null) {
             return false;
         }
+        openRequests.remove(claim);
         environment.threadLocks().granted(claim);
         grantedLocks.add(claim);
         parts.transaction().whenCompleted(claim::endedWithTransaction);
         return true;
+    }
+
+    private LockClaim request(LockCommand.AcquireJoined command) throws SessionException {
+        LockClaim claim = parts.environment().sessions().joinRequests().claim(session, command);
+        openRequests.removeIf(request -> request.removed().isDone());
+        openRequests.add(claim);
+        return parts.transaction().lockWaits().onLockRequest(claim);
+    }
+
+    /**
+     * Waits until the coordinator has removed the requests that were withdrawn, for example after their timeout. It may
+     * have granted one meanwhile. If the withdrawal arrived during the commit, it would count as a lost lock and roll
+     * the transaction back.
+     */
+    void awaitWithdrawals() {
+        try {
+            for (LockClaim request : openRequests) {
+                if (request.isGivenUp()) {
+                    parts.deadline()
+                            .awaitUninterruptibly(
+                                    request.removed(), parts.deadline().expiresAtNanos());
+                }
+            }
+        } catch (ExecutionException | TimeoutException timedOut) {
+            parts.transaction().markForRollback(RollbackCause.timeoutAcrossServices(parts.deadline()));
+        }
     }
 
     /**

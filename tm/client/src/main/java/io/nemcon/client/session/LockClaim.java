@@ -149,7 +149,8 @@ public final class LockClaim extends NumberWindow.Slot {
         measure("given up");
     }
 
-    boolean isGivenUp() {
+    /** Whether this process has released or withdrawn the claim. */
+    public boolean isGivenUp() {
         return givenUp;
     }
 

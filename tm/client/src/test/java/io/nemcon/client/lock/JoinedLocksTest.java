@@ -14,8 +14,11 @@ import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.LedgerVersions;
+import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.OperatorCommand;
 import io.nemcon.core.protocol.Reason;
+import io.nemcon.core.protocol.Result;
+import io.nemcon.node.ForwardingGroupChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -240,5 +243,35 @@ class JoinedLocksTest {
                 new LedgerVersions(LedgerVersions.WITH_JOINED_LOCKS - 1, LedgerVersions.OURS.neededBy())));
 
         assertFails(lockIn(service), LockException.Kind.REFUSED, "needs version 10");
+    }
+
+    @Test
+    void aTimedOutRequestThatIsGrantedLateDoesNotFailTheCommit() throws Exception {
+        CompletableFuture<Void> releaseMayArrive = new CompletableFuture<>();
+        Nemcon slow = group.client("slow", channel -> new ForwardingGroupChannel(channel) {
+            @Override
+            public CompletableFuture<Result> propose(Command command) {
+                return command instanceof Command.FromSession from && from.body() instanceof LockCommand.Release
+                        ? releaseMayArrive.thenCompose(now -> channel.propose(command))
+                        : channel.propose(command);
+            }
+        });
+        DistributedLock held = other.locks().lock("account");
+        held.lock();
+        CompletableFuture<Boolean> acquired = new CompletableFuture<>();
+        CompletableFuture<Boolean> call =
+                call(slow, () -> acquired.complete(slow.userTransaction().tryLock(Duration.ofMillis(1), "account")));
+        assertThat(acquired).succeedsWithin(TIMEOUT).isEqualTo(false);
+        await().atMost(TIMEOUT).until(() -> group.waiting("account") == 1);
+        held.unlock();
+        await().atMost(TIMEOUT).until(() -> group.waiting("account") == 0);
+
+        assertThat(call).as("the call, whose end would let the caller commit").isNotDone();
+        releaseMayArrive.complete(null);
+        call.join();
+
+        assertThat(group.locks()).isEmpty();
+        caller.enlister().enlist(ORDERS, new FakeBranch("orders").inUndoMode());
+        tx.commit();
     }
 }
