@@ -3,37 +3,23 @@ package io.nemcon.services;
 import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
-import io.nemcon.client.jta.TransactionControl;
-import jakarta.transaction.RollbackException;
-import jakarta.transaction.Synchronization;
-import jakarta.transaction.SystemException;
+import io.nemcon.client.jta.ServiceCallGuard;
 import jakarta.transaction.Transaction;
 import java.net.URI;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A transaction on its way to a service, with one call. Thread-safe. */
 public final class CarriedTransaction {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CarriedTransaction.class);
-
-    /** Bad Gateway, Service Unavailable and Gateway Timeout: what a proxy sends in place of an answer that it lost. */
-    private static final Set<Integer> STATUSES_OF_PROXIES = Set.of(502, 503, 504);
-
-    private final Transaction transaction;
+    private final ServiceCallGuard guard;
     private final TransactionContext context;
     private final ServiceCall serviceCall;
     private final InstanceAffinity affinity;
     private final Runnable onEnd;
 
-    private volatile boolean sent;
-    private volatile boolean answered;
-
     CarriedTransaction(Transaction transaction, ServiceCall serviceCall, InstanceAffinity affinity, Runnable onEnd) {
-        this.transaction = transaction;
+        this.guard = new ServiceCallGuard(transaction);
         this.context = serviceCall.numbered().context();
         this.serviceCall = serviceCall;
         this.affinity = affinity;
@@ -63,24 +49,7 @@ public final class CarriedTransaction {
      * @throws IllegalStateException if the transaction's end has begun, or it is marked for rollback
      */
     public void awaitAnswer(String call) {
-        try {
-            transaction.registerSynchronization(new Synchronization() {
-                @Override
-                public void beforeCompletion() {
-                    if (!answered) {
-                        throw new IllegalStateException(
-                                call + " has no answer yet: wait for the answers of all services before the commit");
-                    }
-                }
-
-                @Override
-                public void afterCompletion(int status) {
-                    // the service is told by the group
-                }
-            });
-        } catch (RollbackException | SystemException notOpen) {
-            throw new IllegalStateException(call + " is not sent: " + notOpen.getMessage(), notOpen);
-        }
+        guard.requireAnswerBeforeCommit(call);
     }
 
     /**
@@ -88,12 +57,12 @@ public final class CarriedTransaction {
      * and the first attempt may have done its work.
      */
     public void sent() {
-        sent = true;
+        guard.onSent();
     }
 
     /** Notes that the service has begun to answer, so that it has joined. */
     public void answered() {
-        answered = true;
+        guard.onAnswer();
     }
 
     /**
@@ -103,10 +72,7 @@ public final class CarriedTransaction {
      * @param call names the call, for the log
      */
     public void answered(String call, int status) {
-        if (STATUSES_OF_PROXIES.contains(status)) {
-            markForRollback(call, "it was answered with the status " + status);
-        }
-        answered = true;
+        guard.onHttpResponse(call, status);
     }
 
     /**
@@ -147,30 +113,7 @@ public final class CarriedTransaction {
      * @param failure null if it was given up
      */
     public void failed(String call, @Nullable Throwable failure) {
-        if (sent || !Failures.isFailureToConnect(failure)) {
-            markForRollback(call, failure == null ? "it was cancelled" : failure.toString());
-        }
-        answered = true; // last, so that no commit comes in between
+        guard.onFailure(call, failure);
         onEnd.run();
-    }
-
-    private void markForRollback(String call, String why) {
-        try {
-            TransactionControl.of(transaction)
-                    .setRollbackOnlyAfterFailedCall("the call " + call + " has failed: " + why);
-            LOG.warn(
-                    "{} has failed in tx {}, which can only roll back now, because some of that work may have been"
-                            + " done: {}",
-                    call,
-                    context.gtrid(),
-                    why);
-        } catch (IllegalStateException itsEndHasBegun) {
-            LOG.warn(
-                    "{} failed after the commit or rollback of tx {} had begun, so the failure does not affect the"
-                            + " outcome: {}",
-                    call,
-                    context.gtrid(),
-                    why);
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.nemcon.services;
 import io.nemcon.client.context.Participant;
 import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.ServiceCall;
+import io.nemcon.client.jta.ServiceCallGuard;
 import io.nemcon.core.id.SessionId;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -90,7 +91,7 @@ public final class InstanceAffinity {
 
     /** Whether the call should be sent again, because no connection to the chosen instance could be made. */
     public boolean triesAnotherAfterFailure(Throwable failure) {
-        return Failures.isFailureToConnect(failure) && triesAnother();
+        return ServiceCallGuard.isFailureToConnect(failure) && triesAnother();
     }
 
     private boolean triesAnother() {

@@ -2,7 +2,6 @@ package io.nemcon.client.http;
 
 import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.Propagation;
-import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
 import java.io.IOException;
@@ -30,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  * {@value TransactionContext#HEADER}, unless the request has that header. Each request is a {@link NumberedCall}. As
  * thread-safe as the client that it wraps.
  *
- * <p>The transaction is that of the thread that calls {@code send} or {@code sendAsync}. Commit only after the response
- * has come: a process that is still at work when its vote is asked for delays the commit.
+ * <p>The transaction is that of the thread that calls {@code send} or {@code sendAsync}. It can only roll back after
+ * a request that may have done its work unnoticed: one that has failed, was answered with the status 502, 503 or 504,
+ * or has no response yet when the commit begins.
  */
 public final class PropagatingHttpClient extends HttpClient {
 
@@ -90,41 +90,22 @@ public final class PropagatingHttpClient extends HttpClient {
         return hasOne || !takesPart.test(request.uri()) ? null : propagation.beginCall();
     }
 
-    private static HttpRequest carrying(HttpRequest request, @Nullable ServiceCall call) {
-        if (call == null) {
-            return request;
-        }
-        HttpRequest.Builder carrying = HttpRequest.newBuilder(request, (name, value) -> true);
-        call.forEachHeader(carrying::setHeader);
-        return carrying.build();
-    }
-
-    /** A redirect may have led to a service that did not get the transaction. */
-    private <T> HttpResponse<T> replied(HttpResponse<T> response, @Nullable ServiceCall call) {
-        if (call != null && takesPart.test(response.uri())) {
-            call.repliedOverHttp(
-                    response.uri().getHost()
-                            + (response.uri().getPort() < 0
-                                    ? ""
-                                    : ":" + response.uri().getPort()),
-                    response.request().method(),
-                    response.statusCode(),
-                    response.headers().firstValue(Receipt.HEADER).orElse(null));
-        }
-        return response;
-    }
-
     @Override
     public <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> handler)
             throws IOException, InterruptedException {
         ServiceCall call = callFor(request);
-        HttpRequest first = carrying(request, call);
-        HttpClient own = ownFor(first);
-        return replied(
-                own == null
-                        ? client.send(first, handler)
-                        : following(own, handler).send(first),
-                call);
+        if (call == null) {
+            return forward(request, handler);
+        }
+        HttpCall tracked = new HttpCall(call, request, takesPart, client.followRedirects());
+        try {
+            HttpResponse<T> response = forward(tracked.requestWithHeaders(), handler);
+            tracked.onResponse(response);
+            return response;
+        } catch (IOException | InterruptedException | RuntimeException failure) {
+            tracked.onFailure(failure);
+            throw failure;
+        }
     }
 
     @Override
@@ -136,15 +117,35 @@ public final class PropagatingHttpClient extends HttpClient {
     public <T> CompletableFuture<HttpResponse<T>> sendAsync(
             HttpRequest request, BodyHandler<T> handler, @Nullable PushPromiseHandler<T> pushed) {
         ServiceCall call = callFor(request);
-        HttpRequest first = carrying(request, call);
-        HttpClient own = ownFor(first);
-        CompletableFuture<HttpResponse<T>> response;
-        if (own != null) {
-            response = following(own, handler).sendAsync(first, pushed);
-        } else {
-            response = pushed == null ? client.sendAsync(first, handler) : client.sendAsync(first, handler, pushed);
+        if (call == null) {
+            return forwardAsync(request, handler, pushed);
         }
-        return call == null ? response : response.thenApply(answer -> replied(answer, call));
+        HttpCall tracked = new HttpCall(call, request, takesPart, client.followRedirects());
+        tracked.requireResponseBeforeCommit();
+        return forwardAsync(tracked.requestWithHeaders(), handler, pushed).whenComplete((response, failure) -> {
+            if (failure == null) {
+                tracked.onResponse(response);
+            } else {
+                tracked.onFailure(failure);
+            }
+        });
+    }
+
+    private <T> HttpResponse<T> forward(HttpRequest request, BodyHandler<T> handler)
+            throws IOException, InterruptedException {
+        HttpClient own = ownFor(request);
+        return own == null
+                ? client.send(request, handler)
+                : following(own, handler).send(request);
+    }
+
+    private <T> CompletableFuture<HttpResponse<T>> forwardAsync(
+            HttpRequest request, BodyHandler<T> handler, @Nullable PushPromiseHandler<T> pushed) {
+        HttpClient own = ownFor(request);
+        if (own != null) {
+            return following(own, handler).sendAsync(request, pushed);
+        }
+        return pushed == null ? client.sendAsync(request, handler) : client.sendAsync(request, handler, pushed);
     }
 
     /** The client for a request that carries a transaction, so that its redirects can be checked. Null for others. */

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -98,6 +99,11 @@ final class OutgoingCalls {
         Call call = new Call(new NumberedCall(context, environment.host().randomLong()));
         unansweredCalls.add(call);
         return call;
+    }
+
+    /** Returns the transaction of a call that {@link #beginCall} has returned, and nothing for any other call. */
+    static Optional<NemconTransaction> transactionOf(ServiceCall call) {
+        return call instanceof Call own ? Optional.of(own.transaction()) : Optional.empty();
     }
 
     /** Whether any call has had no reply, including one that has failed without a reply. */
@@ -203,6 +209,10 @@ final class OutgoingCalls {
 
         Call(NumberedCall numbered) {
             this.numbered = numbered;
+        }
+
+        NemconTransaction transaction() {
+            return transaction;
         }
 
         @Override

@@ -1,0 +1,66 @@
+package io.nemcon.client.http;
+
+import io.nemcon.client.context.Receipt;
+import io.nemcon.client.context.ServiceCall;
+import io.nemcon.client.jta.ServiceCallGuard;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** One HTTP request that carries a transaction. Reports the request's result to that transaction. Thread-safe. */
+final class HttpCall {
+
+    private final ServiceCall call;
+    private final HttpRequest request;
+    private final Predicate<URI> takesPart;
+    private final Optional<ServiceCallGuard> guard;
+
+    HttpCall(ServiceCall call, HttpRequest request, Predicate<URI> takesPart, HttpClient.Redirect redirects) {
+        this.call = call;
+        this.request = request;
+        this.takesPart = takesPart;
+        this.guard = ServiceCallGuard.of(call);
+        if (redirects != HttpClient.Redirect.NEVER) {
+            // A failure to connect may then follow a redirect from a service that has done its work.
+            guard.ifPresent(ServiceCallGuard::onSent);
+        }
+    }
+
+    HttpRequest requestWithHeaders() {
+        HttpRequest.Builder copy = HttpRequest.newBuilder(request, (name, value) -> true);
+        call.forEachHeader(copy::setHeader);
+        return copy.build();
+    }
+
+    void requireResponseBeforeCommit() {
+        guard.ifPresent(present -> present.requireAnswerBeforeCommit(describe()));
+    }
+
+    void onResponse(HttpResponse<?> response) {
+        if (takesPart.test(response.uri())) { // A redirect may have led to a service that did not get the transaction.
+            call.repliedOverHttp(
+                    hostAndPort(response.uri()),
+                    response.request().method(),
+                    response.statusCode(),
+                    response.headers().firstValue(Receipt.HEADER).orElse(null));
+        }
+        guard.ifPresent(present -> present.onHttpResponse(describe(), response.statusCode()));
+    }
+
+    void onFailure(Throwable failure) {
+        guard.ifPresent(present -> present.onFailure(describe(), failure));
+    }
+
+    /** Leaves out the user information and the query, which may contain secrets. */
+    private String describe() {
+        return request.method() + " " + hostAndPort(request.uri())
+                + request.uri().getRawPath();
+    }
+
+    private static String hostAndPort(URI address) {
+        return address.getHost() + (address.getPort() < 0 ? "" : ":" + address.getPort());
+    }
+}

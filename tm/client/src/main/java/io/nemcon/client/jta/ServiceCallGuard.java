@@ -1,0 +1,131 @@
+package io.nemcon.client.jta;
+
+import io.nemcon.client.context.ServiceCall;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
+import java.nio.channels.UnresolvedAddressException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a transaction from committing if it is unknown whether one of its service calls has done its work. Public only
+ * for Nemcon's HTTP and RPC clients. Thread-safe.
+ */
+public final class ServiceCallGuard {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceCallGuard.class);
+
+    /** Bad Gateway, Service Unavailable and Gateway Timeout: what a proxy sends in place of an answer that it lost. */
+    private static final Set<Integer> STATUSES_OF_PROXIES = Set.of(502, 503, 504);
+
+    private static final int CAUSES_MAX = 20;
+
+    private final Transaction transaction;
+    private volatile boolean sent;
+    private volatile boolean answered;
+
+    /** Guards one call in the given transaction. */
+    public ServiceCallGuard(Transaction transaction) {
+        this.transaction = transaction;
+    }
+
+    /** Returns a new guard for the call, or nothing if the call was not begun by Nemcon's transaction manager. */
+    public static Optional<ServiceCallGuard> of(ServiceCall call) {
+        return OutgoingCalls.transactionOf(call).map(ServiceCallGuard::new);
+    }
+
+    /** Whether the attempt that failed has not reached the service. */
+    public static boolean isFailureToConnect(@Nullable Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .anyMatch(cause -> cause instanceof ConnectException
+                        || cause instanceof UnknownHostException
+                        || cause instanceof UnresolvedAddressException);
+    }
+
+    /**
+     * Makes the commit fail until the call has been answered or has failed.
+     *
+     * @param call names the call, for messages
+     * @throws IllegalStateException if the transaction's end has begun, or it is marked for rollback
+     */
+    public void requireAnswerBeforeCommit(String call) {
+        try {
+            transaction.registerSynchronization(new Synchronization() {
+                @Override
+                public void beforeCompletion() {
+                    if (!answered) {
+                        throw new IllegalStateException(
+                                call + " has no answer yet: wait for the answers of all services before the commit");
+                    }
+                }
+
+                @Override
+                public void afterCompletion(int status) {
+                    // The service learns the outcome from the coordinator.
+                }
+            });
+        } catch (RollbackException | SystemException notOpen) {
+            throw new IllegalStateException(call + " is not sent: " + notOpen.getMessage(), notOpen);
+        }
+    }
+
+    /** Notes that the call may have reached the service, even if it ends with a failure to connect. */
+    public void onSent() {
+        sent = true;
+    }
+
+    /** Notes that the service has begun to answer. */
+    public void onAnswer() {
+        answered = true;
+    }
+
+    /** Notes an HTTP response, and marks the transaction for rollback if a proxy may have sent it. */
+    public void onHttpResponse(String call, int status) {
+        if (STATUSES_OF_PROXIES.contains(status)) {
+            markForRollback(call, "it was answered with the status " + status);
+        }
+        answered = true;
+    }
+
+    /**
+     * Marks the transaction for rollback, unless the call has certainly not reached the service.
+     *
+     * @param failure null if the call was cancelled
+     */
+    public void onFailure(String call, @Nullable Throwable failure) {
+        if (sent || !isFailureToConnect(failure)) {
+            markForRollback(call, failure == null ? "it was cancelled" : failure.toString());
+        }
+        answered = true; // This comes last, so that no commit can begin before the mark is set.
+    }
+
+    private void markForRollback(String call, String why) {
+        try {
+            TransactionControl.of(transaction)
+                    .setRollbackOnlyAfterFailedCall("the call " + call + " has failed: " + why);
+            LOG.warn(
+                    "{} has failed in {}, which can only roll back now, because some of that work may have been"
+                            + " done: {}",
+                    call,
+                    transaction,
+                    why);
+        } catch (IllegalStateException completionHasBegun) {
+            LOG.warn(
+                    "{} failed after the commit or rollback of {} had begun, so the failure does not affect the"
+                            + " outcome: {}",
+                    call,
+                    transaction,
+                    why);
+        }
+    }
+}
