@@ -5,6 +5,7 @@ import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.GroupClient;
 import io.nemcon.cli.group.JsonSchemas.Doc;
 import io.nemcon.cli.group.JsonSchemas.Inline;
+import io.nemcon.cli.group.LedgerRefusals;
 import io.nemcon.cli.group.Page;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Query;
@@ -89,7 +90,7 @@ public record AuditPage(boolean kept, Page<Answer.AuditRow> page) {
                     row.subject(),
                     row.why(),
                     row.done(),
-                    row.outcome());
+                    LedgerRefusals.forDisplay(row.outcome()));
         }
     }
 }

@@ -5,6 +5,7 @@ import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.GroupClient;
 import io.nemcon.cli.group.JsonText;
+import io.nemcon.cli.group.LedgerRefusals;
 import io.nemcon.cli.node.Moment;
 import io.nemcon.cli.operator.Details;
 import io.nemcon.cli.operator.GroupTask;
@@ -110,7 +111,7 @@ final class AuditListCommand extends GroupTask {
                 .line("who", row.who())
                 .line("what", (row.what() + " " + row.subject()).strip())
                 .line("reason", row.why())
-                .line("outcome", row.outcome());
+                .line("outcome", LedgerRefusals.forDisplay(row.outcome()));
         out.println();
     }
 

@@ -274,6 +274,8 @@ class OperatorCommandsTest {
         node.endAgent();
         assertThat(run(remove)).isEqualTo(1);
         assertThat(err).contains("refused: resource orders has 1 unfinished branch of");
+        assertThat(run("audit", "list", "--output", "json")).isZero();
+        assertThat(out).contains("in use by 1 session,", "has 1 unfinished branch of");
         assertThat(run("resource", "remove", "orders", "--reason", "merged", "--settled", "--dry-run"))
                 .isZero();
         assertThat(out).contains("would be    removed", "1 branch counts as finished");

@@ -1,5 +1,6 @@
 package io.nemcon.cli.operator;
 
+import io.nemcon.cli.audit.AuditCommand;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ final class Terminal {
                 TxCommand.class,
                 IncidentCommand.class,
                 ResourceCommand.class,
+                AuditCommand.class,
                 LockSubcommands.class,
                 ElectionCommand.class,
                 ServiceCommand.class
