@@ -295,6 +295,9 @@ public final class TortureCommand implements Callable<Integer> {
     }
 
     private int runBeside(CommandLine command, ParticipantMatrixRun run) throws InterruptedException {
+        if (db != Db.postgres) {
+            throw new ParameterException(command, "--beside runs on PostgreSQL only");
+        }
         if (list) {
             run.printCells(command.getOut());
             return 0;

@@ -68,6 +68,8 @@ class TortureCommandTest {
                 .contains("no cell name matches NOWHERE");
         assertThat(torture.expect(2, "--matrix", "--beside", "pigeons")).contains("'pigeons'");
         assertThat(torture.expect(2, "--beside", "xa")).contains("--beside takes --matrix, too");
+        assertThat(torture.expect(2, "--matrix", "--beside", "xa", "--db", "mysql"))
+                .contains("PostgreSQL only");
     }
 
     @Test
