@@ -67,7 +67,7 @@ class DamagedNodeTest {
         try (TmServer node = new TmServer(config, "test")) {
             assertThatThrownBy(node::start)
                     .isInstanceOf(LogException.class)
-                    .hasMessageContainingAll("does not start", "damaged", "--restore-from");
+                    .hasMessageContainingAll("does not start", "damaged", "--restore-from", "member replace");
         }
 
         Path left = Files.move(parent.resolve("node"), parent.resolve("left"));

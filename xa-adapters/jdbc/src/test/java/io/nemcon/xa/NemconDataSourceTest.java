@@ -236,7 +236,7 @@ class NemconDataSourceTest {
                     .hasMessageContaining("set it on the data source");
             connection.setReadOnly(false);
             assertThatThrownBy(() -> connection.setReadOnly(true))
-                    .hasMessageContaining("before UserTransaction.begin()");
+                    .hasMessageContaining("set it on the pool of the data source");
             assertThat(balance(connection)).isEqualTo(70);
             assertThat(transaction.rollbackOnly).isFalse();
             assertThatThrownBy(connection::rollback).hasMessageContaining("UserTransaction.rollback()");

@@ -9,9 +9,11 @@ final class WayBack {
         if (config.founding()
                 && config.voters().size() == 1
                 && config.observers().isEmpty()) {
-            return "It is the only node of its group: move " + config.folder()
+            return "If it is still the only node of its group, move " + config.folder()
                     + " away, and create it again with --restore-from and its latest backup; the folder"
-                    + " that was moved away may serve as the backup";
+                    + " that was moved away may serve as the backup. If other voters have been added, that would"
+                    + " create a second group: list them in group.nodes instead, start this node with an empty folder,"
+                    + " and run 'nemcon member replace " + config.self() + "'";
         }
         return "The other nodes have all the data: give this node an empty folder and start it. If it is a voter, then"
                 + " run 'nemcon member replace " + config.self() + "'";

@@ -137,7 +137,8 @@ final class EnlistedConnection extends DelegatingConnection {
         if (readOnly != delegate().isReadOnly()) {
             throw new SQLException(
                     "setReadOnly(" + readOnly
-                            + ") is refused inside a transaction: set it before UserTransaction.begin()",
+                            + ") is refused inside a transaction: set it on the pool of the data source, or use"
+                            + " @Transactional(readOnly = true) with Spring",
                     ACTIVE_TRANSACTION);
         }
     }
