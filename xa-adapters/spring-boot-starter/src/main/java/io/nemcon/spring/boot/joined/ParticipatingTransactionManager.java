@@ -3,6 +3,9 @@ package io.nemcon.spring.boot.joined;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.Propagation;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.transaction.NestedTransactionNotSupportedException;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.jta.JtaTransactionManager;
@@ -19,7 +22,11 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 @SuppressWarnings("serial") // like its superclass, which can only be deserialized where there is JNDI
 public class ParticipatingTransactionManager extends JtaTransactionManager {
 
+    /** Limits the memory for the warnings, because a program may give each transaction another name. */
+    private static final int ISOLATION_WARNINGS = 100;
+
     private final transient Propagation propagation;
+    private final transient Set<String> warnedMethods = ConcurrentHashMap.newKeySet();
 
     public ParticipatingTransactionManager(Nemcon nemcon) {
         super(nemcon.userTransaction(), nemcon.transactionManager());
@@ -55,6 +62,7 @@ public class ParticipatingTransactionManager extends JtaTransactionManager {
         boolean outermost = status.isNewSynchronization();
         if (joined != null && status.hasTransaction() && !joined.isInMethod()) {
             joined.beginMethod(status);
+            warnOfIgnoredIsolation(definition);
             outermost = !joined.sharesEntityManagers();
         }
         if (!Jpa.IS_PRESENT || !outermost || !status.hasTransaction()) {
@@ -68,6 +76,17 @@ public class ParticipatingTransactionManager extends JtaTransactionManager {
         } catch (RuntimeException failed) { // if it were thrown here, Spring would leave the transaction on the thread
             logger.error("An open entity manager can't join the transaction, which can only roll back", failed);
             doSetRollbackOnly(status);
+        }
+    }
+
+    /** Without the caller's transaction, this method would begin one of its own, and get its isolation level. */
+    private void warnOfIgnoredIsolation(TransactionDefinition definition) {
+        String method = Objects.requireNonNullElse(definition.getName(), "A TransactionTemplate");
+        if (definition.getIsolationLevel() != TransactionDefinition.ISOLATION_DEFAULT
+                && warnedMethods.size() < ISOLATION_WARNINGS
+                && warnedMethods.add(method)) {
+            logger.warn(method + " asks for an isolation level that is not applied, because this service has joined its"
+                    + " caller's transaction. Set the level on the service's data source instead.");
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.Mockito.mock;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.context.JoinedScope;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.JoinedCalls;
 import io.nemcon.services.feign.PropagatingFeign;
@@ -17,6 +18,7 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.transaction.Status;
+import jakarta.transaction.Transaction;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,7 +38,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.jta.JtaTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 
@@ -98,6 +103,31 @@ class ServicesAutoConfigurationTest {
             transaction.rollback();
 
             assertThat(output.getAll()).containsOnlyOnce("shop.AccountService is called in a transaction");
+        });
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void anIsolationLevelThatAJoinedMethodDoesNotGetIsReportedOnce(CapturedOutput output) {
+        application.withPropertyValues("nemcon.services.join=supported").run(context -> {
+            TransactionTemplate method = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+            method.setName("Stock.take");
+            method.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
+            method.executeWithoutResult(status -> {});
+            assertThat(output.getAll()).doesNotContain("Stock.take");
+
+            Nemcon nemcon = context.getBean(Nemcon.class);
+            nemcon.userTransaction().begin();
+            String header = nemcon.propagation().require().toHeader();
+            Transaction ofCaller = nemcon.transactionManager().suspend();
+            JoinedScope joined = nemcon.propagation().joinRequired(header);
+            try (joined) {
+                method.executeWithoutResult(status -> {});
+                method.executeWithoutResult(status -> {});
+            }
+            ofCaller.rollback();
+
+            assertThat(output.getAll()).containsOnlyOnce("Stock.take asks for an isolation level that is not applied");
         });
     }
 
