@@ -121,7 +121,11 @@ public final class PropagatingHttpClient extends HttpClient {
             return forwardAsync(request, handler, pushed);
         }
         HttpCall tracked = new HttpCall(call, request, takesPart, client.followRedirects());
-        tracked.requireResponseBeforeCommit();
+        try {
+            tracked.requireResponseBeforeCommit();
+        } catch (IllegalStateException cannotCommit) {
+            return CompletableFuture.failedFuture(cannotCommit);
+        }
         return forwardAsync(tracked.requestWithHeaders(), handler, pushed).whenComplete((response, failure) -> {
             if (failure == null) {
                 tracked.onResponse(response);

@@ -142,4 +142,12 @@ class FailedHttpCallTest {
         assertThatThrownBy(() -> send(false)).hasStackTraceContaining("ConnectException");
         assertCommitRollsBack("has failed");
     }
+
+    @Test
+    void anAsynchronousRepeatOfAFailedCallReturnsAFailedFuture() throws Exception {
+        respondWith(504);
+        send(true);
+        assertThat(client.sendAsync(request(), BodyHandlers.discarding())).isCompletedExceptionally();
+        assertCommitRollsBack("status 504");
+    }
 }
