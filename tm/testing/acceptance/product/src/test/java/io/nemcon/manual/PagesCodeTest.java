@@ -122,7 +122,12 @@ class PagesCodeTest {
         try {
             String header = request.getRequestHeaders().getFirst("nemcon-tx");
             try (JoinedScope joined = nemcon.propagation().joinRequired(header)) {
-                execute(stock, "UPDATE item SET pieces = pieces - 1 WHERE id = 42"); // part of the caller's transaction
+                try {
+                    execute(stock, "UPDATE item SET pieces = pieces - 1 WHERE id = 42");
+                } catch (SQLException | RuntimeException failed) {
+                    joined.setRollbackOnly(); // or the caller could commit what was done before the failure
+                    throw failed;
+                }
             }
         } catch (SQLException failed) {
             status = 500;
