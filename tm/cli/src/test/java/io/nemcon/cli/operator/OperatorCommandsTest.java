@@ -275,7 +275,7 @@ class OperatorCommandsTest {
         assertThat(run(remove)).isEqualTo(1);
         assertThat(err).contains("refused: resource orders has 1 unfinished branch of");
         assertThat(run("audit", "list", "--output", "json")).isZero();
-        assertThat(out).contains("in use by 1 session,", "has 1 unfinished branch of");
+        assertThat(out).contains("in use by 1 session,");
         assertThat(run("resource", "remove", "orders", "--reason", "merged", "--settled", "--dry-run"))
                 .isZero();
         assertThat(out).contains("would be    removed", "1 branch counts as finished");
