@@ -15,6 +15,7 @@ module io.nemcon.client {
     exports io.nemcon.client.http;
     exports io.nemcon.client.internal to
             io.nemcon.agent,
+            io.nemcon.services,
             io.nemcon.spring.boot,
             io.nemcon.xa;
     exports io.nemcon.client.jta;

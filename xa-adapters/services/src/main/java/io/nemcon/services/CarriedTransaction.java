@@ -3,7 +3,8 @@ package io.nemcon.services;
 import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
-import io.nemcon.client.jta.ServiceCallGuard;
+import io.nemcon.client.internal.ServiceCallGuard;
+import io.nemcon.client.jta.TransactionControl;
 import jakarta.transaction.Transaction;
 import java.net.URI;
 import java.util.function.BiConsumer;
@@ -19,7 +20,8 @@ public final class CarriedTransaction {
     private final Runnable onEnd;
 
     CarriedTransaction(Transaction transaction, ServiceCall serviceCall, InstanceAffinity affinity, Runnable onEnd) {
-        this.guard = new ServiceCallGuard(transaction);
+        this.guard = new ServiceCallGuard(
+                transaction, reason -> TransactionControl.of(transaction).setRollbackOnlyAfterFailedCall(reason));
         this.context = serviceCall.numbered().context();
         this.serviceCall = serviceCall;
         this.affinity = affinity;

@@ -3,7 +3,7 @@ package io.nemcon.services;
 import io.nemcon.client.context.Participant;
 import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.ServiceCall;
-import io.nemcon.client.jta.ServiceCallGuard;
+import io.nemcon.client.internal.ServiceCallGuard;
 import io.nemcon.core.id.SessionId;
 import java.util.LinkedHashMap;
 import java.util.Map;

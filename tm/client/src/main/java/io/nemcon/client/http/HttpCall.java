@@ -2,7 +2,7 @@ package io.nemcon.client.http;
 
 import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.ServiceCall;
-import io.nemcon.client.jta.ServiceCallGuard;
+import io.nemcon.client.internal.ServiceCallGuard;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,7 +22,8 @@ final class HttpCall {
         this.call = call;
         this.request = request;
         this.takesPart = takesPart;
-        this.guard = ServiceCallGuard.of(call);
+        this.guard =
+                call instanceof ServiceCallGuard.Factory factory ? Optional.of(factory.newGuard()) : Optional.empty();
         if (redirects != HttpClient.Redirect.NEVER) {
             // A failure to connect may then follow a redirect from a service that has done its work.
             guard.ifPresent(ServiceCallGuard::onSent);

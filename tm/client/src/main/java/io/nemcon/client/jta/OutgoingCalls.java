@@ -5,6 +5,7 @@ import io.nemcon.client.context.Participant;
 import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
+import io.nemcon.client.internal.ServiceCallGuard;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Outcome;
@@ -13,7 +14,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -99,11 +99,6 @@ final class OutgoingCalls {
         Call call = new Call(new NumberedCall(context, environment.host().randomLong()));
         unansweredCalls.add(call);
         return call;
-    }
-
-    /** Returns the transaction of a call that {@link #beginCall} has returned, and nothing for any other call. */
-    static Optional<NemconTransaction> transactionOf(ServiceCall call) {
-        return call instanceof Call own ? Optional.of(own.transaction()) : Optional.empty();
     }
 
     /** Whether any call has had no reply, including one that has failed without a reply. */
@@ -204,15 +199,16 @@ final class OutgoingCalls {
         }
     }
 
-    private final class Call implements ServiceCall {
+    private final class Call implements ServiceCall, ServiceCallGuard.Factory {
         private final NumberedCall numbered;
 
         Call(NumberedCall numbered) {
             this.numbered = numbered;
         }
 
-        NemconTransaction transaction() {
-            return transaction;
+        @Override
+        public ServiceCallGuard newGuard() {
+            return new ServiceCallGuard(transaction, transaction.control()::setRollbackOnlyAfterFailedCall);
         }
 
         @Override

@@ -1,6 +1,5 @@
-package io.nemcon.client.jta;
+package io.nemcon.client.internal;
 
-import io.nemcon.client.context.ServiceCall;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
@@ -9,16 +8,15 @@ import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a transaction from committing if it is unknown whether one of its service calls has done its work. Public only
- * for Nemcon's HTTP and RPC clients. Thread-safe.
+ * Keeps a transaction from committing if it is unknown whether one of its service calls has done its work. Thread-safe.
  */
 public final class ServiceCallGuard {
 
@@ -30,17 +28,25 @@ public final class ServiceCallGuard {
     private static final int CAUSES_MAX = 20;
 
     private final Transaction transaction;
+    private final Consumer<String> rollbackMarker;
     private volatile boolean sent;
     private volatile boolean answered;
 
-    /** Guards one call in the given transaction. */
-    public ServiceCallGuard(Transaction transaction) {
+    /**
+     * Guards one call in the given transaction.
+     *
+     * @param rollbackMarker marks the transaction for rollback with a reason, or throws {@link IllegalStateException}
+     *     if it is too late for that
+     */
+    public ServiceCallGuard(Transaction transaction, Consumer<String> rollbackMarker) {
         this.transaction = transaction;
+        this.rollbackMarker = rollbackMarker;
     }
 
-    /** Returns a new guard for the call, or nothing if the call was not begun by Nemcon's transaction manager. */
-    public static Optional<ServiceCallGuard> of(ServiceCall call) {
-        return OutgoingCalls.transactionOf(call).map(ServiceCallGuard::new);
+    /** A service call that knows its transaction. */
+    public interface Factory {
+        /** Returns a new guard for the call. */
+        ServiceCallGuard newGuard();
     }
 
     /** Whether the attempt that failed has not reached the service. */
@@ -111,8 +117,7 @@ public final class ServiceCallGuard {
 
     private void markForRollback(String call, String why) {
         try {
-            TransactionControl.of(transaction)
-                    .setRollbackOnlyAfterFailedCall("the call " + call + " has failed: " + why);
+            rollbackMarker.accept("the call " + call + " has failed: " + why);
             LOG.warn(
                     "{} has failed in {}, which can only roll back now, because some of that work may have been"
                             + " done: {}",
