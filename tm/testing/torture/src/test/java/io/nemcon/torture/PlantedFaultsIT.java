@@ -28,7 +28,7 @@ import picocli.CommandLine;
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 class PlantedFaultsIT {
 
-    /** The cell of the crash matrix that finds a bug, and a pattern for the expectation that the bug violates there. */
+    /** The cell of the crash matrix that finds a bug, and the expectation that the bug violates there. */
     record Scenario(WovenBug bug, String cell, String violated) {}
 
     /**
@@ -36,9 +36,6 @@ class PlantedFaultsIT {
      * before the application's session has ended.
      */
     private static final String RECOVERY_AFTER_SESSION_END = "AGENT_BEFORE_COMMIT/crash/agent";
-
-    /** Which expectation fails depends on whether the dying agent has still committed the first database. */
-    private static final String COMMIT_LOST = "(ALL|all of it or nothing)";
 
     @TempDir
     private Path folder;
@@ -50,7 +47,7 @@ class PlantedFaultsIT {
                         "CLIENT_ONE_PHASE_COMMITTED/crash/decider",
                         "all of it or nothing"),
                 new Scenario(WovenBug.ENDED_SESSION_MAY_STILL_COMMIT, "CLIENT_BEFORE_DECIDE/pause/app", "NOTHING"),
-                new Scenario(WovenBug.COMMITS_FORGOTTEN_AT_SESSION_END, RECOVERY_AFTER_SESSION_END, COMMIT_LOST),
+                new Scenario(WovenBug.COMMITS_FORGOTTEN_AT_SESSION_END, RECOVERY_AFTER_SESSION_END, "ALL"),
                 new Scenario(
                         WovenBug.ENDED_SESSION_KEEPS_LOCKS, "CLIENT_LOCK_CLAIMED/crash/holder", "that mate commits"),
                 new Scenario(WovenBug.COMMITS_BEFORE_DECISION_IS_LOGGED, "CLIENT_BEFORE_COMMIT/crash/app", "ALL"),
@@ -64,8 +61,7 @@ class PlantedFaultsIT {
                         WovenBug.AGENT_ROLLS_BACK_UNDECIDED_BRANCHES,
                         "CLIENT_ONE_PHASE_COMMITTED/crash/decider",
                         "all of it or nothing"),
-                new Scenario(
-                        WovenBug.AGENT_ROLLS_BACK_ALL_BRANCHES_OF_DEAD_APP, RECOVERY_AFTER_SESSION_END, COMMIT_LOST),
+                new Scenario(WovenBug.AGENT_ROLLS_BACK_ALL_BRANCHES_OF_DEAD_APP, RECOVERY_AFTER_SESSION_END, "ALL"),
                 new Scenario(
                         WovenBug.RECOVERY_SCAN_FINDS_NO_BRANCHES, "CLIENT_PREPARED/crash/app", "nothing prepared"));
     }
@@ -97,7 +93,7 @@ class PlantedFaultsIT {
         CommandRun torture = new CommandRun(() -> new CommandLine(new TortureCommand(bug)));
 
         assertThat(torture.expect(1, "--matrix", "--cells", scenario.cell()))
-                .containsPattern("expected " + scenario.violated());
+                .contains("expected " + scenario.violated());
     }
 
     @ParameterizedTest

@@ -125,7 +125,7 @@ final class CellChecker {
                 || outcome == ObservedOutcome.ROLLED_BACK && (inFirst || inSecond)) {
             violations.add("expected what its app was told; " + seen);
         }
-        if (expected.persistedChanges() == Expectation.PersistedChanges.ALL && !inFirst
+        if (expected.persistedChanges() == Expectation.PersistedChanges.ALL && !(inFirst && atomic)
                 || expected.persistedChanges() == Expectation.PersistedChanges.NOTHING && (inFirst || inSecond)) {
             violations.add("expected " + expected.persistedChanges() + "; " + seen);
         }

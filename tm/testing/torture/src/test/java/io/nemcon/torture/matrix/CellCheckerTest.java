@@ -89,6 +89,8 @@ class CellCheckerTest {
                 .anyMatch(violation -> violation.contains("all of it or nothing"));
         assertThat(violations(voted, WorkKind.JOINED, ObservedOutcome.ROLLED_BACK, TRANSFER_ABSENT, TRANSFER_ABSENT))
                 .anyMatch(violation -> violation.contains("expected ALL"));
+        assertThat(violations(voted, WorkKind.JOINED, null, TRANSFER_PRESENT, TRANSFER_ABSENT))
+                .anyMatch(violation -> violation.contains("expected ALL"));
     }
 
     @Test
