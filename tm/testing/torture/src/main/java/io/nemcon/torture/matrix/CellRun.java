@@ -50,7 +50,8 @@ final class CellRun {
         world.history().clear();
         // The background load runs in a process where its transactions cannot trigger the armed crash point.
         MatrixProcess loadGenerator = cell.role() == MatrixRole.JOINED ? world.app() : world.peerApp();
-        loadGenerator.incarnation().sendCommand(CrashTestApp.START_BACKGROUND_LOAD);
+        long timeoutSeconds = backgroundTransactionTimeout().toSeconds();
+        loadGenerator.incarnation().sendCommand(CrashTestApp.START_BACKGROUND_LOAD + " " + timeoutSeconds);
         MatrixProcess victim = driver.runUntilPointReached();
         if (victim == null) {
             world.disarmAll();
@@ -66,6 +67,17 @@ final class CellRun {
         violations.addAll(checker.findViolations(
                 cell, driver.targetRequestId(), driver.manuallyRolledBack(), OUTCOME_TIMEOUT_MS));
         return new CellResult(cell.name(), victim != null, violations, (System.nanoTime() - startNs) / 1_000_000);
+    }
+
+    /**
+     * If the successor of a killed leader crashes too, the group has no majority until a node has restarted. A commit
+     * that times out before then has an unknown outcome, so in that cell the timeout includes the time for a restart.
+     */
+    private Duration backgroundTransactionTimeout() {
+        boolean twoNodesDie = driver.scenario() == CellScenario.NEW_LEADER && cell.action() == Action.CRASH;
+        return twoNodesDie
+                ? CrashTestApp.TRANSACTION_TIMEOUT.plus(MatrixProcess.START_TIMEOUT)
+                : CrashTestApp.TRANSACTION_TIMEOUT;
     }
 
     private void completeFaultInjection(MatrixProcess victim) throws IOException, InterruptedException {

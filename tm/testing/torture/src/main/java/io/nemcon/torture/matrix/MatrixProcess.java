@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
  */
 final class MatrixProcess implements AutoCloseable {
 
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+    static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
     /** Starts the process, initially and for each restart. */
     interface Launcher {

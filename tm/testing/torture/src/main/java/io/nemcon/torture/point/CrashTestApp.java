@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The main class of an application or agent in the crash matrix. Its parent process requests transactions and arms
- * {@link CrashPoints}. The commands are {@code do ID KIND}, {@code release}, {@code loop}, {@code rest} and {@code
- * stop}. The process reports {@code began ID GTRID KIND}, {@code told ID GTRID OUTCOME}, and {@code none ID} if no
- * transaction could be begun.
+ * {@link CrashPoints}. The commands are {@code do ID KIND}, {@code release}, {@code loop TIMEOUT_SECONDS}, {@code rest}
+ * and {@code stop}. The process reports {@code began ID GTRID KIND}, {@code told ID GTRID OUTCOME}, and {@code none ID}
+ * if no transaction could be begun.
  */
 public final class CrashTestApp {
 
@@ -43,7 +43,7 @@ public final class CrashTestApp {
     private static final Duration SESSION_TTL = Duration.ofSeconds(3);
 
     /** Longer than an injected pause, so that a transaction is aborted by session expiry and not by its timeout. */
-    private static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(20);
+    public static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(20);
 
     private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);

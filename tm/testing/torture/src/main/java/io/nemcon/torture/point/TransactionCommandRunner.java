@@ -80,8 +80,12 @@ final class TransactionCommandRunner {
             }
             case CrashTestApp.RELEASE_HELD_TRANSACTIONS -> releaseLatch.countDown();
             case CrashTestApp.START_BACKGROUND_LOAD -> {
+                int timeoutSeconds = Integer.parseInt(tokens[1]);
                 backgroundLoadRunning = true;
-                threads.execute(() -> runBackgroundLoad(client, transferWork));
+                // The load does not use the pool, because a transaction timeout stays set on its thread.
+                Thread load = new Thread(() -> runBackgroundLoad(client, transferWork, timeoutSeconds), "load");
+                load.setDaemon(true);
+                load.start();
             }
             case CrashTestApp.STOP_BACKGROUND_LOAD -> backgroundLoadRunning = false;
             default -> LOG.error("unknown command: {}", line);
@@ -92,7 +96,12 @@ final class TransactionCommandRunner {
         return above + ThreadLocalRandom.current().nextInt(1, count);
     }
 
-    private void runBackgroundLoad(Nemcon client, TransferWork transferWork) {
+    private void runBackgroundLoad(Nemcon client, TransferWork transferWork, int timeoutSeconds) {
+        try {
+            client.userTransaction().setTransactionTimeout(timeoutSeconds);
+        } catch (SystemException e) {
+            throw new IllegalArgumentException("invalid transaction timeout: " + timeoutSeconds, e);
+        }
         while (backgroundLoadRunning) {
             runTransaction(
                     client,
