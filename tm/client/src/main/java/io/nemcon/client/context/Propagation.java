@@ -15,7 +15,12 @@ import org.jspecify.annotations.Nullable;
  *
  * // the process that is called
  * try (JoinedScope joined = nemcon.propagation().joinRequired(request.getHeader(TransactionContext.HEADER))) {
- *     ... // databases used here are part of the caller's transaction
+ *     try {
+ *         ... // databases used here are part of the caller's transaction
+ *     } catch (Throwable failed) {
+ *         joined.setRollbackOnly(); // or the caller could commit what was done before the failure
+ *         throw failed;
+ *     }
  * }
  * }</pre>
  */

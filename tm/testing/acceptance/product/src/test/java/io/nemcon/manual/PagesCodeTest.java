@@ -124,7 +124,7 @@ class PagesCodeTest {
             try (JoinedScope joined = nemcon.propagation().joinRequired(header)) {
                 try {
                     execute(stock, "UPDATE item SET pieces = pieces - 1 WHERE id = 42");
-                } catch (SQLException | RuntimeException failed) {
+                } catch (Throwable failed) {
                     joined.setRollbackOnly(); // or the caller could commit what was done before the failure
                     throw failed;
                 }
