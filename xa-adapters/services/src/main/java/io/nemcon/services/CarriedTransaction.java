@@ -20,8 +20,10 @@ public final class CarriedTransaction {
     private final Runnable onEnd;
 
     CarriedTransaction(Transaction transaction, ServiceCall serviceCall, InstanceAffinity affinity, Runnable onEnd) {
-        this.guard = new ServiceCallGuard(
-                transaction, reason -> TransactionControl.of(transaction).setRollbackOnlyAfterFailedCall(reason));
+        this.guard = serviceCall instanceof ServiceCallGuard.Factory factory
+                ? factory.newGuard()
+                : new ServiceCallGuard(transaction, reason -> TransactionControl.of(transaction)
+                        .setRollbackOnlyAfterFailedCall(reason));
         this.context = serviceCall.numbered().context();
         this.serviceCall = serviceCall;
         this.affinity = affinity;

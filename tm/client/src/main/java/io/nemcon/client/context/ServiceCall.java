@@ -45,7 +45,10 @@ public interface ServiceCall {
      */
     default void succeededWithoutReceipt(String service, boolean mustJoin) {}
 
-    /** Takes the reply to an HTTP request. Only a request that may change something must have joined. */
+    /**
+     * Takes the reply to an HTTP request. Only a request that may change something must have joined. The statuses 502,
+     * 503 and 504 mark the transaction for rollback, because a proxy may have lost the service's reply.
+     */
     default void repliedOverHttp(String service, String method, int status, @Nullable String receiptHeader) {
         replied(service, status / 100 == 2, !List.of("GET", "HEAD", "OPTIONS").contains(method), receiptHeader);
     }

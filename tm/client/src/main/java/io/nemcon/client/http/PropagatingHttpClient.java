@@ -116,7 +116,12 @@ public final class PropagatingHttpClient extends HttpClient {
     @Override
     public <T> CompletableFuture<HttpResponse<T>> sendAsync(
             HttpRequest request, BodyHandler<T> handler, @Nullable PushPromiseHandler<T> pushed) {
-        ServiceCall call = callFor(request);
+        ServiceCall call;
+        try {
+            call = callFor(request);
+        } catch (IllegalStateException cannotPropagate) {
+            return CompletableFuture.failedFuture(cannotPropagate);
+        }
         if (call == null) {
             return forwardAsync(request, handler, pushed);
         }

@@ -10,6 +10,7 @@ import java.nio.channels.UnresolvedAddressException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,6 +27,8 @@ public final class ServiceCallGuard {
     private static final Set<Integer> STATUSES_OF_PROXIES = Set.of(502, 503, 504);
 
     private static final int CAUSES_MAX = 20;
+
+    private static final Pattern USER_INFO_OR_QUERY = Pattern.compile("(?<=://)[^/?]*@|\\?.*");
 
     private final Transaction transaction;
     private final Consumer<String> rollbackMarker;
@@ -70,8 +73,8 @@ public final class ServiceCallGuard {
                 @Override
                 public void beforeCompletion() {
                     if (!answered) {
-                        throw new IllegalStateException(
-                                call + " has no answer yet: wait for the answers of all services before the commit");
+                        throw new IllegalStateException(withoutSecrets(call)
+                                + " has no answer yet: wait for the answers of all services before the commit");
                     }
                 }
 
@@ -81,7 +84,7 @@ public final class ServiceCallGuard {
                 }
             });
         } catch (RollbackException | SystemException notOpen) {
-            throw new IllegalStateException(call + " is not sent: " + notOpen.getMessage(), notOpen);
+            throw new IllegalStateException(withoutSecrets(call) + " is not sent: " + notOpen.getMessage(), notOpen);
         }
     }
 
@@ -115,7 +118,13 @@ public final class ServiceCallGuard {
         answered = true; // This comes last, so that no commit can begin before the mark is set.
     }
 
-    private void markForRollback(String call, String why) {
+    /** Removes the user information and the query from a URI in the name of a call. */
+    private static String withoutSecrets(String call) {
+        return USER_INFO_OR_QUERY.matcher(call).replaceAll("");
+    }
+
+    private void markForRollback(String fullName, String why) {
+        String call = withoutSecrets(fullName);
         try {
             rollbackMarker.accept("the call " + call + " has failed: " + why);
             LOG.warn(

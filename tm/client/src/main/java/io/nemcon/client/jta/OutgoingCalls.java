@@ -34,7 +34,7 @@ final class OutgoingCalls {
 
     private static final String NOT_JOINED_ADVICE =
             "Let that service join (nemcon.services.join, or Nemcon's filter), or do not name"
-                    + " it in nemcon.services.called or CalledServices";
+                    + " it in nemcon.services.called, CalledServices or the predicate of PropagatingHttpClient";
 
     private final NemconTransaction transaction;
     private final TransactionDeadline deadline;
@@ -202,12 +202,20 @@ final class OutgoingCalls {
     private final class Call implements ServiceCall, ServiceCallGuard.Factory {
         private final NumberedCall numbered;
 
+        /** Whether one of Nemcon's clients sends the call. It then reports the result to its own guard. */
+        private volatile boolean hasGuard;
+
         Call(NumberedCall numbered) {
             this.numbered = numbered;
         }
 
         @Override
         public ServiceCallGuard newGuard() {
+            hasGuard = true;
+            return createGuard();
+        }
+
+        private ServiceCallGuard createGuard() {
             return new ServiceCallGuard(transaction, transaction.control()::setRollbackOnlyAfterFailedCall);
         }
 
@@ -219,6 +227,14 @@ final class OutgoingCalls {
         @Override
         public List<Participant> participants() {
             return participants.all(environment.sessions().resources()); // A callback must reach this instance.
+        }
+
+        @Override
+        public void repliedOverHttp(String service, String method, int status, @Nullable String receiptHeader) {
+            ServiceCall.super.repliedOverHttp(service, method, status, receiptHeader);
+            if (!hasGuard) {
+                createGuard().onHttpResponse(method + " " + service, status);
+            }
         }
 
         @Override

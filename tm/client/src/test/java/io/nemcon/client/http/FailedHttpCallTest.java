@@ -3,6 +3,7 @@ package io.nemcon.client.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -15,6 +16,7 @@ import io.nemcon.node.host.Host;
 import io.nemcon.node.log.local.LocalLog;
 import io.nemcon.node.log.local.LocalLogConfig;
 import jakarta.transaction.RollbackException;
+import jakarta.transaction.Status;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -149,5 +151,25 @@ class FailedHttpCallTest {
         send(true);
         assertThat(client.sendAsync(request(), BodyHandlers.discarding())).isCompletedExceptionally();
         assertCommitRollsBack("status 504");
+    }
+
+    @Test
+    void anAsynchronousCallAfterTheTransactionHasTimedOutReturnsAFailedFuture() throws Exception {
+        transaction.rollback();
+        transaction.setTransactionTimeout(1);
+        transaction.begin();
+        await().pollInSameThread().until(() -> transaction.getStatus() == Status.STATUS_ROLLEDBACK);
+
+        assertThat(client.sendAsync(request(), BodyHandlers.discarding())).isCompletedExceptionally();
+        assertThatThrownBy(transaction::commit).isInstanceOf(RollbackException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {502, 503, 504})
+    void aProxyErrorThatTheApplicationReportsItselfRollsTheTransactionBack(int status) {
+        nemcon.propagation()
+                .beginCall()
+                .repliedOverHttp("http://user:secret@shop/stock?key=secret", "POST", status, null);
+        assertCommitRollsBack("status " + status);
     }
 }
