@@ -49,6 +49,9 @@ final class DecidersRead {
     private final Set<Gtrid> committed = new HashSet<>();
     private final Set<Gtrid> abortedForGood = new HashSet<>();
 
+    /** An operator's rollback is final. If a database reports its commit afterwards, that only opens an incident. */
+    private final Set<Gtrid> rolledBackByOperator = new HashSet<>();
+
     DecidersRead(
             Predicate<SessionId> alive,
             Predicate<SessionId> forgotten,
@@ -143,7 +146,7 @@ final class DecidersRead {
     }
 
     private void committed(Gtrid gtrid, List<DecidedBranch> branches) {
-        if (!forgotten.test(gtrid.session())) {
+        if (!forgotten.test(gtrid.session()) && !rolledBackByOperator.contains(gtrid)) {
             silent.remove(gtrid);
             committed.add(gtrid);
             left.left(gtrid, branches);
@@ -172,6 +175,7 @@ final class DecidersRead {
         if (decision == Decision.COMMIT) {
             committed(gtrid, List.of());
         } else {
+            rolledBackByOperator.add(gtrid);
             silent.remove(gtrid);
             abortedForGood(gtrid);
         }

@@ -321,6 +321,26 @@ class LoggedDecisionsTest {
         assertThat(decisions.outcome(transaction())).isEqualTo(Outcome.COMMITTED);
     }
 
+    @Test
+    void aLateCommitReportNeitherOverturnsAnOperatorsRollbackNorKeepsTheSession() {
+        isAgentOf(ORDERS);
+        says(owner, new DeciderCommand.DecidesIn(List.of(STOCK)));
+        ends();
+        says(agent, new DeciderCommand.Settle(ORDERS, List.of(transaction())));
+        resolves(Decision.ABORT);
+
+        says(agent, new DeciderCommand.Settled(STOCK, List.of(transaction()), List.of()));
+        assertThat(outcome()).isEqualTo(Outcome.ABORTED);
+
+        List<DecidedBranch> unfinished = List.of(new DecidedBranch(ORDERS, 1, Witness.NONE));
+        var report = new DeciderCommand.CommittedThere(transaction(), unfinished);
+        says(owner, DeciderCommand.Committed.of(List.of(report), List.of()));
+        scans(ORDERS);
+        seconds(RETENTION_MS / 1_000);
+        forgets();
+        assertThat(ofOwner()).isEqualTo(Standing.FORGOTTEN);
+    }
+
     private void acquiresLockWithLastResource() {
         says(owner, new DeciderCommand.KeepsLocks(List.of(ORDERS, STOCK)));
         says(owner, new DeciderCommand.DecidesIn(List.of(STOCK)));
