@@ -67,12 +67,21 @@ final class ProcessIncarnation implements AutoCloseable {
 
     /** Arms the crash point. Once this returns, the fault is injected into the next thread that reaches the point. */
     void arm(CrashPoint point, Action action) throws InterruptedException {
+        armWith(ControlProtocol.ARM + " " + point + " " + action);
+    }
+
+    /** Makes the operation at this point fail every time, until {@link #disarm} is called. */
+    void failUntilDisarmed(CrashPoint point) throws InterruptedException {
+        armWith(ControlProtocol.FAIL_UNTIL_DISARMED + " " + point);
+    }
+
+    private void armWith(String command) throws InterruptedException {
         int before;
         synchronized (this) {
             before = acknowledgementCount;
             reachedPoint = null;
         }
-        sendCommand(ControlProtocol.ARM + " " + point + " " + action);
+        sendCommand(command);
         await(() -> acknowledgementCount > before, RESPONSE_TIMEOUT);
     }
 

@@ -234,21 +234,24 @@ final class ScenarioDriver {
     }
 
     /**
-     * Drops the leader's notification of the outcome, so that the joined process has to query it. Arms the crash point
-     * only afterwards, because the process may also query the outcome before anything is decided.
+     * Drops the leader's notifications of the outcome, so that the joined process has to query it. Dropping the first
+     * one is not enough, because the leader resends it sooner than the process polls. Arms the crash point only after
+     * the decision, because the process may also query the outcome before that.
      */
     private void joinAndDropOutcomeNotification(MatrixProcess target) throws IOException, InterruptedException {
-        while (!remainingTime().isZero()) {
+        boolean reached = false;
+        while (!reached && !remainingTime().isZero()) {
             ProcessIncarnation leader = world.awaitLeader().incarnation();
-            leader.arm(CrashPoint.NODE_BEFORE_OUTCOME_TOLD, Action.ERROR);
+            leader.failUntilDisarmed(CrashPoint.NODE_BEFORE_OUTCOME_TOLD);
             targetRequestId = requester.requestTransaction(world.app(), WorkKind.JOINED);
             if (leader.awaitPointReached(CrashPoint.NODE_BEFORE_OUTCOME_TOLD, capToRemainingTime(REQUEST_INTERVAL))) {
                 armCrashPoint(target);
-                if (awaitPointReached(target, capToRemainingTime(REQUEST_INTERVAL))) {
-                    return;
+                reached = awaitPointReached(target, capToRemainingTime(REQUEST_INTERVAL));
+                if (!reached) {
+                    target.incarnation().disarm();
                 }
-                target.incarnation().disarm();
             }
+            leader.disarm();
         }
     }
 

@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * The armed crash points of this process. An armed point triggers once, in the first thread that reaches it.
- * Thread-safe.
+ * The armed crash points of this process. An armed point triggers once, in the first thread that reaches it, unless
+ * it was armed with {@link #failUntilDisarmed}. Thread-safe.
  */
 final class ArmedPoints {
 
@@ -25,6 +25,7 @@ final class ArmedPoints {
     private static final Duration OUTCOME_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Map<CrashPoint, Action> ARMED_ACTIONS = new ConcurrentHashMap<>();
+    private static final Set<CrashPoint> REPEATING_POINTS = ConcurrentHashMap.newKeySet();
     private static volatile CountDownLatch resumeLatch = new CountDownLatch(1);
 
     private ArmedPoints() {}
@@ -38,8 +39,15 @@ final class ArmedPoints {
         ARMED_ACTIONS.put(point, action);
     }
 
+    /** Makes the operation at this point fail every time, so that its retries fail too. */
+    static void failUntilDisarmed(CrashPoint point) {
+        REPEATING_POINTS.add(point);
+        arm(point, Action.ERROR);
+    }
+
     static void disarm() {
         ARMED_ACTIONS.clear();
+        REPEATING_POINTS.clear();
         resume();
     }
 
@@ -58,7 +66,7 @@ final class ArmedPoints {
                 && !OpenTransactionCounter.awaitZero(OUTCOME_TIMEOUT)) {
             return false;
         }
-        Action action = ARMED_ACTIONS.isEmpty() ? null : ARMED_ACTIONS.remove(point);
+        Action action = REPEATING_POINTS.contains(point) ? ARMED_ACTIONS.get(point) : ARMED_ACTIONS.remove(point);
         if (action == null) {
             return false;
         }

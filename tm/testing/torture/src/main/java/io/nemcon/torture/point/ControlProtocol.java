@@ -6,12 +6,14 @@ import java.util.function.Consumer;
 
 /**
  * The line-based protocol with which the test driver controls a child process. The child receives {@code arm POINT
- * ACTION}, {@code disarm}, {@code resume}, and commands of its own. It sends {@code armed}, {@code disarmed}, {@code
- * ready}, {@code passed POINT ACTION}, and reports of its own. The child halts when its parent exits.
+ * ACTION}, {@code fail-until-disarmed POINT}, {@code disarm}, {@code resume}, and commands of its own. It sends {@code
+ * armed}, {@code disarmed}, {@code ready}, {@code passed POINT ACTION}, and reports of its own. The child halts when
+ * its parent exits.
  */
 public final class ControlProtocol {
 
     public static final String ARM = "arm";
+    public static final String FAIL_UNTIL_DISARMED = "fail-until-disarmed";
     public static final String ARMED = "armed";
     public static final String DISARM = "disarm";
     public static final String DISARMED = "disarmed";
@@ -50,6 +52,10 @@ public final class ControlProtocol {
         switch (tokens[0]) {
             case ARM -> {
                 ArmedPoints.arm(CrashPoint.valueOf(tokens[1]), Action.valueOf(tokens[2]));
+                sendToParent(ARMED);
+            }
+            case FAIL_UNTIL_DISARMED -> {
+                ArmedPoints.failUntilDisarmed(CrashPoint.valueOf(tokens[1]));
                 sendToParent(ARMED);
             }
             case DISARM -> {

@@ -16,6 +16,23 @@ class ArmedPointsTest {
     }
 
     @Test
+    void aRepeatingFailureLastsUntilThePointIsDisarmed() {
+        CrashPoint point = CrashPoint.NODE_BEFORE_OUTCOME_TOLD;
+        ArmedPoints.failUntilDisarmed(point);
+        assertThat(ArmedPoints.triggerIfArmed(point)).isTrue();
+        assertThat(ArmedPoints.triggerIfArmed(point)).isTrue();
+
+        ArmedPoints.disarm();
+        assertThat(ArmedPoints.triggerIfArmed(point)).isFalse();
+
+        ArmedPoints.arm(point, Action.ERROR);
+        assertThat(ArmedPoints.triggerIfArmed(point)).isTrue();
+        assertThat(ArmedPoints.triggerIfArmed(point))
+                .as("it fails only once now")
+                .isFalse();
+    }
+
+    @Test
     void armedCrashPointTriggersOnlyOnce() {
         ArmedPoints.arm(CrashPoint.CLIENT_PREPARED, Action.ERROR);
 
