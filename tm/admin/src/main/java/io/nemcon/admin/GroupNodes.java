@@ -114,6 +114,18 @@ public record GroupNodes(List<Row> rows, @Nullable MemberList members, Map<WireE
                         .anyMatch(row -> row.status() != null && row.status().role() == Role.LEADER);
     }
 
+    /**
+     * Whether the leader has no connection to this node, or refuses it. The leader reports that at once, whereas
+     * {@link Member#answers} stays true for up to an election timeout.
+     */
+    boolean leaderReportsFault(WireEndpoint node) {
+        return rows.stream()
+                .filter(row -> row.status() != null && row.status().role() == Role.LEADER)
+                .flatMap(row -> Stream.ofNullable(reports.get(row.node())))
+                .flatMap(report -> report.faults().stream())
+                .anyMatch(fault -> fault.peer().equalsIgnoreCase(node.toString()));
+    }
+
     /** Returns the members with their statuses; null if no leader answers. */
     public @Nullable Members seenByLeader() {
         if (members == null) {

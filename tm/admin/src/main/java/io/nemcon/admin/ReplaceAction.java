@@ -40,7 +40,8 @@ public record ReplaceAction(WireEndpoint node, boolean dryRun, boolean changed, 
             throws AskFailedException, InterruptedException {
         MemberList list = client.members(MemberRequest.list());
         Member member = find(list, node);
-        if (member != null && member.voter() && member.answers()) {
+        GroupNodes nodes = GroupNodes.ask(client, List.of(node), STATUS_TIMEOUT);
+        if (member != null && member.voter() && member.answers() && !nodes.leaderReportsFault(node)) {
             return new ReplaceAction(node, dryRun, false, Members.ask(client, list));
         }
         if (member != null && !member.voter()) {
@@ -49,7 +50,7 @@ public record ReplaceAction(WireEndpoint node, boolean dryRun, boolean changed, 
                     node + " is an observer, and an observer with an empty folder catches up by itself. If an"
                             + " interrupted replacement has left it so, run 'nemcon member promote " + node + "'");
         }
-        requireRunning(client, node);
+        requireRunning(client, nodes, node);
         if (member != null) {
             progress.accept("removing " + node);
             list = client.members(request(operator, MemberRequest.Verb.REMOVE, node, dryRun));
@@ -77,9 +78,8 @@ public record ReplaceAction(WireEndpoint node, boolean dryRun, boolean changed, 
     }
 
     /** A node that is down must not be removed, and one that has another group's log must not be added. */
-    private static void requireRunning(GroupClient client, WireEndpoint node)
+    private static void requireRunning(GroupClient client, GroupNodes nodes, WireEndpoint node)
             throws AskFailedException, InterruptedException {
-        GroupNodes nodes = GroupNodes.ask(client, List.of(node), STATUS_TIMEOUT);
         if (nodes.problems().stream().anyMatch(problem -> problem.rule() == Rule.TWO_GROUPS)) {
             throw new AskFailedException(
                     ExitCodes.FAILED, "the nodes belong to more than one group; 'nemcon status' says what to do");

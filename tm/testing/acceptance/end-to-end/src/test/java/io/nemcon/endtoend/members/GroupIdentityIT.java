@@ -158,6 +158,23 @@ class GroupIdentityIT extends EndToEnd {
     }
 
     @Test
+    void aVoterThatLostItsDiskWithinTheLastElectionTimeoutIsReplaced() throws Exception {
+        String longTimeout = "raft.electionTimeout=5s";
+        createNodes(3);
+        nodes.startAll(longTimeout);
+        int emptied = (nodes.awaitLeader() + 1) % 3;
+        String address = nodes.address(emptied);
+        nodes.loseDisk(emptied);
+        nodes.start(emptied, longTimeout);
+        eventually().untilAsserted(() -> assertThat(status()).contains("nemcon member replace " + address));
+
+        assertThat(operator().expect(0, "member", "replace", address)).contains("promoting " + address);
+
+        eventually().until(() -> nodes.node(emptied).ledgerNode().groupId() != 0);
+        assertThat(operator().expect(0, "member", "replace", address)).contains("nothing was changed");
+    }
+
+    @Test
     void anObserverThatLostItsDiskCatchesUpAndStaysAnObserver() throws Exception {
         createNodes(2);
         String[] members = {"group.nodes=" + nodes.address(0), "group.observers=" + nodes.address(1)};
