@@ -14,8 +14,6 @@
   <description>Transactions over two services, with each framework that carries them: set-ups to copy, tested on real processes. Ships nowhere.</description>
   <properties>
     <grpc.version>1.85.1</grpc.version>
-    <!-- These tests are the last of their stage, and one class at a time would leave a core idle. -->
-    <forkCount>2</forkCount>
   </properties>
 
   <dependencyManagement>
