@@ -25,6 +25,12 @@ final class ServedCalls implements Synchronization {
 
     private static final long COMMIT_WAITS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /**
+     * A rollback may overtake that thread too. It waits less than a commit, because it often follows the timeout of a
+     * call that is still running. Such a call runs its callbacks itself when it ends.
+     */
+    private static final long ROLLBACK_WAITS_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final TransactionManager transactions;
     private final Transaction transaction;
     private final CallResources resources;
@@ -130,6 +136,7 @@ final class ServedCalls implements Synchronization {
         List<JoinedSynchronization> all;
         lock.lock();
         try {
+            awaitReturn(ROLLBACK_WAITS_NANOS, () -> lent == 0);
             outcome = status;
             all = List.copyOf(idle);
             idle.clear();
