@@ -7,6 +7,13 @@ import javax.transaction.xa.Xid;
 /** A session's XAResource that says when work ends, and remembers whether a call has failed. */
 final class WatchedXa implements XAResource {
 
+    /**
+     * How much longer the broker's timeout is than the transaction's. If the broker's expires first, the XA calls of the
+     * rollback fail and the session has to be closed, which ends its non-durable subscriptions. The margin exceeds the
+     * time for which {@link GuardedSession#shut} may delay a rollback.
+     */
+    private static final long BROKER_TIMEOUT_MARGIN_SECONDS = 10;
+
     private final XAResource resource;
     private final Runnable ending;
     private volatile boolean failed;
@@ -87,7 +94,8 @@ final class WatchedXa implements XAResource {
 
     @Override
     public boolean setTransactionTimeout(int seconds) throws XAException {
-        return resource.setTransactionTimeout(seconds);
+        long extended = seconds == 0 ? 0 : seconds + BROKER_TIMEOUT_MARGIN_SECONDS; // 0 selects the broker's default.
+        return resource.setTransactionTimeout((int) Math.min(extended, Integer.MAX_VALUE));
     }
 
     @Override

@@ -189,6 +189,29 @@ abstract class BrokerConformance {
         }
     }
 
+    /** The rollback waits for the receive call, which gives the broker time to apply its own timeout first. */
+    @Test
+    void aListenerKeepsItsSubscriptionIfItsTransactionTimesOutDuringAReceive() throws Exception {
+        try (Connection connection = jobs.forListeners().createConnection();
+                Session session = connection.createSession()) {
+            connection.start();
+            MessageConsumer consumer = session.createConsumer(session.createTopic(name + "-topic"));
+            publish(jobs, "first");
+            tx.setTransactionTimeout(2);
+            tx.begin();
+            tx.setTransactionTimeout(0);
+            assertThat(next(consumer)).isEqualTo("first");
+            assertThat(consumer.receive(4_000)).isNull();
+            tx.rollback();
+            publish(jobs, "second");
+
+            tx.begin();
+            assertThat(next(consumer)).isEqualTo("first");
+            assertThat(next(consumer)).isEqualTo("second");
+            tx.commit();
+        }
+    }
+
     @Test
     void aDurableSubscriptionIsTheSameInsideAndOutsideOfTransactions() throws Exception {
         publish(jobs, "before the subscription"); // the pooled connections are in use when the id is set
