@@ -43,10 +43,15 @@ public final class DatabaseResourceAdapter implements ResourceAdapter {
             throw new IllegalArgumentException("no database adapter on the class path supports " + address.place());
         }
         try {
-            return Databases.open(adapter, settings, null).recoverable();
+            return Recoveries.of(adapter, settings, Databases.open(adapter, settings));
         } catch (SQLException unfit) {
             throw new ResourceUnreachableException("resource " + address.name() + " at " + address.place(), unfit);
         }
+    }
+
+    /** Opens the database of a data source for a further agent in the same process, over its side connections. */
+    public static RecoverableResource open(NemconDataSource source) {
+        return source.recoverable();
     }
 
     /** Accepts databases that can't prepare: the agent asks them which transactions they decided. */

@@ -9,7 +9,6 @@ import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.SQLException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** Opens a database with its adapter, or with plain JDBC if the adapter adds nothing to that. */
@@ -20,11 +19,6 @@ final class Databases {
 
     private Databases() {}
 
-    /** Whether the adapter is used: in local mode only if it has more to offer than plain JDBC. */
-    static boolean isAdapted(@Nullable DatabaseAdapter adapter, AdapterSettings settings) {
-        return adapter != null && (settings.mode() != Mode.LOCAL || adapter.knowsLocalMode());
-    }
-
     /** Returns what this database cannot do in transactions, as sentences; empty if nothing is missing. */
     static String limits(AdaptedDatabase database, Admission admission) {
         boolean showsLockWaits = database instanceof DatabaseLockWaits.Owner owner && owner.lockWaits() != null;
@@ -33,12 +27,10 @@ final class Databases {
                 .collect(Collectors.joining(" "));
     }
 
-    /** @param source null to connect as the settings say */
-    static AdaptedDatabase open(
-            @Nullable DatabaseAdapter adapter, AdapterSettings settings, @Nullable DataSource source)
-            throws SQLException {
-        return adapter != null && isAdapted(adapter, settings)
+    /** In local mode an adapter may leave the commands to plain JDBC, and only add its {@code LocalDialect}. */
+    static AdaptedDatabase open(@Nullable DatabaseAdapter adapter, AdapterSettings settings) throws SQLException {
+        return adapter != null && (settings.mode() != Mode.LOCAL || adapter.knowsLocalMode(settings))
                 ? adapter.open(settings)
-                : LocalDatabase.open(settings, source);
+                : LocalDatabase.open(settings);
     }
 }

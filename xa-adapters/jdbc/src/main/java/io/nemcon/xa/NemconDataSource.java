@@ -2,6 +2,7 @@ package io.nemcon.xa;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.agent.ParticipantAgent;
+import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.Enlister;
@@ -43,6 +44,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
     private final ResourceName name;
     private final Enlister enlister;
     private final RecoveryRegistrar registrar;
+    private final DatabaseAccess access;
     private final AdaptedDatabase database;
     private final ConnectionPool pool;
     private final Admission admission;
@@ -50,15 +52,16 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
     private final boolean transactionRequired;
 
     NemconDataSource(
-            ResourceName name,
             Enlister enlister,
             RecoveryRegistrar registrar,
+            DatabaseAccess access,
             AdaptedDatabase database,
             ConnectionPool pool,
             Admission admission,
             Intactness intactness,
             boolean transactionRequired) {
-        this.name = name;
+        this.name = access.settings().name();
+        this.access = access;
         this.enlister = enlister;
         this.registrar = registrar;
         this.database = database;
@@ -203,6 +206,11 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         }
     }
 
+    /** Returns the database as a resource for an agent; a new one each time. */
+    RecoverableResource recoverable() {
+        return Recoveries.of(access.adapter(), access.settings(), database);
+    }
+
     /** Returns the pool, whose connections take part in no transaction. */
     DataSource plainPool() {
         return pool.dataSource();
@@ -219,6 +227,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
             pool.close();
             enlister.closed(name);
             database.close();
+            access.close();
         }
     }
 

@@ -11,10 +11,7 @@ import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.decision.ServerState;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.doctor.Doctor;
-import io.nemcon.xa.local.LocalDatabase;
-import io.nemcon.xa.mysql.MySqlAdapter;
-import io.nemcon.xa.pool.ApplicationPool;
-import io.nemcon.xa.pool.LendingDataSource;
+import io.nemcon.xa.pool.ApplicationSource;
 import io.nemcon.xa.redo.RedoShipping;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -65,6 +62,8 @@ public final class NemconDataSourceBuilder {
     private boolean onePhaseWitness;
     private boolean examined = true;
     private boolean transactionRequired;
+    private boolean prefersTwoPhase;
+    private Consumer<String> localModeListener = reason -> {};
 
     NemconDataSourceBuilder(Enlister enlister, RecoveryRegistrar registrar, ResourceName name) {
         this.enlister = enlister;
@@ -75,8 +74,8 @@ public final class NemconDataSourceBuilder {
     }
 
     /**
-     * Sets the JDBC URL, which also selects the adapter for this kind of database. Those of the wrapping drivers
-     * {@code jdbc:p6spy:}, {@code jdbc:otel:}, {@code jdbc:tracing:} and {@code jdbc:log4jdbc:} work too.
+     * Sets the JDBC URL, which also selects the adapter for this kind of database. With the URL of a wrapping driver,
+     * such as {@code jdbc:aws-wrapper:}, {@code jdbc:tc:} or {@code jdbc:p6spy:}, the driver behind it does that.
      */
     public NemconDataSourceBuilder url(String jdbcUrl) {
         this.url = jdbcUrl;
@@ -84,16 +83,15 @@ public final class NemconDataSourceBuilder {
     }
 
     /**
-     * Takes connections from this data source, in place of URL, user and password, and sets {@link Mode#LOCAL}: the
-     * database's own commit decides the transaction. So a transaction can have one such database at most, beside others
-     * that are given by their URL and prepare.
+     * Takes connections from this data source, in place of URL, user and password. The driver behind them selects the
+     * adapter. The default {@link #mode} is {@link Mode#LOCAL}, and a transaction can have one such database at most.
      *
      * @param given returns plain connections, which Nemcon pools; give a pool to {@link #borrowFrom} instead. It is not
      *     closed with the data source that is built. One of its connections is kept for decisions and recovery
      */
     public NemconDataSourceBuilder dataSource(DataSource given) {
         this.source = given;
-        return mode(Mode.LOCAL);
+        return this;
     }
 
     /**
@@ -101,8 +99,8 @@ public final class NemconDataSourceBuilder {
      * keeps its settings, filters and monitoring, so the pool settings of this builder have no effect.
      *
      * <p>Set {@link #url} and the login to those of the pool. Recovery connects with them outside the pool, where the
-     * application's load can't block it. Without a URL the database is in {@link Mode#LOCAL}, and one connection of the
-     * pool is kept for decisions and recovery.
+     * application's load can't block it. Without a URL, one connection of the pool is reserved for decisions and
+     * recovery, another one in undo mode, and another one for a redo log. The default mode is then {@link Mode#LOCAL}.
      *
      * @param pool is not closed with the data source that is built
      */
@@ -159,10 +157,24 @@ public final class NemconDataSourceBuilder {
 
     /**
      * Sets how the database takes part in transactions. {@link Mode#UNDO} needs an undo log in the database, installed
-     * by {@code nemcon undo install} or {@link io.nemcon.xa.undo.Undo}. Default: {@link Mode#TWO_PHASE}.
+     * by {@code nemcon undo install} or {@link io.nemcon.xa.undo.Undo}. {@link #build} refuses a mode that these
+     * connections do not allow. Default: {@link Mode#TWO_PHASE}, or {@link Mode#LOCAL} for a data source without a URL.
      */
     public NemconDataSourceBuilder mode(Mode mode) {
         return property(Mode.PROPERTY, mode.label());
+    }
+
+    /**
+     * Lets Nemcon choose the mode if none is set, and there is no URL that an adapter accepts. It takes two-phase mode
+     * if the database can prepare, and that does not restrict a transaction in this database alone. Otherwise it takes
+     * local mode.
+     *
+     * @param otherwise is told by {@link #build} why it has taken local mode
+     */
+    public NemconDataSourceBuilder preferTwoPhase(Consumer<String> otherwise) {
+        this.prefersTwoPhase = true;
+        this.localModeListener = otherwise;
+        return this;
     }
 
     /**
@@ -271,32 +283,41 @@ public final class NemconDataSourceBuilder {
      * @throws IllegalStateException if there is no URL, or the agent already has a database of this name
      */
     public NemconDataSource build() throws SQLException {
-        LendingDataSource lender = applicationPool == null ? null : lender(applicationPool);
-        DataSource source = lender == null ? plain(this.source) : url == null ? lender : null;
-        if (source != null && lender != null) {
-            mode(Mode.LOCAL);
+        boolean loginKnown = applicationPool == null ? source == null : url != null;
+        DatabaseAccess access = access(loginKnown);
+        AdaptedDatabase database = null;
+        ConnectionPool pool = null;
+        try {
+            database = access.open(loginKnown, prefersTwoPhase);
+            pool = access.openPool(database);
+            return start(access, database, pool);
+        } catch (RuntimeException | SQLException e) {
+            if (pool != null) {
+                pool.close();
+            }
+            if (database != null) {
+                database.close();
+            }
+            access.close();
+            throw e;
         }
-        PoolSettings given = new PoolSettings(name, poolConfig, source == null ? urlOrNone() : urlOf(source), login);
-        if (lender != null && lender.pool() instanceof HikariDataSource hikari) {
-            given.readLoginFrom(hikari);
+    }
+
+    private DatabaseAccess access(boolean loginKnown) throws SQLException {
+        ApplicationSource given = applicationSource();
+        PoolSettings pool = new PoolSettings(
+                name,
+                poolConfig,
+                given == null || loginKnown ? urlOrNone() : given.driver().url(),
+                login);
+        if (given != null && given.dataSource() instanceof HikariDataSource hikari) {
+            pool.readLoginFrom(hikari);
         }
-        boolean local = Mode.of(properties.get(Mode.PROPERTY)) == Mode.LOCAL;
-        DatabaseAdapter adapter = source == null ? adapter(given.url()) : null;
-        if (adapter == null && !local) {
-            throw new SQLException("resource " + name + ": no adapter for " + JdbcPasswords.masked(given.url())
-                    + "; adapters are loaded by ServiceLoader as implementations of " + DatabaseAdapter.class.getName()
-                    + ". With mode(Mode.LOCAL) any JDBC database can take part through its local transactions. If the"
-                    + " URL belongs to a wrapping driver, use the database's own URL, and wrap this data source"
-                    + " instead. A database without an adapter can also take part through its driver's XADataSource:"
-                    + " pass it to xaDataSource(...)");
-        }
-        if (lender != null && adapter != null) {
-            requireFitFor(lender, adapter, given.url());
-        }
+        DatabaseAdapter adapter = loginKnown ? adapter(pool.url()) : null;
         if (enlister.databasesDecide()) {
             properties.put(AdapterSettings.MAY_DECIDE, "true");
         }
-        AdapterSettings settings = given.adapterSettings(
+        AdapterSettings declared = pool.adapterSettings(
                 adapter == null || adapter.takesPoolProperties(),
                 user,
                 password,
@@ -304,54 +325,38 @@ public final class NemconDataSourceBuilder {
                 verifyTimeout,
                 answerTimeout,
                 onePhaseWitness);
-        AdaptedDatabase database = Databases.open(adapter, settings, source);
-        ConnectionPool pool = lender == null ? ConnectionPool.of(given.open(database)) : borrowing(lender, database);
-        Admission admission;
-        Intactness intactness = new Intactness(name, settings.url(), database);
-        try {
-            admission = admit(pool, settings, database);
-            seeWhetherIntact(pool, intactness);
-            if (examined && adapter != null && Databases.isAdapted(adapter, settings)) {
-                Doctor.admit(settings, adapter, database, pool);
-            }
-            RedoShipping.requirePrivileges(settings);
-            logWhoDecides(database, admission);
-            registrar.register(database.recoverable());
-        } catch (RuntimeException | SQLException e) {
-            pool.close();
-            database.close();
-            throw e;
-        }
-        return new NemconDataSource(
-                name, enlister, registrar, database, pool, admission, intactness, transactionRequired);
+        return new DatabaseAccess(adapter, declared, pool, given, applicationPool != null);
     }
 
-    private LendingDataSource lender(DataSource pool) throws SQLException {
+    private @Nullable ApplicationSource applicationSource() throws SQLException {
+        DataSource given = plain(applicationPool == null ? source : applicationPool);
         try {
-            return new LendingDataSource(Objects.requireNonNull(plain(pool)));
+            return given == null ? null : new ApplicationSource(given);
         } catch (SQLException e) {
             throw noConnection(e);
         }
     }
 
-    private void requireFitFor(LendingDataSource lender, DatabaseAdapter adapter, String there) throws SQLException {
-        if (!adapter.worksOnApplicationPool(Adapters.direct(there))) {
-            throw new SQLException("resource " + name + ": the adapter for " + JdbcPasswords.masked(there)
-                    + " has to open its connections itself; remove borrowFrom(...), or remove url(...) for local mode");
+    private NemconDataSource start(DatabaseAccess access, AdaptedDatabase database, ConnectionPool pool)
+            throws SQLException {
+        AdapterSettings settings = access.settings();
+        DatabaseAdapter adapter = access.adapter();
+        Admission admission = admit(pool, settings, database);
+        Intactness intactness = new Intactness(name, settings.url(), database);
+        seeWhetherIntact(pool, intactness);
+        if (examined && adapter != null && settings.mode() != Mode.LOCAL) {
+            Doctor.admit(settings, adapter, database, pool);
         }
-        if (lender.usesConnectorJ()) {
-            properties.put(MySqlAdapter.USE_CONNECTOR_J, "true");
+        RedoShipping.requirePrivileges(settings);
+        logWhoDecides(database, admission);
+        NemconDataSource built = new NemconDataSource(
+                enlister, registrar, access, database, pool, admission, intactness, transactionRequired);
+        registrar.register(built.recoverable());
+        access.started();
+        if (!access.reasonForLocalMode().isEmpty()) {
+            localModeListener.accept(access.reasonForLocalMode());
         }
-    }
-
-    private ConnectionPool borrowing(LendingDataSource lender, AdaptedDatabase database) {
-        DataSource reserving = database instanceof LocalDatabase local ? local.reservingSource() : null;
-        return new ApplicationPool(
-                name.toString(),
-                lender,
-                reserving == null ? lender : reserving,
-                database,
-                poolConfig.getMaximumPoolSize());
+        return built;
     }
 
     /** The Spring Boot starter may have enlisted the given pool already. Then the pool underneath is used. */
@@ -403,14 +408,6 @@ public final class NemconDataSourceBuilder {
             return driverClass == null ? Adapters.forUrl(there) : VendorAdapter.of(driverClass, there, properties);
         } catch (IllegalArgumentException refused) {
             throw new IllegalArgumentException("resource " + name + ": " + refused.getMessage(), refused);
-        }
-    }
-
-    private String urlOf(DataSource given) throws SQLException {
-        try (Connection connection = given.getConnection()) {
-            return String.valueOf(connection.getMetaData().getURL());
-        } catch (SQLException e) {
-            throw noConnection(e);
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,6 +76,10 @@ final class PoolSettings {
                             + " hikaricp.version to 6.3.3",
                     older);
         }
+    }
+
+    HikariConfig config() {
+        return config;
     }
 
     String url() {
@@ -141,13 +146,20 @@ final class PoolSettings {
     /**
      * Opens the pool. Settings that the adapter needs win over the application's.
      *
+     * @param source null to connect as the adapter says
      * @throws SQLException if the database does not answer
      */
-    HikariDataSource open(AdaptedDatabase database) throws SQLException {
+    HikariDataSource open(AdaptedDatabase database, @Nullable DataSource source) throws SQLException {
         SQLExceptionOverride wanted = config.getExceptionOverride();
         config.setDataSourceClassName(null); // the URL takes its place
-        database.configure(config);
-        lookOn();
+        if (source == null) {
+            database.configure(config);
+            lookOn();
+        } else {
+            config.setDataSource(source); // The adapter must not count on its own options for the driver.
+            database.configure(config);
+            config.setDataSource(source);
+        }
         SQLExceptionOverride needed = config.getExceptionOverride();
         if (wanted != null && needed != null && wanted != needed) {
             config.setExceptionOverride(new Both(wanted, needed));
@@ -163,7 +175,6 @@ final class PoolSettings {
             live = pool;
             return pool;
         } catch (PoolInitializationException away) {
-            database.close();
             throw noConnection(away);
         }
     }

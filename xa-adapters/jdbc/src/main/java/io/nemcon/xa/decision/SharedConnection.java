@@ -2,6 +2,7 @@ package io.nemcon.xa.decision;
 
 import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.spi.SharedSession;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
@@ -13,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A single connection outside the application's pool, which several threads use one at a time. It is opened on demand,
+ * A single side connection, which several threads use one at a time. It is opened on demand,
  * and reopened after a failure. The wait for the connection and each response have a timeout. Thread-safe.
  */
 public final class SharedConnection {
@@ -28,7 +29,7 @@ public final class SharedConnection {
 
     private final Door connectionFactory;
     private final Duration timeout;
-    private final boolean keepOpenWhenIdle;
+
     private final ReentrantLock lock = new ReentrantLock(true);
 
     /** Written while holding {@link #lock}. */
@@ -36,13 +37,9 @@ public final class SharedConnection {
 
     private volatile boolean closed;
 
-    /**
-     * @param keepOpenWhenIdle whether to keep the idle connection, because another one may not be available later
-     */
-    public SharedConnection(Door connectionFactory, Duration timeout, boolean keepOpenWhenIdle) {
+    public SharedConnection(Door connectionFactory, Duration timeout) {
         this.connectionFactory = connectionFactory;
         this.timeout = timeout;
-        this.keepOpenWhenIdle = keepOpenWhenIdle;
     }
 
     /** Runs a task on the connection, which is in auto-commit mode. */
@@ -53,12 +50,15 @@ public final class SharedConnection {
             return DriverCalls.answer(() -> task.run(open));
         } catch (SQLException e) {
             if (isReadOnlyServer(e)) {
-                disconnect(); // After a switchover a new connection reaches the new primary.
+                discard(); // After a switchover a new connection reaches the new primary.
             }
             throw e;
         } finally {
+            Connection open = connection;
             if (closed) {
                 disconnect();
+            } else if (open != null) {
+                SharedSession.of(open).pause();
             }
             lock.unlock();
         }
@@ -101,10 +101,10 @@ public final class SharedConnection {
 
     private Connection getOrReconnect() throws SQLException {
         Connection open = connection;
-        if (open != null && isUsable(open)) {
+        if (open != null && SharedSession.of(open).resume() && isUsable(open)) {
             return open;
         }
-        disconnect();
+        discard();
         open = connectionFactory.open(timeout.toMillis());
         connection = open;
         try {
@@ -125,24 +125,16 @@ public final class SharedConnection {
     }
 
     /**
-     * Closes the connection if it is not in use, unless it is to be kept open when idle. The next task opens a new one.
-     */
-    public void release() {
-        if (!keepOpenWhenIdle) {
-            disconnectIfIdle();
-        }
-    }
-
-    /**
      * Closes the connection, at the latest when the running task ends. Any later task opens and closes its own
      * connection.
      */
     public void close() {
         closed = true;
-        disconnectIfIdle();
+        release();
     }
 
-    private void disconnectIfIdle() {
+    /** Closes the connection if it is not in use. The next task opens a new one. */
+    public void release() {
         if (lock.tryLock()) {
             try {
                 disconnect();
@@ -150,6 +142,14 @@ public final class SharedConnection {
                 lock.unlock();
             }
         }
+    }
+
+    private void discard() {
+        Connection open = connection;
+        if (open != null) {
+            SharedSession.of(open).discard();
+        }
+        disconnect();
     }
 
     private void disconnect() {

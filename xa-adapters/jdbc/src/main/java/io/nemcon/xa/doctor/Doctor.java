@@ -56,7 +56,7 @@ public final class Doctor {
     public static Diagnosis examine(AdapterSettings settings) {
         TimeLeft timeLeft = new TimeLeft(LIMIT);
         DatabaseAdapter adapter = VendorAdapter.forSettings(settings);
-        if (settings.mode() == Mode.LOCAL && (adapter == null || !adapter.knowsLocalMode())) {
+        if (settings.mode() == Mode.LOCAL && (adapter == null || !adapter.knowsLocalMode(settings))) {
             return LocalExamination.examine(settings, timeLeft);
         }
         if (adapter == null) {

@@ -7,7 +7,6 @@ import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.local.LocalDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
-import io.nemcon.xa.spi.Connecting;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
@@ -24,10 +23,7 @@ final class LocalExamination {
     }
 
     private static Facts facts(AdapterSettings settings) {
-        try (Connection connection = Connecting.connect(
-                settings.url(),
-                settings.driverProperties(),
-                settings.verifyTimeout().toMillis())) {
+        try (Connection connection = settings.connect(settings.verifyTimeout().toMillis())) {
             DatabaseMetaData facts = connection.getMetaData();
             return new Facts(
                     facts.getDatabaseProductName() + " " + facts.getDatabaseProductVersion(),

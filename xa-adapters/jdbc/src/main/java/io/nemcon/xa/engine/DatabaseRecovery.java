@@ -3,6 +3,7 @@ package io.nemcon.xa.engine;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.xa.spi.SharedSession;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,23 +58,37 @@ public abstract class DatabaseRecovery<C extends AutoCloseable> implements Recov
     }
 
     protected final <T> T ask(Question<C, T> question) throws ResourceUnreachableException {
+        SharedSession session = SharedSession.NOT_SHARED;
         try {
-            C open = connection;
-            if (open == null) {
-                open = connect();
-                connection = open;
-            }
+            C open = resumeOrConnect();
+            session = SharedSession.of(open);
             requireSameServer(open);
             T answer = question.ask(open);
             requireSameServer(open);
             return answer;
         } catch (SQLException e) {
+            session.discard();
             close();
             throw new ResourceUnreachableException("resource " + name + " did not answer its agent: " + message(e), e);
         } catch (ResourceUnreachableException e) {
+            session.discard();
             close();
             throw e;
+        } finally {
+            session.pause();
         }
+    }
+
+    /** A new connection may lead to another server, so the agent has to learn that the old one was lost. */
+    private C resumeOrConnect() throws SQLException {
+        C open = connection;
+        if (open == null) {
+            open = connect();
+            connection = open;
+        } else if (!SharedSession.of(open).resume()) {
+            throw new SQLException("the connection that is reserved for recovery was lost", "08003");
+        }
+        return open;
     }
 
     /** Runs a command that ends a branch. A refusal is returned as text, so that the agent goes on with others. */

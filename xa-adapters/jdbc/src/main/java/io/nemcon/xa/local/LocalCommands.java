@@ -54,12 +54,10 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     private final WatchedLocalWork work;
     private final SharedConnection other;
     private final LastResourceDecision decision;
-    private final @Nullable TransactionNumbers numbers;
 
     /** Null if the server's side of the connection is not known. */
     private final @Nullable Session session;
 
-    private Witness decidedBy = Witness.NONE;
     /** Whether the deciding COMMIT was sent, and answered by an error. */
     private boolean decisionFailed;
 
@@ -80,10 +78,9 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
             WatchedLocalWork work,
             SharedConnection other,
             LastResourceDecision decision,
-            @Nullable TransactionNumbers numbers,
             @Nullable Session session) {
         this.session = session;
-        this.numbers = numbers;
+
         this.id = id;
         this.settings = settings;
         this.connection = connection;
@@ -183,9 +180,9 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     public Witness decide(List<DecidedBranch> prepared) throws SQLException {
         limitAnswers();
         decision.setPreparedBranches(prepared);
-        TransactionNumbers.Insert numbered = numbers == null ? null : numbers.insert();
+
         try {
-            DriverCalls.run(() -> insertDecision(numbered));
+            DriverCalls.run(this::insertDecision);
         } catch (SQLException e) {
             decision.onInsertRejected();
             throw e;
@@ -197,28 +194,16 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
             decision.requireReplicated(connection.getWarnings());
         });
         decisionFailed = false;
-        if (numbered != null) {
-            numbered.committed();
-        }
-        return decidedBy;
+        return Witness.NONE;
     }
 
-    private void insertDecision(TransactionNumbers.@Nullable Insert numbered) throws SQLException {
-        String sql = numbered == null ? decision.insertSql() : decision.insertSql() + numbered.returning();
-        try (PreparedStatement insert = connection.prepareStatement(sql)) {
+    private void insertDecision() throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement(decision.insertSql())) {
             decision.bindInsertParameters(insert);
-            if (!(numbered == null ? insert.executeUpdate() == 1 : insertNumbered(insert, numbered))) {
+            if (insert.executeUpdate() != 1) {
                 throw new SQLException(
                         "the database did not insert the commit decision row of transaction " + id.gtrid());
             }
-        }
-    }
-
-    private boolean insertNumbered(PreparedStatement insert, TransactionNumbers.Insert numbered) throws SQLException {
-        try (ResultSet row = insert.executeQuery()) {
-            boolean inserted = row.next();
-            decidedBy = inserted ? numbered.read(row) : Witness.NONE;
-            return inserted;
         }
     }
 

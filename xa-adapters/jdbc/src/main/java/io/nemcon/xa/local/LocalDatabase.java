@@ -2,14 +2,12 @@ package io.nemcon.xa.local;
 
 import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.agent.JdbcPasswords;
-import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.Decisions;
-import io.nemcon.xa.decision.Door;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.decision.SnapshotCounter;
 import io.nemcon.xa.diagnosis.Finding;
@@ -20,7 +18,6 @@ import io.nemcon.xa.local.ServerSessions.Session;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
-import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.waits.DatabaseLockWaits;
@@ -28,22 +25,10 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Any JDBC database in local mode, reached by its URL or through a data source of the application. Thread-safe. */
 public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
-
-    private static final Logger LOG = LoggerFactory.getLogger(LocalDatabase.class);
-
-    /**
-     * Idle timeout of connections that come from a data source of the application. That may be a pool, so they go back
-     * to it soon.
-     */
-    private static final long LENT_IDLE_MS = TimeUnit.SECONDS.toMillis(10);
 
     private static final String LIMITS =
             "A transaction can use only one database that can't prepare; all its other databases must support"
@@ -52,23 +37,20 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
                     + " reported if the transaction rolls back.";
 
     private final AdapterSettings settings;
-    private final @Nullable ReservingDataSource source;
+
     private final SharedConnection connection;
     private final DecisionTable table;
     private final LocalDialect dialect;
     private final CommitRules rules;
     private final Finding decidedBy;
 
-    /** Null if the database has no transaction numbers that show a restore. */
-    private final @Nullable TransactionNumbers numbers;
-
-    /** Null if the lock waits can't be read. A deadlock may hold all connections of the application's own pool. */
+    /** Null if the lock waits can't be read. */
     private final @Nullable DatabaseLockWaits lockWaits;
 
     /** Null if the server's sessions can't be identified. */
     private final @Nullable ServerSessions sessions;
 
-    /** Null if the database has no other evidence of lost commits than its transaction numbers. */
+    /** Null if the database has no evidence of lost commits. */
     private final @Nullable FailoverDialect failover;
 
     /** Null if any statement may take a snapshot. */
@@ -79,28 +61,25 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
 
     private LocalDatabase(
             AdapterSettings settings,
-            @Nullable ReservingDataSource source,
             SharedConnection connection,
             DecisionTable table,
             LocalDialect dialect,
             CommitRules rules,
             Finding decidedBy,
-            @Nullable TransactionNumbers numbers,
             @Nullable ServerSessions sessions,
             @Nullable FailoverDialect failover,
             @Nullable SnapshotCounter snapshots,
             String ownLimits) {
         this.snapshots = snapshots;
         this.sessions = sessions;
-        this.lockWaits = sessions == null || source != null
-                ? null
-                : new DatabaseLockWaits(settings, connectingBy(settings), sessions.lockWaits());
+        this.lockWaits =
+                sessions == null ? null : new DatabaseLockWaits(settings, settings::connect, sessions.lockWaits());
         this.failover = failover;
         this.limits = (LIMITS + " " + ownLimits).strip();
-        this.numbers = numbers;
+
         this.decidedBy = decidedBy;
         this.settings = settings;
-        this.source = source;
+
         this.connection = connection;
         this.table = table;
         this.dialect = dialect;
@@ -111,13 +90,10 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
     /**
      * Connects, and asks the database what it can do.
      *
-     * @param source null to connect as the settings say
      * @throws SQLException if it does not answer, or has no transactions
      */
-    public static LocalDatabase open(AdapterSettings settings, @Nullable DataSource source) throws SQLException {
-        ReservingDataSource reserving = source == null ? null : new ReservingDataSource(source);
-        Door connectionFactory = reserving == null ? connectingBy(settings) : reserving;
-        SharedConnection shared = new SharedConnection(connectionFactory, settings.verifyTimeout(), reserving != null);
+    public static LocalDatabase open(AdapterSettings settings) throws SQLException {
+        SharedConnection shared = new SharedConnection(settings::connect, settings.verifyTimeout());
         try {
             LocalDatabase database = shared.run(connection -> {
                 DatabaseMetaData facts = connection.getMetaData();
@@ -128,28 +104,16 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
                 DecisionTable table = dialect.decisionTable(connection);
                 return new LocalDatabase(
                         settings,
-                        reserving,
                         shared,
                         table,
                         dialect,
                         CommitRules.of(connection),
                         DecisionCheck.checkLastResourceUse(table, connection, true),
-                        dialect.transactionNumbers(settings.name(), connection),
                         dialect.sessions(connection),
                         failoverOf(dialect, settings, connection),
                         SnapshotCounter.supportsDatabase(connection) ? new SnapshotCounter(shared) : null,
                         dialect.localLimits(settings.url()));
             });
-            if (reserving != null
-                    && !reserving.hasAnother(settings.verifyTimeout().toMillis())) {
-                LOG.warn(
-                        "resource {}: its DataSource provides only one connection, so Nemcon cannot reserve one for"
-                                + " commit decisions and recovery. Allow at least two connections if transactions also"
-                                + " use other databases",
-                        settings.name());
-                reserving.stopReserving();
-                shared.close();
-            }
             shared.release();
             return database;
         } catch (SQLException e) {
@@ -160,10 +124,6 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
                     e.getSQLState(),
                     e);
         }
-    }
-
-    private static Door connectingBy(AdapterSettings settings) {
-        return withinMs -> Connecting.connect(settings.url(), settings.driverProperties(), withinMs);
     }
 
     /** Findings for the doctor. */
@@ -202,18 +162,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
     @Override
     public void configure(HikariConfig pool) {
         pool.setAutoCommit(false);
-        if (source == null) {
-            PrimaryDataSource.configure(pool, settings);
-            return;
-        }
-        pool.setDataSource(source);
-        pool.setMinimumIdle(0);
-        pool.setIdleTimeout(LENT_IDLE_MS);
-    }
-
-    /** Returns the data source that it was opened with, which now keeps one connection back; null if it has none. */
-    public @Nullable DataSource reservingSource() {
-        return source;
+        PrimaryDataSource.configure(pool, settings);
     }
 
     @Override
@@ -235,7 +184,6 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
                                 work,
                                 this.connection,
                                 decisions.newDecision(id.gtrid()),
-                                numbers,
                                 session))
                 .on(session == null || lockWaits == null ? null : session.seenBy(lockWaits), false);
     }
@@ -264,12 +212,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
     public @Nullable String lifeOf(Connection pooled) throws SQLException {
         connection.release();
         decisions.invalidateCachedCheck();
-        return numbers == null ? null : numbers.incarnationOf(pooled);
-    }
-
-    @Override
-    public Position<SQLException> whereaboutsOf(Connection pooled) {
-        return numbers == null ? AdaptedDatabase.super.whereaboutsOf(pooled) : numbers.whereaboutsOf(pooled);
+        return null;
     }
 
     @Override
@@ -279,7 +222,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
 
     @Override
     public RecoverableResource recoverable() {
-        return new LocalRecovery(settings, connection, table, numbers, failover);
+        return new LocalRecovery(settings, connection, table, failover);
     }
 
     @Override
@@ -289,13 +232,6 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
 
     @Override
     public void close() {
-        if (source != null) {
-            try {
-                source.stopReserving();
-            } catch (SQLException e) {
-                LOG.debug("resource {}: could not close its reserved connection", settings.name(), e);
-            }
-        }
         if (lockWaits != null) {
             lockWaits.close();
         }

@@ -1,6 +1,5 @@
 package io.nemcon.xa.local;
 
-import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.handle.WorkListener;
 import io.nemcon.xa.spi.Adapters;
@@ -24,12 +23,6 @@ public interface LocalDialect {
      */
     default DecisionTable decisionTable(Connection connection) throws SQLException {
         return new QualifiedTable(connection, connection.getSchema());
-    }
-
-    /** Returns null if the database has no transaction numbers that show a restore. */
-    default @Nullable TransactionNumbers transactionNumbers(ResourceName resource, Connection connection)
-            throws SQLException {
-        return null;
     }
 
     /** Returns null if the server's sessions can't be identified. */

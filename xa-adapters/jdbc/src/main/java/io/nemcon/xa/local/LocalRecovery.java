@@ -1,7 +1,5 @@
 package io.nemcon.xa.local;
 
-import static java.util.Objects.requireNonNull;
-
 import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.Position;
@@ -34,21 +32,15 @@ final class LocalRecovery implements RecoverableResource {
     private final SharedConnection connection;
     private final AgentsDecisions decisions;
 
-    /** Null if the database has no transaction numbers that show a restore. */
-    private final @Nullable TransactionNumbers numbers;
-
-    /** Null if the database has no other evidence of lost commits. */
+    /** Null if the database has no evidence of lost commits. */
     private final @Nullable CheckedServer checked;
-
-    private volatile boolean positionTold;
 
     LocalRecovery(
             AdapterSettings settings,
             SharedConnection connection,
             DecisionTable table,
-            @Nullable TransactionNumbers numbers,
             @Nullable FailoverDialect failover) {
-        this.numbers = numbers;
+
         this.settings = settings;
         this.connection = connection;
         CommitEvidence evidence = failover == null ? null : failover.evidence();
@@ -106,36 +98,12 @@ final class LocalRecovery implements RecoverableResource {
     /** The agent also checks before it answers questions about decisions, once this has been true. */
     @Override
     public boolean mayBeSetBack() {
-        return checked == null ? numbers != null && !positionTold : checked.isCheckDue();
+        return checked != null && checked.isCheckDue();
     }
 
     @Override
     public @Nullable Position<ResourceUnreachableException> evidenceOfCommits() throws ResourceUnreachableException {
         return checked == null ? null : checked.beginCheck();
-    }
-
-    @Override
-    public long position() throws ResourceUnreachableException {
-        long position = ask(open -> requireNonNull(numbers).whereaboutsOf(open).take());
-        positionTold = true;
-        return position;
-    }
-
-    @Override
-    public String database() throws ResourceUnreachableException {
-        return numbers == null
-                ? ""
-                : ask(open -> requireNonNull(numbers).whereaboutsOf(open).database());
-    }
-
-    @Override
-    public boolean succeeds(String before) throws ResourceUnreachableException {
-        return ask(open -> requireNonNull(numbers).whereaboutsOf(open).succeeds(before));
-    }
-
-    @Override
-    public boolean goesOnAsStranger(String why) {
-        return requireNonNull(numbers).goesOnAsStranger(why);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.nemcon.xa.mariadb;
 
+import io.nemcon.agent.internal.DriverConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.OptionalLong;
@@ -46,6 +47,8 @@ final class Drivers {
 
     /** Returns the driver's own connection beneath that of a pool. */
     static Connection own(Connection pooled, String url) throws SQLException {
-        return isMariaDb(url) ? pooled.unwrap(org.mariadb.jdbc.Connection.class) : pooled.unwrap(Connection.class);
+        return isMariaDb(url)
+                ? pooled.unwrap(org.mariadb.jdbc.Connection.class)
+                : DriverConnections.unwrapFully(pooled);
     }
 }

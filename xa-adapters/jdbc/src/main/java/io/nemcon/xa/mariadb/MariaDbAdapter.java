@@ -29,6 +29,11 @@ public final class MariaDbAdapter
         return Drivers.isMariaDb(url);
     }
 
+    @Override
+    public String connectionType() {
+        return "org.mariadb.jdbc.Connection";
+    }
+
     /** The drivers move a connection between the servers of a list, even in the middle of a branch. */
     @Override
     public boolean worksOnApplicationPool(String url) {

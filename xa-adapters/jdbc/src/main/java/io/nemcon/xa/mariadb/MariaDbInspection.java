@@ -11,7 +11,8 @@ import io.nemcon.xa.decision.SnapshotCounter;
 import io.nemcon.xa.mariadb.undo.GuardWaits;
 import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.spi.AdapterSettings;
-import io.nemcon.xa.spi.Connecting;
+import io.nemcon.xa.spi.SharedSession;
+import io.nemcon.xa.spi.SideConnections;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,16 +21,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection outside the pool, over which the server is asked about branches and told to end them. Every answer has a
+ * A side connection, over which the server is asked about branches and told to end them. Every answer has a
  * time limit. Not thread-safe; after an exception that is no refusal it can't be used any more.
  */
-final class MariaDbInspection implements ServerAnswers, AutoCloseable {
+final class MariaDbInspection implements ServerAnswers, SharedSession.User, AutoCloseable {
 
     private static final Pattern MICROSECONDS = Pattern.compile("[0-9]{1,18}");
 
@@ -50,11 +50,12 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
      *     branches
      */
     static MariaDbInspection open(AdapterSettings settings, long timeoutMs) throws SQLException {
-        Properties properties = settings.driverProperties();
+
         String millis = Long.toString(Math.max(1, Math.min(timeoutMs, Integer.MAX_VALUE)));
-        properties.setProperty("connectTimeout", millis);
-        properties.setProperty("socketTimeout", millis);
-        MariaDbInspection inspection = new MariaDbInspection(Connecting.connect(settings.url(), properties, timeoutMs));
+        MariaDbInspection inspection = new MariaDbInspection(settings.connect(
+                SideConnections.Purpose.RECOVERY,
+                timeoutMs,
+                Map.of("connectTimeout", millis, "socketTimeout", millis)));
         try {
             inspection.limitAnswers(timeoutMs); // what the URL says wins over the properties
             inspection.meet();
@@ -327,11 +328,12 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
 
     /** Returns snapshot markers that open a connection of their own when the first one is needed. */
     static SnapshotCounter snapshotCounter(AdapterSettings settings) {
-        return new SnapshotCounter(new SharedConnection(connectionFactory(settings), settings.verifyTimeout(), false));
+        return new SnapshotCounter(new SharedConnection(connectionFactory(settings), settings.verifyTimeout()));
     }
 
     /** The connection itself, for queries that are not about one branch. */
-    Connection connection() {
+    @Override
+    public Connection connection() {
         return connection;
     }
 
@@ -359,6 +361,7 @@ final class MariaDbInspection implements ServerAnswers, AutoCloseable {
     }
 
     private void closeAfter(SQLException trouble) {
+        SharedSession.of(connection).discard();
         try {
             connection.close();
         } catch (SQLException e) {

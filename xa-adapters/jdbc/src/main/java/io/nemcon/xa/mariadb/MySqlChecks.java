@@ -1,5 +1,6 @@
 package io.nemcon.xa.mariadb;
 
+import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -77,7 +78,7 @@ final class MySqlChecks {
                 findings.add(check.otherwise());
             }
         }
-        OptionalLong told = Drivers.connectionIdTold(server.connection());
+        OptionalLong told = Drivers.connectionIdTold(DriverConnections.unwrapFully(server.connection()));
         // ProxySQL answers the query by itself if it has no sum.
         if (told.isPresent() && !Long.toString(told.getAsLong()).equals(server.text("SELECT CONNECTION_ID() + 0"))) {
             findings.add(BEHIND_A_PROXY);

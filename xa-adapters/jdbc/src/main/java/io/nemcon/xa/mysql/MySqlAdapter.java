@@ -9,6 +9,7 @@ import io.nemcon.xa.local.ServerSessions;
 import io.nemcon.xa.mariadb.MariaDbAdapter;
 import io.nemcon.xa.mariadb.MySqlDecisionTable;
 import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
+import io.nemcon.xa.pool.Reflection;
 import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -19,7 +20,9 @@ import io.nemcon.xa.undo.install.UndoSchema;
 import io.nemcon.xa.undo.install.internal.ScriptFormat;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,26 @@ public final class MySqlAdapter
     @Override
     public String urlForDriver(String url) {
         return isOnClassPath(MARIADB_DRIVER) ? MySqlUrls.forMariaDbDriver(url) : MySqlUrls.forConnectorJ(url, Map.of());
+    }
+
+    @Override
+    public String connectionType() {
+        return "com.mysql.cj.jdbc.JdbcConnection";
+    }
+
+    /** A connection that reconnects by itself would run the rest of a branch in auto-commit mode. */
+    @Override
+    public void adopt(Connection ofDriver) throws SQLException {
+        Object properties = Reflection.get(ofDriver, "getPropertySet");
+        for (String option : List.of("autoReconnect", "autoReconnectForPools")) {
+            Object property = Reflection.call(properties, "getBooleanProperty", String.class, option);
+            Reflection.call(Objects.requireNonNull(property, option), "setValue", Object.class, false);
+        }
+    }
+
+    @Override
+    public AdapterSettings forAdoptedConnections(AdapterSettings settings) {
+        return settings.withProperty(USE_CONNECTOR_J, "true");
     }
 
     @Override
@@ -119,7 +142,8 @@ public final class MySqlAdapter
                 settings.verifyTimeout(),
                 settings.answerTimeout(),
                 settings.onePhaseWitness(),
-                settings.login());
+                settings.login(),
+                settings.sideConnections());
     }
 
     @Override

@@ -14,19 +14,17 @@ import javax.sql.DataSource;
 public final class ApplicationPool implements ConnectionPool {
 
     private final String name;
-    private final LendingDataSource lender;
-    private final DataSource connections;
+    private final ApplicationSource lender;
+
     private final AdaptedDatabase database;
     private final boolean autoCommit;
     private final int maximumSize;
     private volatile boolean closed;
 
-    /** @param connections the lender itself, or a data source that keeps one of its connections back for recovery */
-    public ApplicationPool(
-            String name, LendingDataSource lender, DataSource connections, AdaptedDatabase database, int maximumSize) {
+    public ApplicationPool(String name, ApplicationSource lender, AdaptedDatabase database, int maximumSize) {
         this.name = name;
         this.lender = lender;
-        this.connections = connections;
+
         this.database = database;
         this.autoCommit = database.configureForApplicationPool();
         this.maximumSize = maximumSize;
@@ -39,7 +37,7 @@ public final class ApplicationPool implements ConnectionPool {
 
     @Override
     public DataSource dataSource() {
-        return lender.pool();
+        return lender.dataSource();
     }
 
     @Override
@@ -52,7 +50,7 @@ public final class ApplicationPool implements ConnectionPool {
         if (closed) {
             throw new SQLException("the data source of resource " + name + " is closed");
         }
-        LentConnection connection = (LentConnection) connections.getConnection();
+        LentConnection connection = lender.borrow();
         try {
             connection.start(autoCommit);
             return connection;
@@ -80,7 +78,7 @@ public final class ApplicationPool implements ConnectionPool {
     /** The connections of other pools are found out one by one, when they are borrowed. */
     @Override
     public void evictOthers() {
-        if (lender.pool() instanceof HikariDataSource hikari) {
+        if (lender.dataSource() instanceof HikariDataSource hikari) {
             ConnectionPool.of(hikari).evictOthers();
         }
     }

@@ -1,76 +1,103 @@
 package io.nemcon.xa.pool;
 
+import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.xa.handle.ConnectionMap;
+import io.nemcon.xa.spi.Adapters;
+import io.nemcon.xa.spi.Connecting;
+import io.nemcon.xa.spi.DatabaseAdapter;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
-import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Finds the driver's connection behind that of an application's pool, and makes it fit for branches. Thread-safe. */
-final class DriverAccess {
+/** Finds the driver's connection behind that of a pool or a wrapping driver, and the adapter for it. Thread-safe. */
+public final class DriverAccess {
 
-    private static final String CONNECTOR_J = "com.mysql.cj.jdbc.JdbcConnection";
+    private static final Logger LOG = LoggerFactory.getLogger(DriverAccess.class);
 
-    /** Some pools answer {@code unwrap(Connection.class)} with their own wrapper, so these types are tried first. */
-    private static final List<String> DRIVER_TYPES =
-            List.of("org.postgresql.core.BaseConnection", CONNECTOR_J, "org.mariadb.jdbc.Connection");
+    private final @Nullable DatabaseAdapter adapter;
+    private final Class<? extends Connection> driverType;
+    private final String url;
+    private final ConnectionMap<Boolean> adopted = new ConnectionMap<>();
+    private final AtomicBoolean switchLogged = new AtomicBoolean();
 
-    /** With these options, Connector/J would run the rest of a branch on a new connection, in auto-commit mode. */
-    private static final List<String> RECONNECTING = List.of("autoReconnect", "autoReconnectForPools");
-
-    private final ConnectionMap<Boolean> prepared = new ConnectionMap<>();
-
-    /** The type of the driver's connections; null until the first one has been seen. */
-    private volatile @Nullable Class<? extends Connection> driverType;
-
-    /** Returns the driver's connection, or the innermost one that the pool gives away. */
-    Connection physical(Connection pooled) throws SQLException {
-        Class<? extends Connection> type = driverType;
-        if (type == null) {
-            type = driverTypeOf(pooled);
-            driverType = type;
-        }
-        Connection physical = type == Connection.class ? DriverConnections.unwrapFully(pooled) : pooled.unwrap(type);
-        if (type.getName().equals(CONNECTOR_J) && prepared.get(physical) == null) {
-            forbidReconnecting(physical);
-            prepared.put(physical, true);
-        }
-        return physical;
+    private DriverAccess(@Nullable DatabaseAdapter adapter, Class<? extends Connection> driverType, Connection ofDriver)
+            throws SQLException {
+        this.adapter = adapter;
+        this.driverType = driverType;
+        this.url = String.valueOf(ofDriver.getMetaData().getURL());
     }
 
-    /** Whether the connections that it has seen are those of MySQL Connector/J. */
-    boolean usesConnectorJ() {
-        Class<? extends Connection> type = driverType;
-        return type != null && type.getName().equals(CONNECTOR_J);
-    }
-
-    private static Class<? extends Connection> driverTypeOf(Connection pooled) {
-        for (String name : DRIVER_TYPES) {
-            Class<?> type = Reflection.find(name);
-            if (type != null && unwrapsTo(pooled, type)) {
-                return type.asSubclass(Connection.class);
+    /** Some pools answer {@code unwrap(Connection.class)} with their own wrapper, so the drivers' types are tried. */
+    public static DriverAccess of(Connection sample) throws SQLException {
+        for (DatabaseAdapter adapter : Adapters.all().toList()) {
+            String name = adapter.connectionType();
+            Class<?> type = name == null ? null : Reflection.find(name);
+            if (type != null && unwrapsTo(sample, type)) {
+                Class<? extends Connection> driverType = type.asSubclass(Connection.class);
+                return new DriverAccess(adapter, driverType, sample.unwrap(driverType));
             }
         }
-        return Connection.class;
+        return new DriverAccess(null, Connection.class, sample);
     }
 
     /** Not every pool asks the driver in {@code isWrapperFor}. */
-    private static boolean unwrapsTo(Connection pooled, Class<?> type) {
+    private static boolean unwrapsTo(Connection wrapper, Class<?> type) {
         try {
-            return type.isInstance(pooled.unwrap(type));
-        } catch (SQLException | ClassCastException otherDriver) {
+            return type.isInstance(wrapper.unwrap(type));
+        } catch (SQLException | RuntimeException | AbstractMethodError otherDriver) {
             return false;
         }
     }
 
-    /** The pool replaces a broken connection instead. */
-    private static void forbidReconnecting(Connection connectorJ) throws SQLException {
-        Object properties = Reflection.get(connectorJ, "getPropertySet");
-        for (String option : RECONNECTING) {
-            Object property = Reflection.call(properties, "getBooleanProperty", String.class, option);
-            Reflection.call(Objects.requireNonNull(property, option), "setValue", Object.class, false);
+    /** Returns null if no adapter can work on these connections. */
+    public @Nullable DatabaseAdapter adapter() {
+        return adapter;
+    }
+
+    /** Returns the URL as the database's own driver reports it. It may lack the login. */
+    public String url() {
+        return url;
+    }
+
+    /** Returns the driver's connection, or the innermost one that the wrappers give away. */
+    Connection physical(Connection wrapper) throws SQLException {
+        if (adapter == null) {
+            return DriverConnections.unwrapFully(wrapper);
+        }
+        Connection physical = wrapper.unwrap(driverType);
+        if (adopted.get(physical) == null) {
+            adapter.adopt(physical);
+            adopted.put(physical, true);
+        }
+        return physical;
+    }
+
+    /** Whether the wrapper still leads to this connection. That is not known without the driver's type. */
+    boolean leadsTo(Connection wrapper, Connection physical) throws SQLException {
+        return adapter == null || wrapper.unwrap(driverType) == physical;
+    }
+
+    /** Returns a connection that fails if the wrapper replaces the driver's connection. It closes the wrapper. */
+    Connection pinned(Connection wrapper) throws SQLException {
+        try {
+            Connection physical = physical(wrapper);
+            return adapter == null || physical == wrapper ? wrapper : new PinnedConnection(this, wrapper, physical);
+        } catch (SQLException | RuntimeException failed) {
+            Connecting.close(wrapper);
+            throw failed;
+        }
+    }
+
+    void logSwitchForReading() {
+        if (switchLogged.compareAndSet(false, true)) {
+            LOG.warn(
+                    "the wrapping driver of {} moves read-only connections to another server. Nemcon keeps them on the"
+                            + " primary, because a branch has to stay in one session; use a separate data source for replicas",
+                    JdbcPasswords.masked(url));
         }
     }
 }

@@ -6,6 +6,7 @@ import io.nemcon.xa.spi.AdaptedDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class LentConnection extends DelegatingConnection {
 
     private final Connection pooled;
+    private final Connection pinned;
     private final Connection physical;
     private final Loan loan;
     private final boolean autoCommitBefore;
@@ -32,10 +34,11 @@ final class LentConnection extends DelegatingConnection {
     /** Null unless the connection has served a branch. */
     private @Nullable AdaptedDatabase branchOf;
 
-    LentConnection(Connection pooled, Connection physical, Loan loan) throws SQLException {
+    LentConnection(DataSource pool, Connection pooled, DriverAccess driver) throws SQLException {
         this.pooled = pooled;
-        this.physical = physical;
-        this.loan = loan;
+        this.physical = driver.physical(pooled);
+        this.pinned = driver.pinned(pooled);
+        this.loan = Loan.of(pool, pooled);
         this.autoCommitBefore = physical.getAutoCommit();
     }
 
@@ -52,7 +55,7 @@ final class LentConnection extends DelegatingConnection {
     /** Returns the pool's own connection, for the application's statements in a branch of this database. */
     Connection serveBranch(AdaptedDatabase database) {
         branchOf = database;
-        return new FilteredConnection(pooled, this);
+        return new FilteredConnection(pinned, this);
     }
 
     /** Returns the pool's own connection in auto-commit mode. Whoever closes that gives it back. */
@@ -84,7 +87,7 @@ final class LentConnection extends DelegatingConnection {
     @Override
     public void setReadOnly(boolean readOnly) throws SQLException {
         boolean before = readOnlyBefore == null ? pooled.isReadOnly() : readOnlyBefore;
-        pooled.setReadOnly(readOnly);
+        pinned.setReadOnly(readOnly);
         readOnlyBefore = before;
     }
 
@@ -136,7 +139,7 @@ final class LentConnection extends DelegatingConnection {
             physical.setAutoCommit(autoCommitBefore);
         }
         if (readOnlyBefore != null) {
-            pooled.setReadOnly(readOnlyBefore);
+            pinned.setReadOnly(readOnlyBefore);
         }
         if (isolationBefore != null) {
             pooled.setTransactionIsolation(isolationBefore);

@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Calls the public methods of pools and drivers that Nemcon is not compiled against. */
-final class Reflection {
+public final class Reflection {
 
     private Reflection() {}
 
@@ -18,7 +18,7 @@ final class Reflection {
         }
     }
 
-    static Object get(Object target, String method) throws SQLException {
+    public static Object get(Object target, String method) throws SQLException {
         return Objects.requireNonNull(invoke(target, method, new Class<?>[0]), method);
     }
 
@@ -26,7 +26,8 @@ final class Reflection {
         invoke(target, method, new Class<?>[0]);
     }
 
-    static @Nullable Object call(Object target, String method, Class<?> type, Object argument) throws SQLException {
+    public static @Nullable Object call(Object target, String method, Class<?> type, Object argument)
+            throws SQLException {
         return invoke(target, method, new Class<?>[] {type}, argument);
     }
 

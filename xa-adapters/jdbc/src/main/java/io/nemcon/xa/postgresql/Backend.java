@@ -1,5 +1,6 @@
 package io.nemcon.xa.postgresql;
 
+import io.nemcon.xa.spi.SharedSession;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -88,7 +89,8 @@ record Backend(int pid, long sinceNanos, @Nullable String transactionStart) {
 
     private @Nullable String ask(Connection connection, String query) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            boolean hasRows = statement.execute(isShared() ? AS_LOGIN + query : query);
+            boolean hasRows =
+                    statement.execute(isShared() || connection instanceof SharedSession ? AS_LOGIN + query : query);
             if (!hasRows) {
                 statement.getMoreResults();
             }

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
@@ -47,6 +48,16 @@ final class Pooler {
     /** Like {@link #detect(Connection, int)}, at the cost of a query. */
     static boolean detect(Connection connection) throws SQLException {
         return detect(connection, Integer.parseInt(ask(connection, PID)));
+    }
+
+    /** Tries whether a transaction can be recognized on the server, as it must be to be ended. */
+    static boolean showsBackend(Connection connection, Duration timeout) throws SQLException {
+        connection.setAutoCommit(false);
+        PostgresSession trial = new PostgresSession(connection, timeout, new Start(null, ""), new VoteQueryCache());
+        boolean visible = trial.backend().isVisible(connection);
+        trial.reset();
+        connection.setAutoCommit(true);
+        return visible;
     }
 
     /** Returns the value of {@link #RUN}. */

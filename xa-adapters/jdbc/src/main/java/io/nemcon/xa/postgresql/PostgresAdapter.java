@@ -1,9 +1,5 @@
 package io.nemcon.xa.postgresql;
 
-import io.nemcon.core.id.ResourceName;
-import io.nemcon.xa.decision.DecisionTable;
-import io.nemcon.xa.local.LocalDialect;
-import io.nemcon.xa.local.TransactionNumbers;
 import io.nemcon.xa.postgresql.undo.PostgresUndoSchema;
 import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -14,16 +10,25 @@ import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.UndoExaminee;
 import io.nemcon.xa.undo.install.UndoSchema;
 import io.nemcon.xa.undo.install.internal.ScriptFormat;
-import java.sql.Connection;
 import java.sql.SQLException;
-import org.jspecify.annotations.Nullable;
 
 /** Adapter for PostgreSQL, and for what speaks its protocol and has its two-phase commit. */
-public final class PostgresAdapter implements DatabaseAdapter, RedoDialect.Provider, LocalDialect, ScriptFormat {
+public final class PostgresAdapter
+        implements DatabaseAdapter, RedoDialect.Provider, PostgresLocalDialect, ScriptFormat {
 
     @Override
     public boolean accepts(String url) {
         return url.startsWith("jdbc:postgresql:");
+    }
+
+    @Override
+    public String connectionType() {
+        return "org.postgresql.core.BaseConnection";
+    }
+
+    @Override
+    public String reasonToStayLocal(AdapterSettings settings) throws SQLException {
+        return PostgresFunctions.reasonNotToPrepare(settings);
     }
 
     @Override
@@ -39,6 +44,11 @@ public final class PostgresAdapter implements DatabaseAdapter, RedoDialect.Provi
     @Override
     public boolean knowsLocalMode() {
         return true;
+    }
+
+    @Override
+    public boolean knowsLocalMode(AdapterSettings settings) {
+        return PostgresFunctions.sufficeForLocalMode(settings);
     }
 
     @Override
@@ -62,21 +72,5 @@ public final class PostgresAdapter implements DatabaseAdapter, RedoDialect.Provi
     @Override
     public RedoDialect redoDialect() {
         return new PostgresRedo();
-    }
-
-    @Override
-    public String productName() {
-        return "PostgreSQL";
-    }
-
-    @Override
-    public DecisionTable decisionTable(Connection connection) {
-        return PostgresDecisionTable.overPlainJdbc();
-    }
-
-    @Override
-    public @Nullable TransactionNumbers transactionNumbers(ResourceName resource, Connection connection)
-            throws SQLException {
-        return PlainPostgresNumbers.of(resource, connection);
     }
 }

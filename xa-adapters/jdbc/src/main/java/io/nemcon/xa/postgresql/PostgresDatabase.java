@@ -19,7 +19,6 @@ import io.nemcon.xa.socket.OverlappingSockets;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
-import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
@@ -49,6 +48,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
     private final VoteQueryCache voteQueries = new VoteQueryCache();
     private final LeftReports reports;
     private final Decisions decisions;
+    private final UnknownIdentity unknownIdentity;
     private final DatabaseLockWaits lockWaits;
 
     /** Whether the server accepts prepared transactions. */
@@ -67,10 +67,11 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
     private PostgresDatabase(AdapterSettings settings, boolean preparable) {
         this.settings = settings;
         this.preparable = preparable;
+        this.unknownIdentity = new UnknownIdentity(settings);
         this.decisions = new Decisions(
                 settings,
-                new PostgresDecisionTable(),
-                new SharedConnection(PostgresInspection.connectionFactory(settings), settings.verifyTimeout(), false),
+                new PostgresDecisionTable(unknownIdentity),
+                new SharedConnection(PostgresInspection.connectionFactory(settings), settings.verifyTimeout()),
                 !preparable);
         this.reports = new LeftReports(settings.url());
         this.lockWaits = new DatabaseLockWaits(
@@ -105,10 +106,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
 
     /** Asks whether there is a pooler. If the server does not answer, the pool's first connection reports that. */
     boolean detectPooler() {
-        try (Connection connection = Connecting.connect(
-                settings.url(),
-                settings.driverProperties(),
-                settings.verifyTimeout().toMillis())) {
+        try (Connection connection = settings.connect(settings.verifyTimeout().toMillis())) {
             connection.setNetworkTimeout(null, millis(settings.verifyTimeout()));
             if (Pooler.detect(connection)) {
                 timelines.foundPooler();
@@ -250,9 +248,11 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
                                     settings,
                                     session,
                                     work,
-                                    new Timeline(timeline, timelinesTaken),
+                                    unknownIdentity.isFound()
+                                            ? Timeline.OF_UNKNOWN_DATABASE
+                                            : new Timeline(timeline, timelinesTaken),
                                     decisions.newDecision(id.gtrid()),
-                                    preparable,
+                                    preparable && !unknownIdentity.isFound(),
                                     timelines.areTagsAllowed(),
                                     newestCommitOn(timeline),
                                     timelines.isWorkKept() ? reports : null)));
@@ -272,7 +272,8 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
     }
 
     private NewestCommit.OfBranch newestCommitOn(long timeline) {
-        return newestCommit.ofBranch(timelines.arePositionsAllowed() ? timeline : PostgresTimelines.UNKNOWN);
+        return newestCommit.ofBranch(
+                timelines.arePositionsAllowed() && !unknownIdentity.isFound() ? timeline : PostgresTimelines.UNKNOWN);
     }
 
     @Override
@@ -331,6 +332,11 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
             }
 
             @Override
+            public boolean goesOnAsStranger(String why) {
+                return unknownIdentity.accept(why);
+            }
+
+            @Override
             public void timelinesTaken() {
                 timelinesTaken = true;
             }
@@ -344,7 +350,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
 
     @Override
     public RecoverableResource recoverable() {
-        return new PostgresRecovery(settings);
+        return new PostgresRecovery(settings, unknownIdentity);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The table of decisions in PostgreSQL. It has a schema of its own, so that no search path leads to another table, and
@@ -58,19 +59,27 @@ public final class PostgresDecisionTable extends DecisionTable {
 
     private final boolean byAdapter;
 
+    /** Whether the group takes transaction ids of this database. */
+    private final BooleanSupplier reportsIds;
+
     /** Creates one for a database that the PostgreSQL adapter is connected to. */
     public PostgresDecisionTable() {
-        this(true);
+        this(true, () -> true);
     }
 
-    private PostgresDecisionTable(boolean byAdapter) {
+    PostgresDecisionTable(UnknownIdentity unknown) {
+        this(true, () -> !unknown.isFound());
+    }
+
+    private PostgresDecisionTable(boolean byAdapter, BooleanSupplier reportsIds) {
         super(TABLE);
+        this.reportsIds = reportsIds;
         this.byAdapter = byAdapter;
     }
 
     /** Returns one for a database that is reached with plain JDBC, over any driver. */
     public static PostgresDecisionTable overPlainJdbc() {
-        return new PostgresDecisionTable(false);
+        return new PostgresDecisionTable(false, () -> false);
     }
 
     /**
@@ -150,7 +159,7 @@ public final class PostgresDecisionTable extends DecisionTable {
                 }
             }
         });
-        return byAdapter ? new Witness(number[0]) : Witness.NONE;
+        return reportsIds.getAsBoolean() ? new Witness(number[0]) : Witness.NONE;
     }
 
     /** Reads the catalog, because the server would log the error of a query on a missing table. */

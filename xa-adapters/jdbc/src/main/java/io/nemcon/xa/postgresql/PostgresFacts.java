@@ -8,7 +8,6 @@ import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,20 +144,12 @@ final class PostgresFacts {
         }
     }
 
-    /** Behind a pooler, tries whether a transaction can be recognized on the server, as it must be to be ended. */
     private void pooler(AdapterSettings settings) throws SQLException {
         if (!server.isPooled()) {
             return;
         }
-        Connection connection = server.connection();
-        connection.setAutoCommit(false);
-        PostgresSession trial = new PostgresSession(
-                connection, settings.verifyTimeout(), new Pooler.Start(null, ""), new VoteQueryCache());
-        boolean visible = trial.backend().isVisible(connection);
-        trial.reset();
-        connection.setAutoCommit(true);
         findings.add(
-                visible
+                Pooler.showsBackend(server.connection(), settings.verifyTimeout())
                         ? Finding.ok(
                                 POOLER,
                                 "the server is reached through a connection pooler, so Nemcon uses"

@@ -8,8 +8,9 @@ import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.Door;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
-import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Deadline;
+import io.nemcon.xa.spi.SharedSession;
+import io.nemcon.xa.spi.SideConnections;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -19,17 +20,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
 /**
- * A connection outside the pool, over which the database is asked about branches and told to end them. Every answer has
+ * A side connection, over which the database is asked about branches and told to end them. Every answer has
  * a time limit. Not thread-safe; after an exception that is no refusal it can't be used any more.
  */
-final class PostgresInspection implements AutoCloseable {
+final class PostgresInspection implements SharedSession.User, AutoCloseable {
 
     private static final Pattern XID = Pattern.compile("[0-9]{1,19}");
 
@@ -61,13 +61,12 @@ final class PostgresInspection implements AutoCloseable {
      */
     static PostgresInspection open(AdapterSettings settings, long timeoutMs) throws SQLException {
         Deadline left = new Deadline(Duration.ofMillis(timeoutMs));
-        Properties properties = settings.driverProperties();
+
         String seconds = Long.toString(Math.max(1, (timeoutMs + 999) / 1000));
-        properties.setProperty("connectTimeout", seconds);
-        properties.setProperty("socketTimeout", seconds);
-        properties.setProperty("ApplicationName", "nemcon " + settings.name());
+        Map<String, String> options = Map.of(
+                "connectTimeout", seconds, "socketTimeout", seconds, "ApplicationName", "nemcon " + settings.name());
         PostgresInspection inspection =
-                new PostgresInspection(Connecting.connect(settings.url(), properties, timeoutMs));
+                new PostgresInspection(settings.connect(SideConnections.Purpose.RECOVERY, timeoutMs, options));
         try {
             inspection.limitAnswers(left.millisLeft());
             inspection.requirePrimary();
@@ -84,10 +83,13 @@ final class PostgresInspection implements AutoCloseable {
 
     /**
      * Refuses a standby. Also goes back to the role that logged in: one that the server sets for it may not see the
-     * login's own sessions, nor end them. Behind a pooler the role is left as it is.
+     * login's own sessions, nor end them. Behind a pooler the role is left as it is, and so it is on a connection
+     * of the application's pool, whose login may have no rights of its own.
      */
     private void requirePrimary() throws SQLException {
-        int pid = connection.unwrap(PGConnection.class).getBackendPID();
+        int pid = connection instanceof SharedSession
+                ? 0
+                : connection.unwrap(PGConnection.class).getBackendPID();
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("select pg_is_in_recovery(), " + Pooler.PID + ", " + Pooler.RUN
                         + ", case when " + Pooler.PID + " = " + pid + " then set_config('role', 'none', false) end")) {
@@ -142,7 +144,8 @@ final class PostgresInspection implements AutoCloseable {
     }
 
     /** The connection itself, for queries that are not about one branch. */
-    Connection connection() {
+    @Override
+    public Connection connection() {
         return connection;
     }
 
@@ -328,6 +331,7 @@ final class PostgresInspection implements AutoCloseable {
     }
 
     void closeAfter(SQLException trouble) {
+        SharedSession.of(connection).discard();
         try {
             connection.close();
         } catch (SQLException e) {

@@ -26,16 +26,23 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> {
 
     private final AdapterSettings settings;
     private final LeftReports reports;
+    private final UnknownIdentity unknownIdentity;
     private final AgentsDecisions decisions;
     private final PostgresLedgerSigns ledgerSigns = new PostgresLedgerSigns();
     /** The role whose branches this session could not end; empty if there was none. Agent thread only. */
     private String hinderingRole = "";
 
     PostgresRecovery(AdapterSettings settings) {
+        this(settings, new UnknownIdentity(settings));
+    }
+
+    PostgresRecovery(AdapterSettings settings, UnknownIdentity unknownIdentity) {
         super(settings.name());
+        this.unknownIdentity = unknownIdentity;
         this.settings = settings;
         this.reports = new LeftReports(settings.url());
-        this.decisions = new AgentsDecisions(new PostgresDecisionTable(), this::onConnection, settings.verifyTimeout());
+        this.decisions = new AgentsDecisions(
+                new PostgresDecisionTable(unknownIdentity), this::onConnection, settings.verifyTimeout());
     }
 
     @Override
@@ -99,6 +106,9 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> {
 
     @Override
     public Testimony ask(BranchId branch, Witness witness) throws ResourceUnreachableException {
+        if (unknownIdentity.isFound()) {
+            return Testimony.UNKNOWN;
+        }
         return ask(inspection -> {
             Testimony branchStatus = inspection.status(witness.evidence());
             boolean held = branchStatus == Testimony.COMMITTED && inspection.isHeldBack(reports, branch);
@@ -150,6 +160,11 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> {
     @Override
     public boolean succeeds(String before) throws ResourceUnreachableException {
         return ask(inspection -> PostgresIdentity.succeeds(inspection::text, before));
+    }
+
+    @Override
+    public boolean goesOnAsStranger(String why) {
+        return unknownIdentity.accept(why);
     }
 
     @Override

@@ -9,7 +9,7 @@ import io.nemcon.xa.redo.file.ChangedBranch;
 import io.nemcon.xa.redo.file.ChangedRow;
 import io.nemcon.xa.redo.file.RedoFolder;
 import io.nemcon.xa.spi.AdapterSettings;
-import io.nemcon.xa.spi.Connecting;
+import io.nemcon.xa.spi.SideConnections;
 import io.nemcon.xa.spi.Trials;
 import java.io.IOException;
 import java.sql.Connection;
@@ -105,10 +105,8 @@ final class RedoShipper implements Shipping {
     private RowImageReader ensureConnected() throws SQLException {
         RowImageReader reader = imageReader;
         if (reader == null) {
-            Connection open = Connecting.connect(
-                    settings.url(),
-                    settings.driverProperties(),
-                    settings.verifyTimeout().toMillis());
+            Connection open = settings.connect(
+                    SideConnections.Purpose.REDO, settings.verifyTimeout().toMillis(), Map.of());
             connection = open;
             open.setNetworkTimeout(
                     Runnable::run, (int) Math.min(settings.answerTimeout().toMillis(), Integer.MAX_VALUE));

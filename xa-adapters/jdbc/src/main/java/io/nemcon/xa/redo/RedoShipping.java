@@ -2,9 +2,10 @@ package io.nemcon.xa.redo;
 
 import io.nemcon.agent.Shipping;
 import io.nemcon.xa.spi.AdapterSettings;
-import io.nemcon.xa.spi.Connecting;
+import io.nemcon.xa.spi.SideConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -45,10 +46,8 @@ public final class RedoShipping {
         if (RedoSettings.of(settings.properties()) == null || dialect == null) {
             return;
         }
-        try (Connection connection = Connecting.connect(
-                settings.url(),
-                settings.driverProperties(),
-                settings.verifyTimeout().toMillis())) {
+        try (Connection connection = settings.connect(
+                SideConnections.Purpose.REDO, settings.verifyTimeout().toMillis(), Map.of())) {
             new RowImageReader(connection, dialect).checkPrivileges();
         } catch (SQLException e) {
             if (ACCESS_DENIED_SQL_STATES.contains(String.valueOf(e.getSQLState()))

@@ -3,6 +3,8 @@ package io.nemcon.xa.spi;
 import com.zaxxer.hikari.util.Credentials;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.core.id.ResourceName;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param answerTimeout how long a prepare, commit or rollback may go unanswered before its outcome is looked up
  * @param onePhaseWitness whether a one-phase commit leaves proof of itself, at the price of a round trip or a row
  * @param login returns the present user and password, if they may change while the pool lives; null if they never do
+ * @param sideConnections null if side connections are opened with the URL and the login
  */
 public record AdapterSettings(
         ResourceName name,
@@ -30,10 +33,17 @@ public record AdapterSettings(
         Duration verifyTimeout,
         Duration answerTimeout,
         boolean onePhaseWitness,
-        @Nullable Supplier<Credentials> login) {
+        @Nullable Supplier<Credentials> login,
+        @Nullable SideConnections sideConnections) {
 
     /** Property that lets the database's own commit decide transactions. */
     public static final String MAY_DECIDE = "nemcon.mayDecide";
+
+    /**
+     * Property by which a database that the group does not know under its name goes on in local mode, with a warning,
+     * instead of being refused.
+     */
+    public static final String MAY_BE_UNKNOWN = "nemcon.mayBeUnknown";
 
     public static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(5);
     public static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
@@ -41,6 +51,20 @@ public record AdapterSettings(
     public AdapterSettings {
         url = Adapters.direct(url);
         properties = Map.copyOf(properties);
+    }
+
+    /** Settings whose side connections are opened with the URL and the login. */
+    public AdapterSettings(
+            ResourceName name,
+            String url,
+            @Nullable String user,
+            @Nullable String password,
+            Map<String, String> properties,
+            Duration verifyTimeout,
+            Duration answerTimeout,
+            boolean onePhaseWitness,
+            @Nullable Supplier<Credentials> login) {
+        this(name, url, user, password, properties, verifyTimeout, answerTimeout, onePhaseWitness, login, null);
     }
 
     /** Settings with a login that never changes. */
@@ -103,9 +127,58 @@ public record AdapterSettings(
         return all;
     }
 
+    /** Opens a side connection for decisions, recovery or checks: see {@link SideConnections#open}. */
+    public Connection connect(long withinMs) throws SQLException {
+        return connect(SideConnections.Purpose.RECOVERY, withinMs, Map.of());
+    }
+
+    /**
+     * Opens a side connection: see {@link SideConnections#open}.
+     *
+     * @param options further properties of the driver, which apply only if the connection is opened with the URL
+     */
+    public Connection connect(SideConnections.Purpose purpose, long withinMs, Map<String, String> options)
+            throws SQLException {
+        if (sideConnections != null) {
+            return sideConnections.open(purpose, withinMs);
+        }
+        Properties all = driverProperties();
+        all.putAll(options);
+        return Connecting.connect(url, all, withinMs);
+    }
+
     /** A copy with other timeouts. */
     public AdapterSettings withTimeouts(Duration verify, Duration answer) {
-        return new AdapterSettings(name, url, user, password, properties, verify, answer, onePhaseWitness, login);
+        return new AdapterSettings(
+                name, url, user, password, properties, verify, answer, onePhaseWitness, login, sideConnections);
+    }
+
+    /** A copy with another mode. */
+    public AdapterSettings withMode(Mode mode) {
+        return withProperty(Mode.PROPERTY, mode.label());
+    }
+
+    /** A copy with this property. */
+    public AdapterSettings withProperty(String key, String value) {
+        Map<String, String> all = new HashMap<>(properties);
+        all.put(key, value);
+        return new AdapterSettings(
+                name, url, user, password, all, verifyTimeout, answerTimeout, onePhaseWitness, login, sideConnections);
+    }
+
+    /** A copy for a database that is reached through these connections. Its URL only describes it. */
+    public AdapterSettings reachedThrough(SideConnections connections, String driverUrl) {
+        return new AdapterSettings(
+                name,
+                driverUrl,
+                user,
+                password,
+                properties,
+                verifyTimeout,
+                answerTimeout,
+                onePhaseWitness,
+                login,
+                connections);
     }
 
     /** Leaves out passwords and properties, which may hold secrets. */

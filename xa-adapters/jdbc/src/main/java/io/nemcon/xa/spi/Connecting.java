@@ -103,7 +103,8 @@ public final class Connecting {
         }
     }
 
-    static void inBackground(Runnable connecting) {
+    /** Runs a call that may wait for the database for a long time. */
+    public static void inBackground(Runnable connecting) {
         Thread thread = new Thread(connecting, "nemcon-connecting");
         thread.setDaemon(true);
         thread.start();
@@ -136,7 +137,8 @@ public final class Connecting {
                 : new SQLException("the driver failed: " + cause, cause);
     }
 
-    static void close(@Nullable Connection late) {
+    /** Closes a connection that is no longer needed, and may be broken. */
+    public static void close(@Nullable Connection late) {
         if (late == null) {
             return;
         }

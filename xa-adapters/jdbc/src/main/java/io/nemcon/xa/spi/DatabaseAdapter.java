@@ -1,6 +1,7 @@
 package io.nemcon.xa.spi;
 
 import io.nemcon.xa.undo.install.UndoSchema;
+import java.sql.Connection;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,30 @@ public interface DatabaseAdapter {
 
     /** Whether databases with this JDBC URL are of this kind. */
     boolean accepts(String url);
+
+    /**
+     * Returns the name of the type to which connections of its driver unwrap. The adapter is chosen by it if they come
+     * from a data source or a wrapping driver. Null if it works only on connections that it opens itself.
+     */
+    default @Nullable String connectionType() {
+        return null;
+    }
+
+    /** Makes a connection of that type fit for branches, although the adapter has not chosen its options. */
+    default void adopt(Connection ofDriver) throws SQLException {}
+
+    /** Returns the settings for a database whose branches run on such connections. */
+    default AdapterSettings forAdoptedConnections(AdapterSettings settings) {
+        return settings;
+    }
+
+    /**
+     * Returns why two-phase mode should be used only if the application asks for it. Empty if the server can prepare,
+     * and a transaction in this database alone can then do all that it can in local mode.
+     */
+    default String reasonToStayLocal(AdapterSettings settings) throws SQLException {
+        return "two-phase commit restricts what a transaction may do in this database, so it has to be selected with mode=two-phase";
+    }
 
     /** Returns the URL by which its driver accepts a database with this one. */
     default String urlForDriver(String url) {
@@ -29,6 +54,11 @@ public interface DatabaseAdapter {
     /** Whether it supports {@link Mode#LOCAL} itself; else plain JDBC is used for that. */
     default boolean knowsLocalMode() {
         return false;
+    }
+
+    /** Like {@link #knowsLocalMode()}, for an adapter that has to ask whether the server has what it needs. */
+    default boolean knowsLocalMode(AdapterSettings settings) {
+        return knowsLocalMode();
     }
 
     /**

@@ -1,10 +1,12 @@
 package io.nemcon.xa.undo;
 
 import io.nemcon.xa.spi.AdapterSettings;
-import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.spi.SharedSession;
+import io.nemcon.xa.spi.SideConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,9 +21,11 @@ final class AuxiliaryConnection implements AutoCloseable {
 
     private final AdapterSettings settings;
     private final UndoLog undoLog;
+    private final SideConnections.Purpose purpose;
     private volatile @Nullable Connection connection;
 
-    AuxiliaryConnection(AdapterSettings settings, UndoLog undoLog) {
+    AuxiliaryConnection(AdapterSettings settings, UndoLog undoLog, SideConnections.Purpose purpose) {
+        this.purpose = purpose;
         this.undoLog = undoLog;
         this.settings = settings;
     }
@@ -32,24 +36,35 @@ final class AuxiliaryConnection implements AutoCloseable {
     }
 
     <T> T execute(SqlCall<T> call) throws SQLException {
+        SharedSession session = SharedSession.NOT_SHARED;
         try {
-            Connection open = connection;
-            if (open == null) {
-                open = open(settings, settings.verifyTimeout().toMillis());
+            Connection kept = connection;
+            Connection open = kept != null && SharedSession.of(kept).resume()
+                    ? kept
+                    : open(settings, purpose, settings.verifyTimeout().toMillis());
+            session = SharedSession.of(open);
+            if (open != kept) {
                 connection = open;
                 undoLog.setUpConnection(open);
             }
-            Connection current = open;
-            return DriverCalls.answer(() -> call.run(current));
+            return DriverCalls.answer(() -> call.run(open));
         } catch (SQLException e) {
+            session.discard();
             close();
             throw e;
+        } finally {
+            session.pause();
         }
     }
 
     /** Opens a connection with the same network timeout as a branch's connection. */
     static Connection open(AdapterSettings settings, long connectTimeoutMs) throws SQLException {
-        Connection open = Connecting.connect(settings.url(), settings.driverProperties(), connectTimeoutMs);
+        return open(settings, SideConnections.Purpose.RECOVERY, connectTimeoutMs);
+    }
+
+    private static Connection open(AdapterSettings settings, SideConnections.Purpose purpose, long connectTimeoutMs)
+            throws SQLException {
+        Connection open = settings.connect(purpose, connectTimeoutMs, Map.of());
         try {
             open.setNetworkTimeout(
                     Runnable::run, (int) Math.min(settings.answerTimeout().toMillis(), Integer.MAX_VALUE));

@@ -1,6 +1,7 @@
 package io.nemcon.xa.undo;
 
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.SideConnections;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -39,7 +40,7 @@ final class AuxiliaryConnectionPool implements AutoCloseable {
      * For use after a connection was lost, because the same fault may have left the idle connections unresponsive too.
      */
     <T> T executeOnNewConnection(AuxiliaryConnection.SqlCall<T> call) throws SQLException {
-        return executeAndRelease(new AuxiliaryConnection(settings, undoLog), call);
+        return executeAndRelease(new AuxiliaryConnection(settings, undoLog, SideConnections.Purpose.UNDO), call);
     }
 
     private <T> T executeAndRelease(AuxiliaryConnection borrowed, AuxiliaryConnection.SqlCall<T> call)
@@ -55,7 +56,9 @@ final class AuxiliaryConnectionPool implements AutoCloseable {
     private AuxiliaryConnection borrow() {
         synchronized (idle) {
             IdleConnection last = idle.pollFirst();
-            return last == null ? new AuxiliaryConnection(settings, undoLog) : last.connection();
+            return last == null
+                    ? new AuxiliaryConnection(settings, undoLog, SideConnections.Purpose.UNDO)
+                    : last.connection();
         }
     }
 

@@ -3,6 +3,7 @@ package io.nemcon.xa.undo;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.SideConnections;
 import io.nemcon.xa.undo.UndoLog.State;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -53,7 +54,7 @@ public final class Settler implements AutoCloseable {
     public Settler(AdapterSettings settings, UndoLog undoLog, Duration batchDelay) {
         this.undoLog = undoLog;
         this.completionReporting = new LeftReports(settings.url());
-        this.connection = new AuxiliaryConnection(settings, undoLog);
+        this.connection = new AuxiliaryConnection(settings, undoLog, SideConnections.Purpose.RECOVERY);
         this.undoConnections = new AuxiliaryConnectionPool(settings, undoLog);
         this.asyncPhaseTwo = new AsyncPhaseTwo(
                 this,

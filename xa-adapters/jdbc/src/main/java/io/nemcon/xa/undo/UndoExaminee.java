@@ -5,7 +5,6 @@ import io.nemcon.xa.diagnosis.CommitMode;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.spi.AdapterSettings;
-import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Trials;
 import io.nemcon.xa.undo.install.UndoCommandLine;
@@ -99,10 +98,7 @@ public final class UndoExaminee implements Examinee {
     }
 
     private <T> T withNewConnection(SqlCall<T> call) throws SQLException {
-        try (Connection connection = Connecting.connect(
-                settings.url(),
-                settings.driverProperties(),
-                settings.verifyTimeout().toMillis())) {
+        try (Connection connection = settings.connect(settings.verifyTimeout().toMillis())) {
             return call.run(connection);
         }
     }

@@ -32,7 +32,7 @@ public final class DatabaseLockWaits implements LockWaitSource, AutoCloseable {
     public DatabaseLockWaits(AdapterSettings settings, Door connectionFactory, LockWaitDialect dialect) {
         this.settings = settings;
         this.dialect = dialect;
-        this.connection = new SharedConnection(connectionFactory, settings.verifyTimeout(), false);
+        this.connection = new SharedConnection(connectionFactory, settings.verifyTimeout());
     }
 
     @Override

@@ -53,7 +53,7 @@ class DecisionsTest {
 
     private final FakeServerTable server = new FakeServerTable();
     private final SharedConnection connection =
-            new SharedConnection(timeoutMs -> DriverManager.getConnection(URL), TIMEOUT, false);
+            new SharedConnection(timeoutMs -> DriverManager.getConnection(URL), TIMEOUT);
     private final Decisions decisions = openDecisions(false);
     private final AgentsDecisions agent = new AgentsDecisions(server, this::runAsAgent, TIMEOUT);
 

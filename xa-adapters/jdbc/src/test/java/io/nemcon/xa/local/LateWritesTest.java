@@ -26,7 +26,7 @@ class LateWritesTest {
     private static String limits(String url) throws SQLException {
         AdapterSettings settings = new AdapterSettings(
                 new ResourceName("bank"), url, "sa", "", Map.of(), Duration.ofSeconds(5), Duration.ofSeconds(5), false);
-        LocalDatabase database = LocalDatabase.open(settings, null);
+        LocalDatabase database = LocalDatabase.open(settings);
         database.close();
         return database.limits();
     }

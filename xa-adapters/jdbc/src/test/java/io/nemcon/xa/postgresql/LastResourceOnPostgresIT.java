@@ -212,12 +212,13 @@ class LastResourceOnPostgresIT {
     }
 
     @Test
-    void commitOnApplicationPoolSucceedsAfterDecisionTableWasDropped() throws Exception {
+    void decisionTableIsCreatedAgainOverApplicationPool() throws Exception {
         NemconDataSource orders =
                 open(builder().dataSource(newApplicationPool(3)).maximumPoolSize(1));
         commitAsLastResource(orders);
         TestPostgres.execute(url, "drop schema nemcon_tx cascade");
 
+        assertThat(commitAsLastResource(orders).ended()).isEqualTo(Ended.ROLLED_BACK);
         assertThat(commitAsLastResource(orders)).isEqualTo(OnePhaseEnd.COMMITTED);
     }
 

@@ -1,0 +1,217 @@
+package io.nemcon.xa;
+
+import com.zaxxer.hikari.HikariConfig;
+import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.xa.pool.ApplicationPool;
+import io.nemcon.xa.pool.ApplicationSource;
+import io.nemcon.xa.pool.WrappingDriver;
+import io.nemcon.xa.redo.RedoSettings;
+import io.nemcon.xa.spi.AdaptedDatabase;
+import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Adapters;
+import io.nemcon.xa.spi.Connecting;
+import io.nemcon.xa.spi.ConnectionPool;
+import io.nemcon.xa.spi.DatabaseAdapter;
+import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.spi.SideConnections;
+import java.sql.SQLException;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How one database is reached: its adapter, its mode, its side connections and its pool. An adapter that accepts the URL
+ * opens connections with its own driver. Otherwise a first connection shows which driver is behind it, and that chooses
+ * the adapter. Not thread-safe until the pool is open.
+ */
+final class DatabaseAccess implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NemconDataSource.class);
+
+    /** The application's data source may be a pool, so idle connections go back to it soon. */
+    private static final long LENT_IDLE_MS = TimeUnit.SECONDS.toMillis(10);
+
+    private final PoolSettings pool;
+    private final @Nullable ApplicationSource source;
+    private boolean borrows;
+    private @Nullable WrappingDriver wrapper;
+    private @Nullable DatabaseAdapter adapter;
+    private AdapterSettings settings;
+
+    /** Why local mode was chosen for an application that has left the choice to Nemcon; empty otherwise. */
+    private String reasonForLocalMode = "";
+
+    /**
+     * @param adapter null unless the URL or an XA data source has chosen it
+     * @param source null unless the application has given a data source
+     * @param borrows whether that is a pool, which takes the place of Nemcon's
+     */
+    DatabaseAccess(
+            @Nullable DatabaseAdapter adapter,
+            AdapterSettings declared,
+            PoolSettings pool,
+            @Nullable ApplicationSource source,
+            boolean borrows) {
+        this.adapter = adapter;
+        this.settings = declared;
+        this.pool = pool;
+        this.source = source;
+        this.borrows = borrows;
+    }
+
+    /**
+     * Chooses adapter and mode, and opens the database.
+     *
+     * @param loginKnown whether the settings have a URL to connect to
+     * @param bestMode see {@link NemconDataSourceBuilder#preferTwoPhase}
+     */
+    AdaptedDatabase open(boolean loginKnown, boolean bestMode) throws SQLException {
+        boolean explicit = settings.properties().containsKey(Mode.PROPERTY);
+        boolean byConnection = adapter == null;
+        if (!explicit && byConnection && (bestMode || !loginKnown)) {
+            settings = settings.withMode(Mode.LOCAL);
+        }
+        String shortage = "";
+        if (source != null && !loginKnown) {
+            adapter = source.driver().adapter();
+            settings = settings.reachedThrough(source, source.driver().url());
+            shortage = reserve(source);
+        } else if (byConnection) {
+            detectWrapper();
+        }
+        DatabaseAdapter ofSource = source == null ? null : source.driver().adapter();
+        if (ofSource != null) {
+            settings = ofSource.forAdoptedConnections(settings);
+        }
+        String obstacle = shortage.isEmpty() ? obstacle() : shortage;
+        if (byConnection && settings.mode() == Mode.LOCAL) {
+            settings = settings.withProperty(AdapterSettings.MAY_BE_UNKNOWN, "true");
+            if (bestMode && !explicit) {
+                chooseMode(obstacle);
+            }
+        } else if (!obstacle.isEmpty()) {
+            throw new SQLException("resource " + settings.name() + ": " + obstacle + remedy(byConnection));
+        }
+        return Databases.open(adapter, settings);
+    }
+
+    private void detectWrapper() throws SQLException {
+        try {
+            wrapper = WrappingDriver.detect(settings);
+        } catch (SQLException e) {
+            throw new SQLException(
+                    "resource " + settings.name() + ": " + JdbcPasswords.masked(settings.url()) + " cannot be used: "
+                            + Connecting.describe(e),
+                    e.getSQLState(),
+                    e);
+        }
+        if (wrapper != null) {
+            adapter = wrapper.adapter();
+            settings = wrapper.settings();
+        }
+    }
+
+    /** Returns why the side connections could not be reserved; empty if they are. */
+    private String reserve(ApplicationSource given) {
+        Set<SideConnections.Purpose> purposes = EnumSet.of(SideConnections.Purpose.RECOVERY);
+        if (settings.mode() == Mode.UNDO) {
+            purposes.add(SideConnections.Purpose.UNDO);
+        }
+        if (RedoSettings.of(settings.properties()) != null) {
+            purposes.add(SideConnections.Purpose.REDO);
+        }
+        if (given.reserve(purposes, settings.verifyTimeout().toMillis())) {
+            return "";
+        }
+        borrows = true; // A pool of Nemcon's would keep the connection that recovery needs.
+        String shortage = "its DataSource has to provide at least " + (purposes.size() + 1)
+                + " connections, so that Nemcon can reserve " + purposes.size() + " for commit decisions and recovery";
+        if (settings.mode() == Mode.LOCAL) {
+            LOG.warn(
+                    "resource {}: {}. Allow that many if transactions also use other databases",
+                    settings.name(),
+                    shortage);
+        }
+        return shortage;
+    }
+
+    /** Returns why no adapter can run two-phase or undo mode on these connections; empty if one can. */
+    private String obstacle() {
+        String url = JdbcPasswords.masked(settings.url());
+        if (adapter == null && Adapters.forUrl(settings.url()) == null) {
+            return "no adapter for " + url;
+        }
+        boolean adopted = source != null || wrapper != null;
+        return adapter == null || adopted && !adapter.worksOnApplicationPool(settings.url())
+                ? "the adapter for " + url + " has to open its connections itself"
+                : "";
+    }
+
+    private String remedy(boolean byConnection) {
+        if (!byConnection) {
+            return "; remove borrowFrom(...), or remove url(...) for local mode";
+        }
+        if (Adapters.forUrl(settings.url()) != null) {
+            return ". Therefore " + settings.mode().label()
+                    + " mode is not possible: declare the database by its own URL and login alone, or use local mode";
+        }
+        return "; adapters are loaded by ServiceLoader as implementations of " + DatabaseAdapter.class.getName()
+                + ". With mode(Mode.LOCAL) any JDBC database can take part through its local transactions. A wrapping"
+                + " driver has to be on the class path, and its connections have to unwrap to those of the database's"
+                + " driver. A database without an adapter can also take part through its driver's XADataSource:"
+                + " pass it to xaDataSource(...)";
+    }
+
+    private void chooseMode(String obstacle) throws SQLException {
+        reasonForLocalMode = adapter != null && obstacle.isEmpty() ? adapter.reasonToStayLocal(settings) : obstacle;
+        if (reasonForLocalMode.isEmpty()) {
+            settings = settings.withMode(Mode.TWO_PHASE);
+        }
+    }
+
+    ConnectionPool openPool(AdaptedDatabase database) throws SQLException {
+        HikariConfig config = pool.config();
+        if (source != null && borrows) {
+            return new ApplicationPool(settings.name().toString(), source, database, config.getMaximumPoolSize());
+        }
+        if (source != null) {
+            config.setMinimumIdle(0);
+            config.setIdleTimeout(LENT_IDLE_MS);
+            return ConnectionPool.of(pool.open(database, source.forOwnPool()));
+        }
+        return ConnectionPool.of(pool.open(
+                database, wrapper == null ? null : wrapper.forOwnPool(pool.url(), config.getDriverClassName())));
+    }
+
+    /** Returns null if the database has none. */
+    @Nullable
+    DatabaseAdapter adapter() {
+        return adapter;
+    }
+
+    AdapterSettings settings() {
+        return settings;
+    }
+
+    String reasonForLocalMode() {
+        return reasonForLocalMode;
+    }
+
+    /** Closes the connection that was only needed until the pool had started. */
+    void started() {
+        if (wrapper != null) {
+            wrapper.closeFirstConnection();
+        }
+    }
+
+    @Override
+    public void close() {
+        started();
+        if (source != null) {
+            source.close();
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package io.nemcon.xa;
+
+import io.nemcon.agent.RecoverableResource;
+import io.nemcon.xa.spi.AdaptedDatabase;
+import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.DatabaseAdapter;
+import org.jspecify.annotations.Nullable;
+
+/** Creates what an agent uses to recover a database. */
+final class Recoveries {
+
+    private Recoveries() {}
+
+    /** @param adapter null if the database has none */
+    static RecoverableResource of(
+            @Nullable DatabaseAdapter adapter, AdapterSettings settings, AdaptedDatabase database) {
+        return database.recoverable();
+    }
+}

@@ -1,0 +1,117 @@
+package io.nemcon.xa.pool;
+
+import io.nemcon.xa.spi.Connecting;
+import io.nemcon.xa.spi.SideConnections;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import javax.sql.DataSource;
+
+/**
+ * A data source of the application, which may be a pool. If its login is not known, it also provides the side
+ * connections. One connection is then reserved for each purpose, because the application's transactions can take all
+ * others, and may be waiting for the very locks that recovery has to free. Thread-safe.
+ */
+public final class ApplicationSource implements SideConnections, AutoCloseable {
+
+    private final DataSource source;
+    private final DriverAccess driver;
+    private final boolean readOnly;
+    private final Map<Purpose, Reservation> reservations = new EnumMap<>(Purpose.class);
+
+    /** Takes one connection, to see what the data source's connections are like. */
+    public ApplicationSource(DataSource source) throws SQLException {
+        this.source = source;
+        try (Connection sample = source.getConnection()) {
+            this.readOnly = sample.isReadOnly();
+            this.driver = DriverAccess.of(sample);
+        }
+        for (Purpose purpose : Purpose.values()) {
+            reservations.put(purpose, new Reservation(() -> lent(source.getConnection()), driver.adapter() != null));
+        }
+    }
+
+    /** Returns the application's own object. */
+    public DataSource dataSource() {
+        return source;
+    }
+
+    public DriverAccess driver() {
+        return driver;
+    }
+
+    /** Whether its connections are read-only when it gives them out. */
+    boolean isReadOnly() {
+        return readOnly;
+    }
+
+    /**
+     * Reserves a connection for each purpose, provided that one more is left for the application. Otherwise it returns
+     * false, and side connections are borrowed for each task.
+     */
+    public boolean reserve(Set<Purpose> purposes, long withinMs) {
+        List<LentConnection> taken = new ArrayList<>();
+        try {
+            while (taken.size() <= purposes.size()) {
+                taken.add(Connecting.within(withinMs, () -> lent(source.getConnection())));
+            }
+            purposes.forEach(purpose -> reservation(purpose).keep(taken.remove(0)));
+            return true;
+        } catch (SQLException tooFew) {
+            return false;
+        } finally {
+            taken.forEach(Connecting::close);
+        }
+    }
+
+    @Override
+    public Connection open(Purpose purpose, long withinMs) throws SQLException {
+        return reservation(purpose).open(withinMs);
+    }
+
+    private Reservation reservation(Purpose purpose) {
+        return Objects.requireNonNull(reservations.get(purpose));
+    }
+
+    /** Borrows a connection for the application's work. */
+    LentConnection borrow() throws SQLException {
+        return lent(takeForWork());
+    }
+
+    /** Returns what a pool of Nemcon's takes its connections from. */
+    public DataSource forOwnPool() {
+        return new PinningDataSource(source, this::takeForWork, driver);
+    }
+
+    /** Whenever a reserved connection is gone, the next one that comes replaces it, whoever has asked for that. */
+    private Connection takeForWork() throws SQLException {
+        Connection connection = source.getConnection();
+        for (Reservation reservation : reservations.values()) {
+            if (reservation.isVacant()) {
+                reservation.offer(lent(connection));
+                connection = source.getConnection();
+            }
+        }
+        return connection;
+    }
+
+    private LentConnection lent(Connection pooled) throws SQLException {
+        try {
+            return new LentConnection(source, pooled, driver);
+        } catch (SQLException | RuntimeException failed) {
+            Connecting.close(pooled);
+            throw failed;
+        }
+    }
+
+    /** Gives the reserved connections up. A transaction that is not over yet may still borrow side connections. */
+    @Override
+    public void close() {
+        reservations.values().forEach(Reservation::cancel);
+    }
+}

@@ -1,0 +1,40 @@
+package io.nemcon.xa.postgresql;
+
+import io.nemcon.xa.spi.AdapterSettings;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notes that the group knows another database under this name. A data source of the application is not refused for that
+ * unless it asks for two-phase or undo mode, because tests often use a new server with an old ledger. The database then
+ * prepares nothing and reports no transaction ids, which would be mixed up with those of the other one. Thread-safe.
+ */
+final class UnknownIdentity {
+
+    private static final Logger LOG = LoggerFactory.getLogger(UnknownIdentity.class);
+
+    private final AdapterSettings settings;
+    private final AtomicBoolean found = new AtomicBoolean();
+
+    UnknownIdentity(AdapterSettings settings) {
+        this.settings = settings;
+    }
+
+    /** See {@link io.nemcon.agent.Position#goesOnAsStranger}. */
+    boolean accept(String why) {
+        boolean accepted = Boolean.parseBoolean(settings.properties().get(AdapterSettings.MAY_BE_UNKNOWN));
+        if (accepted && found.compareAndSet(false, true)) {
+            LOG.warn(
+                    "resource {}: it is limited to local mode, and Nemcon can't detect a restore of this database from a"
+                            + " backup until this is fixed: {}",
+                    settings.name(),
+                    why);
+        }
+        return accepted;
+    }
+
+    boolean isFound() {
+        return found.get();
+    }
+}
