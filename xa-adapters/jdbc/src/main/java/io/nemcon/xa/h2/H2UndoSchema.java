@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Installs the undo log in H2: schema NEMCON, and one trigger on each guarded table. */
 final class H2UndoSchema implements UndoSchema {
@@ -44,8 +45,12 @@ final class H2UndoSchema implements UndoSchema {
         for (TableInfo table : chosen) {
             refusals.addAll(table.installProblems());
             String view = catalog.viewNameOf(table);
+            boolean replaced = table.guardNumber() != 0 && wasReplaced(connection, catalog, table);
+            if (replaced) {
+                steps.addAll(H2UndoScript.cleanUpDroppedTable(table.guardNumber()));
+            }
             steps.addAll(
-                    table.guardNumber() == 0
+                    table.guardNumber() == 0 || replaced
                             ? new H2UndoScript(table, ++number, view).installForTable()
                             : new H2UndoScript(table, table.guardNumber(), view)
                                     .adaptToColumnChanges(
@@ -64,6 +69,20 @@ final class H2UndoSchema implements UndoSchema {
             steps.addAll(H2UndoScript.grantPrivileges(role));
         }
         return refusals.isEmpty() ? new Script(steps, List.of(), notes) : new Script(List.of(), refusals, notes);
+    }
+
+    /**
+     * Whether the table was dropped and created again with other columns, so that its old row images may not be
+     * convertible. They are kept while an undecided branch may need them.
+     */
+    private static boolean wasReplaced(Connection connection, H2Catalog catalog, TableInfo table) throws SQLException {
+        if (catalog.hasUndoTrigger(table)) {
+            return false;
+        }
+        Map<String, String> images = catalog.imageColumns(table);
+        return table.columns().entrySet().stream()
+                        .anyMatch(column -> !column.getValue().equals(images.get("NEW_" + column.getKey())))
+                && new H2UndoLog().listUndecided(connection).isEmpty();
     }
 
     private static List<TableInfo> resolveTables(H2Catalog catalog, List<String> names, List<Difference> refusals) {

@@ -8,6 +8,7 @@ import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.postgresql.undo.PostgresUndoSchema;
 import io.nemcon.xa.testkit.TestPostgres;
+import io.nemcon.xa.undo.ChangedRowException;
 import io.nemcon.xa.undo.Undo;
 import io.nemcon.xa.undo.install.UndoSchema.Capture;
 import io.nemcon.xa.undo.install.UndoSchema.Choice;
@@ -19,6 +20,7 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Installs the undo log in PostgreSQL: its parts, changes of the schema afterwards, and refusals. */
@@ -279,5 +281,51 @@ class UndoSchemaOnPostgresIT extends PostgresUndoTest {
         assertThat(queryValue("select string_agg(proname, ' ') from pg_proc where pronamespace = 'nemcon'::regnamespace"
                         + " and 'enable_seqscan=off' = any (proconfig) and not 'jit=off' = any (proconfig)"))
                 .isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, UNDO", "true, UNDO", "false, REDO", "true, REDO"})
+    void schemaThatWasDroppedAndCreatedAgainIsCapturedAgain(boolean bySuperuser, Capture capture) throws SQLException {
+        UndoInstallation installation = new UndoInstallation(bySuperuser ? TestPostgres.asAdmin(url) : url);
+        Choice item = new Choice(List.of("shop.item"), capture, List.of(TestPostgres.OWNER));
+        executeAsOwner(
+                "drop schema if exists shop cascade",
+                "create schema shop",
+                "create table shop.item (id int primary key)");
+        installation.run(installation.installScript(item));
+        executeAsOwner(
+                "drop schema shop cascade", "create schema shop", "create table shop.item (id text primary key)");
+
+        installation.run(installation.installScript(item));
+
+        assertThat(findSchemaDifferences()).isEmpty();
+        assertThat(installation.installScript(item).steps()).isEmpty();
+        executeAsOwner("insert into shop.item values ('a')", "drop schema shop cascade");
+    }
+
+    /** Without event triggers nothing keeps a table from being dropped. */
+    @Test
+    void updateForgetsDroppedTableAndItsUndecidedBranchIsLeftToAnOperator() throws SQLException {
+        executeAsOwner("create table item (id int primary key)");
+        installUndo();
+        var source = open("orders");
+        var transaction = withdrawTen(source);
+        execute(source, "insert into item values (1)");
+        Branch branch = endWorkAndGetBranch(transaction);
+        assertThat(branch.prepare().vote()).isEqualTo(Vote.YES);
+        branch.release();
+        executeAsOwner("drop table item cascade");
+
+        Undo.in(url, null, null).update();
+
+        assertThat(findSchemaDifferences()).isEmpty();
+        try (Connection connection = DriverManager.getConnection(url)) {
+            PostgresUndoLog log = new PostgresUndoLog();
+            assertThatThrownBy(() -> log.undo(connection, transaction.id("orders")))
+                    .isInstanceOf(ChangedRowException.class);
+            assertThat(log.undoSkippingConflicts(connection, transaction.id("orders")))
+                    .hasSize(1);
+        }
+        assertThat(balance(1)).isEqualTo("100");
     }
 }

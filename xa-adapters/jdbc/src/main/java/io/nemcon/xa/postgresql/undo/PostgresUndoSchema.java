@@ -32,6 +32,10 @@ public final class PostgresUndoSchema implements UndoSchema {
     private static final String HAS_NEW_TABLES = "select p.proname from pg_proc p join pg_namespace n on n.oid ="
             + " p.pronamespace where n.nspname = 'nemcon' and p.proname = 'new_tables' and has_schema_privilege(n.oid, 'usage')";
 
+    /** The dropped tables as {@link #captured} lists them, and as an update therefore names them. */
+    private static final String DROPPED = "select nemcon.shown(g.relation) from nemcon.guarded_table g"
+            + " where not exists (select from pg_class c where c.oid = g.relation)";
+
     /** Finds a table by its name as users write it: with or without schema, quoted or not. */
     private static final String TABLE_NAMED = """
             select c.oid::text from pg_class c join pg_namespace n on n.oid = c.relnamespace
@@ -54,7 +58,11 @@ public final class PostgresUndoSchema implements UndoSchema {
             runAll(sql, steps);
             List<Difference> refusals = new ArrayList<>();
             String capture = literal(choice.capture() == Capture.UNDO ? "undo" : "redo");
-            for (String table : tables(sql, choice, refusals)) {
+            List<String> tables = tables(sql, choice, refusals);
+            List<Step> cleanUp = sql.steps("select 'Cleans up after a dropped table', nemcon.dropped_sql()");
+            runAll(sql, cleanUp);
+            steps.addAll(cleanUp);
+            for (String table : tables) {
                 List<Step> entry = sql.steps("select why, sql from nemcon.entry_sql(" + table + ", " + capture + ")");
                 runAll(sql, entry);
                 steps.addAll(entry);
@@ -121,7 +129,9 @@ public final class PostgresUndoSchema implements UndoSchema {
             return sql.texts("select l.relation::text from nemcon.left_out() l where l.is_fit");
         }
         List<String> found = new ArrayList<>();
-        for (String name : choice.tables()) {
+        List<String> names = new ArrayList<>(choice.tables());
+        names.removeAll(sql.texts(DROPPED));
+        for (String name : names) {
             String table = sql.text(TABLE_NAMED.formatted(literal(name)));
             List<Difference> unfit = table == null
                     ? List.of(new Difference(

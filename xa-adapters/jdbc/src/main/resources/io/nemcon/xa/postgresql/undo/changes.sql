@@ -96,26 +96,40 @@ begin
   perform set_config('nemcon.upkeep', '', true);
 end $$;
 
+--- Removes what is left of dropped tables, whose numbers other tables may get. An undecided branch that loses images by this is not undone without an operator.
+create or replace function nemcon.dropped_sql() returns setof text
+language sql stable set search_path = pg_catalog, pg_temp as $$
+  select unnest(array[format('delete from nemcon.guarded_table where no = %s', g.no), format('drop table if exists nemcon.%I', g.image_table)])
+  from nemcon.guarded_table g where not exists (select from pg_class c where c.oid = g.relation)
+  union all
+  select format('drop function %s', p.oid::regprocedure) from pg_proc p, substring(p.proname from '^(?:capture|undo|wait_for_row)_([0-9]+)$') f (no)
+  where p.pronamespace = 'nemcon'::regnamespace and f.no is not null
+    and not exists (select from nemcon.guarded_table g join pg_class c on c.oid = g.relation where g.no::text = f.no)
+$$;
+
 --- Takes a dropped table out.
 create or replace function nemcon.follow_drop() returns event_trigger
 language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
 declare
   t record;
+  step text;
 begin
   if current_setting('nemcon.upkeep', true) is distinct from 'on' and exists (select from pg_event_trigger_dropped_objects() d where d.original and not d.is_temporary) then
     perform set_config('nemcon.dropped', 'on', true); -- follow_change is not told what was dropped
   end if;
   for t in
-    select g.no, g.image_table, d.object_identity from pg_event_trigger_dropped_objects() d join nemcon.guarded_table g on g.relation::oid = d.objid
+    select g.image_table, d.object_identity from pg_event_trigger_dropped_objects() d join nemcon.guarded_table g on g.relation::oid = d.objid
     where d.classid = 'pg_class'::regclass and d.objsubid = 0
   loop
     if nemcon.has_undecided(t.image_table) then
       raise exception 'table % has rows of transactions that are not decided yet; try again', t.object_identity using errcode = '55006';
     end if;
-    perform set_config('nemcon.upkeep', 'on', true);
-    delete from nemcon.guarded_table g where g.no = t.no;
-    execute format('drop table nemcon.%I', t.image_table);
-    execute format('drop function nemcon.capture_%s(), nemcon.undo_%s(xid8, bigint)', t.no, t.no);
-    perform set_config('nemcon.upkeep', '', true);
   end loop;
+  if found then
+    perform set_config('nemcon.upkeep', 'on', true);
+    foreach step in array array(select nemcon.dropped_sql()) loop
+      execute step;
+    end loop;
+    perform set_config('nemcon.upkeep', '', true);
+  end if;
 end $$;
