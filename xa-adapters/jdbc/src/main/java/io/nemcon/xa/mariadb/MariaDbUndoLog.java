@@ -60,7 +60,7 @@ final class MariaDbUndoLog implements UndoLog {
      */
     private volatile boolean triggersCount;
 
-    private volatile boolean intentSupportChecked;
+    private volatile boolean releaseChecked;
     private volatile Set<String> checkedTables = Set.of();
     private volatile NewTables newTables = NewTables.NONE;
 
@@ -312,7 +312,7 @@ final class MariaDbUndoLog implements UndoLog {
     String damage(Connection connection, boolean toBegin) throws SQLException {
         Set<String> tables = toBegin ? tables(connection) : null; // first, so that the check covers all of these
         // Before the call too, which ends the transaction that these queries may begin.
-        boolean supported = !toBegin || intentSupportChecked || canRecordIntent(connection);
+        List<String> limitations = toBegin && !releaseChecked ? limitations(connection) : List.of();
         try (PreparedStatement call = connection.prepareStatement("CALL " + place + "nemcon_damage()");
                 ResultSet row = call.executeQuery()) {
             row.next();
@@ -326,7 +326,8 @@ final class MariaDbUndoLog implements UndoLog {
             }
             if (tables != null) {
                 checkedTables = tables; // NewTables refuses those that are new among them
-                noteIntentSupport(supported);
+                releaseChecked = true;
+                limitations.forEach(one -> LOG.warn("resource {}: {}; {} --grant-to {}", resource, one, FIX, user));
             }
             String written = row.getMetaData().getColumnCount() > 4 ? row.getString(4) : null;
             if (unknown == null) {
@@ -352,25 +353,26 @@ final class MariaDbUndoLog implements UndoLog {
         }
     }
 
-    private static boolean canRecordIntent(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(MariaDbUndoSchema.HAS_RECORD_INTENT)) {
-            return row.next();
+    /** Describes what an undo log of an earlier release cannot do until it is installed again. */
+    static List<String> limitations(Connection connection) throws SQLException {
+        List<String> found = new ArrayList<>();
+        if (!hasRow(connection, MariaDbUndoSchema.HAS_RECORD_INTENT)) {
+            found.add("the undo log lacks the procedure nemcon_record_intent, or this user may not call it. If a"
+                    + " stored procedure commits and the application is then killed, that work is neither"
+                    + " undone nor reported. Until it is upgraded, the undo log may also be written on a former"
+                    + " primary after a switchover");
         }
+        if (hasRow(connection, MariaDbUndoSchema.LOSES_NOTIFICATIONS)) {
+            found.add("the undo log was installed by an earlier release. A writer that waits for a transaction can"
+                    + " miss its end, and then delays its undo until innodb_lock_wait_timeout");
+        }
+        return found;
     }
 
-    /** Warns if branches cannot write intent records, as with an undo log of an earlier release. */
-    private void noteIntentSupport(boolean supported) {
-        intentSupportChecked = true;
-        if (!supported) {
-            LOG.warn(
-                    "resource {}: the undo log lacks the procedure nemcon_record_intent, or this user may not call it. If a"
-                            + " stored procedure commits and the application is then killed, that work is neither"
-                            + " undone nor reported. Until it is upgraded, the undo log may also be written on a former"
-                            + " primary after a switchover; {} --grant-to {}",
-                    resource,
-                    FIX,
-                    user);
+    private static boolean hasRow(Connection connection, String query) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(query)) {
+            return row.next();
         }
     }
 

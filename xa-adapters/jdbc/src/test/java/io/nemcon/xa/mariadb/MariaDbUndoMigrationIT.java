@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
+import io.nemcon.xa.undo.Undo;
 import io.nemcon.xa.undo.UndoLog.State;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -27,14 +28,42 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
         }
     }
 
-    /** The scripts are those that the first release has installed for the table account. They never change. */
-    @Test
-    void anUndoLogOfAnEarlierReleaseWorksAndIsUpdatedWhileABranchIsUndecided() throws Exception {
+    /** The scripts are those that a release has installed for the table account. They never change. */
+    private void installAs(String release) throws Exception {
         try (Connection connection = connect();
                 InputStream script = MariaDbUndoMigrationIT.class.getResourceAsStream(
-                        ServerKind.isMySql(connection) ? "earlier-mysql.sql" : "earlier-mariadb.sql")) {
+                        release + (ServerKind.isMySql(connection) ? "-mysql.sql" : "-mariadb.sql"))) {
             execute(new String(script.readAllBytes(), StandardCharsets.UTF_8).split("\n;;\n"));
         }
+    }
+
+    @Test
+    void anUndoLogThatLosesNotificationsWorksAndIsReportedUntilItIsUpdated() throws Exception {
+        installAs("8fbd05a");
+        assertIntact();
+        NemconDataSource orders = open("orders");
+        commit(voted(orders, WITHDRAW_TEN));
+        assertThat(undo(voted(orders, WITHDRAW_TEN))).isEqualTo(State.UNDONE);
+        Transaction undecided = voted(orders, WITHDRAW_TEN);
+
+        try (Connection connection = connect()) {
+            assertThat(MariaDbUndoLog.limitations(connection))
+                    .singleElement()
+                    .asString()
+                    .contains("earlier release");
+            install();
+            assertThat(MariaDbUndoLog.limitations(connection)).isEmpty();
+        }
+
+        assertThat(install().steps()).isEmpty();
+        assertThat(undo(undecided)).isEqualTo(State.UNDONE);
+        commit(voted(orders, WITHDRAW_TEN));
+        assertThat(ask("select balance from account where id = 1")).isEqualTo("80");
+    }
+
+    @Test
+    void anUndoLogOfAnEarlierReleaseWorksAndIsUpdatedWhileABranchIsUndecided() throws Exception {
+        installAs("earlier");
         execute("create procedure withdraw () " + WITHDRAW_TEN, "create procedure commits () commit");
         assertIntact();
         NemconDataSource orders = open("orders");
@@ -213,5 +242,19 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
         }
         install();
         assertIntact();
+    }
+
+    @Test
+    void tablesThatWereDroppedAndCreatedAgainAreGuardedAgain() throws Exception {
+        execute("create table item (id int primary key)");
+        install();
+        execute("set foreign_key_checks = 0", "drop table account, item");
+        execute(ACCOUNT_SETUP_STATEMENTS.toArray(String[]::new));
+
+        Undo.in(url, null, null).update();
+
+        assertIntact();
+        assertThat(undo(voted(open("orders"), WITHDRAW_TEN))).isEqualTo(State.UNDONE);
+        assertThat(ask("select balance from account where id = 1")).isEqualTo("100");
     }
 }

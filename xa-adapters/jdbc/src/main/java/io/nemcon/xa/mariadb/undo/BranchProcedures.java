@@ -18,9 +18,6 @@ final class BranchProcedures {
     /** A vote that came after the branch was undone. */
     static final int UNDONE_BEFORE = 30_302;
 
-    /** The session lost what it has to say of itself. */
-    static final int NOT_CAPTURED = 30_303;
-
     /** A statement has ended the transaction. */
     static final int ENDED_BEFORE = 30_304;
 
@@ -90,7 +87,7 @@ final class BranchProcedures {
                         SqlTemplate.of("branches.sql", "vote")
                                 .with("requireWritable", REQUIRE_WRITABLE)
                                 .with("undoneBefore", UNDONE_BEFORE)
-                                .with("notCaptured", NOT_CAPTURED)
+                                .with("notCaptured", MariaDbUndoSchema.NOT_CAPTURED)
                                 .with("endedBefore", ENDED_BEFORE)
                                 .with("announceVote", EndNotifications.voted(dialect, "me"))
                                 .with("countImages", SqlPieces.indented(4, count(tables)))

@@ -36,7 +36,7 @@ interface Dialect {
     /** Adds a row behind that number, so that it is never ahead of the rows, even after a dump was restored. */
     List<Step> startTelling();
 
-    /** Raises it to the row that this session inserted last. Runs after the commit. */
+    /** Raises it to {@code @nemcon_inserted}. Runs after the commit. */
     String tell();
 
     /** Reads it into {@code @nemcon_told}. */

@@ -10,6 +10,10 @@ import java.util.List;
  * reads as it is now, and without a lock. Rows up to that number never change any more, so a writer may read them with
  * locks.
  *
+ * <p>A row gets its number before it is inserted. In between, another session may raise the sequence beyond that number,
+ * and a writer may look for the row in vain, which it does only once. So the row is inserted again unless the sequence
+ * is still below its number after the insert.
+ *
  * <p>Each vote adds a row too, with the branch's number below zero: it stays locked as long as a writer works who
  * looked there, and nobody has to change it. A branch without such a row is over. All of it is one table, for each that
  * a trigger names costs every statement something.
@@ -66,6 +70,7 @@ final class EndNotifications {
                 .with("ended", ended)
                 .with("drawNumber", dialect.draw())
                 .with("nextNumber", dialect.next())
+                .with("readNewest", dialect.readTold())
                 .with("notify", dialect.tell())
                 .text();
     }

@@ -50,7 +50,7 @@ final class MariaDbDialect implements Dialect {
 
     @Override
     public String tell() {
-        return "EXECUTE IMMEDIATE CONCAT('DO SETVAL(nemcon_told, ', LAST_INSERT_ID(), ')');";
+        return "EXECUTE IMMEDIATE CONCAT('DO SETVAL(nemcon_told, ', @nemcon_inserted, ')');";
     }
 
     @Override

@@ -20,9 +20,16 @@ import java.util.stream.Collectors;
  */
 public final class MariaDbUndoSchema implements UndoSchema {
 
+    /** The error code of a vote in a session that has lost its variables, as by a reconnect. */
+    public static final int NOT_CAPTURED = 30_303;
+
     /** Returns a row if the undo log has the procedure that writes an intent record, and this user has a privilege on it. */
     public static final String HAS_RECORD_INTENT = "SELECT 1 FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA ="
             + " DATABASE() AND ROUTINE_NAME = 'nemcon_record_intent'";
+
+    /** Returns a row if the undo log is of an earlier release, whose notifications a writer can miss. */
+    public static final String LOSES_NOTIFICATIONS = "SELECT 1 FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA ="
+            + " DATABASE() AND ROUTINE_NAME = 'nemcon_commit' AND ROUTINE_COMMENT = ''";
 
     @Override
     public Script install(Connection connection, Choice choice) throws SQLException {
@@ -45,17 +52,19 @@ public final class MariaDbUndoSchema implements UndoSchema {
         }
         Map<String, Integer> numbers = new LinkedHashMap<>(before);
         numbers.keySet().retainAll(there);
+        List<String> notes = new ArrayList<>();
         int next = before.values().stream().mapToInt(Integer::intValue).max().orElse(0);
         for (String wanted : choice.all() ? there : choice.tables()) {
             String name = wanted.substring(wanted.lastIndexOf('.') + 1);
-            if (!there.contains(name)) {
+            if (!there.contains(name) && before.containsKey(name)) {
+                notes.add("table " + name + " was dropped, so it is no longer captured");
+            } else if (!there.contains(name)) {
                 refusals.add(new Difference(wanted, "is not in this database", "name its database in the URL"));
             } else if (!numbers.containsKey(name)) {
                 numbers.put(name, ++next);
             }
         }
         List<WatchedTable> tables = new ArrayList<>(catalog.tables(numbers));
-        List<String> notes = new ArrayList<>();
         for (WatchedTable table : List.copyOf(tables)) {
             if (choice.all() && !before.containsKey(table.name()) && mayBeLeftOut(table)) {
                 tables.remove(table);

@@ -85,7 +85,7 @@ final class MySqlDialect implements Dialect {
     /** A rollback leaves the counter as it is, and needs no write to disk. */
     @Override
     public String tell() {
-        return "START TRANSACTION;\nINSERT INTO nemcon_told (number) VALUES (LAST_INSERT_ID() * " + STEP
+        return "START TRANSACTION;\nINSERT INTO nemcon_told (number) VALUES (@nemcon_inserted * " + STEP
                 + ");\nROLLBACK;";
     }
 
@@ -184,7 +184,7 @@ final class MySqlDialect implements Dialect {
     }
 
     /**
-     * Rows that waiting writers left, and those of closed connections. Only with the privilege PROCESS does the log's
+     * Rows left by reading the counter, and those of closed connections. Only with the privilege PROCESS does the log's
      * owner see which are closed.
      */
     @Override

@@ -84,14 +84,18 @@ IF @nemcon_restores = ${tableNumber} THEN
 END IF;
 
 --- commitAndNotify
-${drawNumber}BEGIN
-  DECLARE EXIT HANDLER FOR 1205
+${drawNumber}REPEAT
   BEGIN
-    IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
+    DECLARE EXIT HANDLER FOR 1205
+    BEGIN
+      IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
+      INSERT INTO nemcon_news (behind, ended) VALUES (${nextNumber}, ${ended});
+    END;
     INSERT INTO nemcon_news (behind, ended) VALUES (${nextNumber}, ${ended});
   END;
-  INSERT INTO nemcon_news (behind, ended) VALUES (${nextNumber}, ${ended});
-END;
+  SET @nemcon_inserted = LAST_INSERT_ID();
+  ${readNewest}
+UNTIL @nemcon_inserted > @nemcon_told END REPEAT;
 COMMIT;
 ${notify}
 

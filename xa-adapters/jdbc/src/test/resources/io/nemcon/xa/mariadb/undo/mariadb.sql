@@ -708,16 +708,20 @@ BEGIN
   END IF;
   IF of_state IN ('V', 'U') THEN -- first of all whoever waits for its rows is told to let them go
     UPDATE nemcon_branch SET state = 'U', worker = CONNECTION_ID() WHERE tx = of_tx;
-    BEGIN
-      DECLARE EXIT HANDLER FOR 1205
+    REPEAT
       BEGIN
-        IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
+        DECLARE EXIT HANDLER FOR 1205
+        BEGIN
+          IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
+          INSERT INTO nemcon_news (behind, ended) VALUES (NEXTVAL(nemcon_number), CONCAT(' ', of_tx, '=U'));
+        END;
         INSERT INTO nemcon_news (behind, ended) VALUES (NEXTVAL(nemcon_number), CONCAT(' ', of_tx, '=U'));
       END;
-      INSERT INTO nemcon_news (behind, ended) VALUES (NEXTVAL(nemcon_number), CONCAT(' ', of_tx, '=U'));
-    END;
+      SET @nemcon_inserted = LAST_INSERT_ID();
+      SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
+    UNTIL @nemcon_inserted > @nemcon_told END REPEAT;
     COMMIT;
-    EXECUTE IMMEDIATE CONCAT('DO SETVAL(nemcon_told, ', LAST_INSERT_ID(), ')');
+    EXECUTE IMMEDIATE CONCAT('DO SETVAL(nemcon_told, ', @nemcon_inserted, ')');
     COMMIT; -- without auto-commit even the sequence has begun a transaction
     SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
     START TRANSACTION;
@@ -872,7 +876,7 @@ BEGIN
   END IF;
 END
 ;;
-CREATE OR REPLACE PROCEDURE nemcon_commit (IN branches MEDIUMBLOB) MODIFIES SQL DATA SQL SECURITY DEFINER
+CREATE OR REPLACE PROCEDURE nemcon_commit (IN branches MEDIUMBLOB) MODIFIES SQL DATA SQL SECURITY DEFINER COMMENT 'revision 2'
 BEGIN
   DECLARE at, done INT DEFAULT 0;
   DECLARE of_gtrid VARBINARY(28);
@@ -892,16 +896,20 @@ BEGIN
     SET done = done + ROW_COUNT(), at = at + 40;
   END WHILE;
   IF done > 0 THEN
-    BEGIN
-      DECLARE EXIT HANDLER FOR 1205
+    REPEAT
       BEGIN
-        IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
+        DECLARE EXIT HANDLER FOR 1205
+        BEGIN
+          IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
+          INSERT INTO nemcon_news (behind, ended) VALUES (NEXTVAL(nemcon_number), @nemcon_ended);
+        END;
         INSERT INTO nemcon_news (behind, ended) VALUES (NEXTVAL(nemcon_number), @nemcon_ended);
       END;
-      INSERT INTO nemcon_news (behind, ended) VALUES (NEXTVAL(nemcon_number), @nemcon_ended);
-    END;
+      SET @nemcon_inserted = LAST_INSERT_ID();
+      SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
+    UNTIL @nemcon_inserted > @nemcon_told END REPEAT;
     COMMIT;
-    EXECUTE IMMEDIATE CONCAT('DO SETVAL(nemcon_told, ', LAST_INSERT_ID(), ')');
+    EXECUTE IMMEDIATE CONCAT('DO SETVAL(nemcon_told, ', @nemcon_inserted, ')');
   END IF;
   COMMIT;
   SELECT done;
@@ -1060,7 +1068,7 @@ BEGIN
   RETURN MD5(CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now));
 END
 ;;
-CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT 'c224f1a4' MODIFIES SQL DATA SQL SECURITY DEFINER
+CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT '79a81d91' MODIFIES SQL DATA SQL SECURITY DEFINER
 BEGIN
   DECLARE new_tables, written, called MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
   SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR ', ') INTO new_tables FROM (SELECT t.TABLE_NAME FROM information_schema.TABLES t WHERE t.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')

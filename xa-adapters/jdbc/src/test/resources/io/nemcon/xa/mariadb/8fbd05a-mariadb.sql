@@ -1,0 +1,771 @@
+SET SESSION sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES'
+;;
+CREATE SEQUENCE IF NOT EXISTS nemcon_number INCREMENT BY 0 CACHE 1000 ENGINE=InnoDB
+;;
+CREATE TABLE IF NOT EXISTS nemcon_branch (
+  tx BIGINT NOT NULL PRIMARY KEY,
+  gtrid VARBINARY(28) NOT NULL,
+  bqual VARBINARY(12) NOT NULL,
+  state CHAR(1) CHARACTER SET ascii COLLATE ascii_bin NOT NULL,
+  place BIGINT NOT NULL COMMENT 'in the order of their votes',
+  application VARCHAR(128) CHARACTER SET utf8mb4 NOT NULL,
+  since BIGINT NOT NULL COMMENT 'ms since 1970, UTC',
+  worker BIGINT NULL COMMENT 'the connection that undoes it',
+  shipped TINYINT NOT NULL DEFAULT 0 COMMENT 'images: 0 there, 1 shipped, 2 removed',
+  images INT NULL COMMENT 'how many there were at its vote',
+  UNIQUE KEY branch (gtrid, bqual),
+  KEY state (state),
+  KEY shipped (shipped, place)
+) ENGINE=InnoDB
+;;
+CREATE TABLE IF NOT EXISTS nemcon_guarded_table (
+  number INT NOT NULL PRIMARY KEY,
+  name VARCHAR(64) CHARACTER SET utf8mb4 NOT NULL,
+  image VARCHAR(64) CHARACTER SET utf8mb4 NOT NULL,
+  capture VARCHAR(8) NOT NULL COMMENT 'UNDO, or REDO for images alone',
+  manifest CHAR(32) NOT NULL DEFAULT '' COMMENT 'of its columns, keys and triggers',
+  UNIQUE KEY name (name)
+) ENGINE=InnoDB
+;;
+CREATE TABLE IF NOT EXISTS nemcon_redo (
+  one TINYINT NOT NULL PRIMARY KEY,
+  shipping_until BIGINT NOT NULL DEFAULT 0 COMMENT 'ms since 1970, UTC; 0 never',
+  floor BIGINT NOT NULL DEFAULT 0,
+  keep_ms BIGINT NOT NULL DEFAULT 86400000
+) ENGINE=InnoDB
+;;
+INSERT IGNORE INTO nemcon_redo (one) VALUES (1)
+;;
+ALTER TABLE nemcon_redo ADD COLUMN IF NOT EXISTS log_id VARCHAR(120) CHARACTER SET utf8mb4 NULL, ADD COLUMN IF NOT EXISTS first_number BIGINT NULL
+;;
+UPDATE nemcon_redo SET first_number = UNIX_TIMESTAMP(SYSDATE(6)) * 10000000, log_id = CONCAT(LEFT(SHA2(CONCAT(UUID(), RAND()), 256), 16), ' of ', CONCAT(LEFT(@@hostname, 60), ':', @@port, '/', LEFT(SHA2(CONCAT_WS(' ', @@hostname, @@port, @@datadir, (SELECT MAX(VARIABLE_VALUE) FROM information_schema.GLOBAL_VARIABLES WHERE VARIABLE_NAME = 'SERVER_UID')), 256), 8))) WHERE log_id IS NULL
+;;
+SET @nemcon_first = (SELECT first_number FROM nemcon_redo)
+;;
+EXECUTE IMMEDIATE CONCAT('DO SETVAL(nemcon_number, ', @nemcon_first, ')')
+;;
+CREATE SEQUENCE IF NOT EXISTS nemcon_told INCREMENT BY 0 CACHE 1000 ENGINE=InnoDB
+;;
+CREATE TABLE IF NOT EXISTS nemcon_news (
+  number BIGINT NOT NULL AUTO_INCREMENT PRIMARY KEY,
+  behind BIGINT NOT NULL,
+  ended MEDIUMTEXT CHARACTER SET ascii COLLATE ascii_bin NULL,
+  at TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP
+) ENGINE=InnoDB
+;;
+INSERT IGNORE INTO nemcon_news (number, behind) SELECT next_not_cached_value, 0 FROM nemcon_told
+;;
+CREATE TABLE IF NOT EXISTS nemcon_left_out (name VARCHAR(64) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL PRIMARY KEY) ENGINE=InnoDB
+;;
+ALTER TABLE `account` ADD COLUMN IF NOT EXISTS nemcon_tx BIGINT INVISIBLE DEFAULT NULL
+;;
+CREATE TABLE IF NOT EXISTS `nemcon_image_account` (
+  tx BIGINT NOT NULL,
+  seq BIGINT UNSIGNED NOT NULL,
+  op CHAR(1) NOT NULL,
+  `old_id` int(11) NULL,
+  `old_balance` bigint(20) NULL,
+  `new_id` int(11) NULL,
+  `new_balance` bigint(20) NULL,
+  PRIMARY KEY (tx, seq)
+) ENGINE=InnoDB
+;;
+CREATE TABLE IF NOT EXISTS `nemcon_gone_1_8d99534b` (`id` int(11) NOT NULL, nemcon_tx BIGINT NOT NULL, PRIMARY KEY (`id`), KEY (nemcon_tx)) ENGINE=InnoDB
+;;
+CREATE TABLE IF NOT EXISTS `nemcon_pin_1` (`id` int(11), FOREIGN KEY (`id`) REFERENCES `account` (`id`)) ENGINE=InnoDB
+;;
+CREATE OR REPLACE PROCEDURE nemcon_await (IN what TEXT CHARACTER SET utf8mb4) MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  SET @nemcon_state = NULL;
+  IF @@transaction_isolation <> 'SERIALIZABLE' THEN
+    SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
+  END IF;
+  IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
+    SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
+    SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
+    look: WHILE @nemcon_behind IS NOT NULL DO
+      SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
+      SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
+      WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
+        SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
+            IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
+          INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
+        SET @nemcon_at = @nemcon_at - 1;
+      END WHILE;
+      SET @nemcon_known = @nemcon_told;
+      IF @nemcon_state = 'C' THEN LEAVE look; END IF;
+      IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > 3600, 50, @@innodb_lock_wait_timeout) THEN
+        SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
+          INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
+        SET @nemcon_whose = LEFT(CONCAT(what, ' belongs to ', IFNULL(@nemcon_whose, 'a transaction younger than this one'),
+          IF(@nemcon_state = 'U', ', which is being undone', ', which is not decided yet'), '; try again'), 300);
+        SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
+      END IF;
+      SET @nemcon_waited = 1;
+      IF UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits < 0.1 THEN
+        DO SLEEP(0.002);
+      ELSE BEGIN
+        DECLARE CONTINUE HANDLER FOR 1235 DO SLEEP(0.02);
+        DO GET_LOCK(CONCAT('nemcon wait ', CRC32(DATABASE()), ' ', CONNECTION_ID(), ' ', @nemcon_guard), 0), SLEEP(GREATEST(0.02, 0.002)), RELEASE_LOCK(CONCAT('nemcon wait ', CRC32(DATABASE()), ' ', CONNECTION_ID(), ' ', @nemcon_guard));
+        SET @nemcon_waits = IF(IS_USED_LOCK(CONCAT('nemcon cancel ', CONNECTION_ID())) IS NULL, @nemcon_waits, 0);
+      END; END IF;
+    END WHILE;
+  END IF;
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_require_open () READS SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE still_open INT;
+  SELECT COUNT(*) INTO still_open FROM nemcon_branch b FORCE INDEX (PRIMARY) WHERE b.tx = @nemcon_intent AND b.state = 'V' LOCK IN SHARE MODE;
+  IF still_open = 0 THEN
+    SIGNAL SQLSTATE '40000' SET MYSQL_ERRNO = 30304, MESSAGE_TEXT = 'the branch was rolled back or undone, so it cannot write any more; look for COMMIT, ROLLBACK and DDL in routines';
+  END IF;
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_guard_row (IN mark BIGINT, IN what TEXT CHARACTER SET utf8mb4) MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
+  IF @nemcon_intent IS NOT NULL THEN CALL nemcon_require_open(); END IF;
+  IF mark IS NOT NULL AND NOT ABS(mark) <=> @nemcon_me THEN
+    SET @nemcon_guard = ABS(mark);
+    SET @nemcon_state = NULL;
+    IF @@transaction_isolation <> 'SERIALIZABLE' THEN
+      SELECT MAX(IF(b.state = 'U' AND b.worker = CONNECTION_ID(), 'R', b.state)) INTO @nemcon_state FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
+    END IF;
+    IF IFNULL(@nemcon_state, 'V') IN ('V', 'U') THEN
+      SET @nemcon_waits = UNIX_TIMESTAMP(SYSDATE(6));
+      SELECT MAX(n.behind), 0 INTO @nemcon_behind, @nemcon_known FROM nemcon_news n WHERE n.number = -@nemcon_guard LOCK IN SHARE MODE;
+      look: WHILE @nemcon_behind IS NOT NULL DO
+        SELECT t.next_not_cached_value - 1 INTO @nemcon_told FROM nemcon_told t;
+        SET @nemcon_state = 'V', @nemcon_older = 0, @nemcon_at = @nemcon_told;
+        WHILE @nemcon_at > @nemcon_known AND @nemcon_state = 'V' AND @nemcon_older < 20 DO
+          SELECT IFNULL(MAX(MID(n.ended, NULLIF(LOCATE(CONCAT(' ', @nemcon_guard, '='), n.ended), 0) + LENGTH(@nemcon_guard) + 2, 1)), 'V'),
+              IF(MAX(n.behind) > @nemcon_behind, 0, @nemcon_older + 1)
+            INTO @nemcon_state, @nemcon_older FROM nemcon_news n WHERE n.number = @nemcon_at LOCK IN SHARE MODE;
+          SET @nemcon_at = @nemcon_at - 1;
+        END WHILE;
+        SET @nemcon_known = @nemcon_told;
+        IF @nemcon_state = 'C' THEN LEAVE look; END IF;
+        IF @nemcon_state = 'U' OR UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits >= IF(@@innodb_lock_wait_timeout > 3600, 50, @@innodb_lock_wait_timeout) THEN
+          SELECT MAX(CONCAT('transaction ', LOWER(HEX(b.gtrid)), ' of application ', b.application, ', begun ', UNIX_TIMESTAMP() - b.since DIV 1000, ' s ago'))
+            INTO @nemcon_whose FROM nemcon_branch b WHERE b.tx = @nemcon_guard;
+          SET @nemcon_whose = LEFT(CONCAT(what, ' belongs to ', IFNULL(@nemcon_whose, 'a transaction younger than this one'),
+            IF(@nemcon_state = 'U', ', which is being undone', ', which is not decided yet'), '; try again'), 300);
+          SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1205, MESSAGE_TEXT = @nemcon_whose;
+        END IF;
+        SET @nemcon_waited = 1;
+        IF UNIX_TIMESTAMP(SYSDATE(6)) - @nemcon_waits < 0.1 THEN
+          DO SLEEP(0.002);
+        ELSE BEGIN
+          DECLARE CONTINUE HANDLER FOR 1235 DO SLEEP(0.02);
+          DO GET_LOCK(CONCAT('nemcon wait ', CRC32(DATABASE()), ' ', CONNECTION_ID(), ' ', @nemcon_guard), 0), SLEEP(GREATEST(0.02, 0.002)), RELEASE_LOCK(CONCAT('nemcon wait ', CRC32(DATABASE()), ' ', CONNECTION_ID(), ' ', @nemcon_guard));
+          SET @nemcon_waits = IF(IS_USED_LOCK(CONCAT('nemcon cancel ', CONNECTION_ID())) IS NULL, @nemcon_waits, 0);
+        END; END IF;
+      END WHILE;
+    END IF;
+  END IF;
+END
+;;
+CREATE OR REPLACE TRIGGER `nemcon_bi_account` BEFORE INSERT ON `account` FOR EACH ROW
+BEGIN
+  SET @nemcon_me = IF(@nemcon_capture IS NULL, NULL, LASTVAL(nemcon_number));
+  SET NEW.nemcon_tx = IF(@nemcon_capture = 1, -@nemcon_me, NULL);
+END
+;;
+CREATE OR REPLACE TRIGGER `nemcon_bu_account` BEFORE UPDATE ON `account` FOR EACH ROW
+BEGIN
+  DECLARE EXIT HANDLER FOR 1054, 1305
+    IF @nemcon_capture IS NOT NULL OR EXISTS (SELECT 1 FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE) THEN
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table account or a related one, or routines are missing';
+    END IF;
+  IF @nemcon_capture IS NOT NULL OR OLD.nemcon_tx IS NOT NULL THEN
+    CALL nemcon_guard_row(OLD.nemcon_tx, CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of account'));
+    BEGIN
+      DECLARE EXIT HANDLER FOR 1054 IF @nemcon_capture IS NOT NULL THEN RESIGNAL; END IF;
+      IF NOT (NEW.`id` <=> OLD.`id` AND NEW.`balance` <=> OLD.`balance`) THEN
+        SET NEW.nemcon_tx = IF(@nemcon_capture = 1, IF(OLD.nemcon_tx = -@nemcon_me, -@nemcon_me, @nemcon_me), NULL);
+      END IF;
+    END;
+    IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) AND (@nemcon_capture = 2 OR ABS(NEW.nemcon_tx) = @nemcon_me) THEN
+      INSERT INTO `nemcon_image_account` (tx, seq, op, `old_id`, `old_balance`, `new_id`, `new_balance`)
+        VALUES (@nemcon_me, UUID_SHORT(), 'U', OLD.`id`, OLD.`balance`, NEW.`id`, NEW.`balance`);
+      SET @nemcon_changed_1 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
+    END IF;
+  END IF;
+  IF NOT (OLD.`id` <=> NEW.`id`) THEN
+    IF @nemcon_capture IS NOT NULL THEN
+      INSERT INTO `nemcon_gone_1_8d99534b` VALUES (OLD.`id`, @nemcon_me) ON DUPLICATE KEY UPDATE nemcon_tx = @nemcon_me;
+    END IF;
+    SET @nemcon_guard = NULL;
+    BEGIN
+      DECLARE EXIT HANDLER FOR 1062 SELECT nemcon_tx INTO @nemcon_guard FROM `nemcon_gone_1_8d99534b` WHERE `nemcon_gone_1_8d99534b`.`id` = NEW.`id` FOR UPDATE;
+      INSERT INTO `nemcon_gone_1_8d99534b` VALUES (NEW.`id`, 0);
+      DELETE FROM `nemcon_gone_1_8d99534b` WHERE `nemcon_gone_1_8d99534b`.`id` = NEW.`id`;
+    END;
+    IF @nemcon_guard <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) THEN CALL nemcon_await(CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(NEW.`id`, 60)), 60), ' of account')); END IF;
+  END IF;
+END
+;;
+CREATE OR REPLACE TRIGGER `nemcon_bd_account` BEFORE DELETE ON `account` FOR EACH ROW
+BEGIN
+  DECLARE EXIT HANDLER FOR 1054, 1305
+    IF @nemcon_capture IS NOT NULL OR EXISTS (SELECT 1 FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE) THEN
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table account or a related one, or routines are missing';
+    END IF;
+  IF @nemcon_capture IS NOT NULL OR OLD.nemcon_tx IS NOT NULL THEN
+    CALL nemcon_guard_row(OLD.nemcon_tx, CONCAT('row ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(OLD.`id`, 60), 'NULL'))), ' of account'));
+  END IF;
+END
+;;
+CREATE OR REPLACE TRIGGER `nemcon_ai_account` AFTER INSERT ON `account` FOR EACH ROW
+BEGIN
+  DECLARE EXIT HANDLER FOR 1054, 1305
+    IF @nemcon_capture IS NOT NULL OR EXISTS (SELECT 1 FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE) THEN
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table account or a related one, or routines are missing';
+    END IF;
+  IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) THEN
+    IF @nemcon_intent IS NOT NULL THEN CALL nemcon_require_open(); END IF;
+    INSERT INTO `nemcon_image_account` (tx, seq, op, `new_id`, `new_balance`)
+      VALUES (@nemcon_me, UUID_SHORT(), 'I', NEW.`id`, NEW.`balance`);
+    SET @nemcon_changed_1 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
+  END IF;
+  SET @nemcon_guard = NULL;
+  BEGIN
+    DECLARE EXIT HANDLER FOR 1062 SELECT nemcon_tx INTO @nemcon_guard FROM `nemcon_gone_1_8d99534b` WHERE `nemcon_gone_1_8d99534b`.`id` = NEW.`id` FOR UPDATE;
+    INSERT INTO `nemcon_gone_1_8d99534b` VALUES (NEW.`id`, 0);
+    DELETE FROM `nemcon_gone_1_8d99534b` WHERE `nemcon_gone_1_8d99534b`.`id` = NEW.`id`;
+  END;
+  IF @nemcon_guard <> IF(@nemcon_capture IS NULL, 0, IFNULL(@nemcon_me, 0)) THEN CALL nemcon_await(CONCAT('key ', LEFT(CONCAT_WS(', ', LEFT(NEW.`id`, 60)), 60), ' of account')); END IF;
+END
+;;
+DROP TRIGGER IF EXISTS `nemcon_au_account`
+;;
+CREATE OR REPLACE TRIGGER `nemcon_ad_account` AFTER DELETE ON `account` FOR EACH ROW
+BEGIN
+  DECLARE EXIT HANDLER FOR 1054, 1305
+    IF @nemcon_capture IS NOT NULL OR EXISTS (SELECT 1 FROM nemcon_branch b FORCE INDEX (state) WHERE b.state IN ('V', 'U') LOCK IN SHARE MODE) THEN
+      SIGNAL SQLSTATE '42S22' SET MYSQL_ERRNO = 1054, MESSAGE_TEXT = 'run nemcon undo install: a column was dropped or renamed in table account or a related one, or routines are missing';
+    END IF;
+  IF @nemcon_capture IS NOT NULL THEN
+    IF (@nemcon_capture = 1 OR @nemcon_capture = 2 AND NOT (@nemcon_restores <=> 1)) THEN
+      INSERT INTO `nemcon_image_account` (tx, seq, op, `old_id`, `old_balance`)
+        VALUES (@nemcon_me, UUID_SHORT(), 'D', OLD.`id`, OLD.`balance`);
+      SET @nemcon_changed_1 = 1, @nemcon_images = @nemcon_images + (@nemcon_capture = 1);
+    END IF;
+    INSERT INTO `nemcon_gone_1_8d99534b` VALUES (OLD.`id`, @nemcon_me) ON DUPLICATE KEY UPDATE nemcon_tx = @nemcon_me;
+  END IF;
+END
+;;
+CREATE OR REPLACE PROCEDURE `nemcon_undo_account` (IN of_tx BIGINT, IN of_seq BIGINT UNSIGNED, OUT problem TEXT CHARACTER SET utf8mb4)
+  MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE nemcon_image ROW TYPE OF `nemcon_image_account`;
+  DECLARE difference, failure TEXT CHARACTER SET utf8mb4;
+  DECLARE as_before BOOLEAN DEFAULT FALSE;
+  DECLARE CONTINUE HANDLER FOR NOT FOUND BEGIN END;
+  SELECT * INTO nemcon_image FROM `nemcon_image_account` i WHERE i.tx = of_tx AND i.seq = of_seq;
+  BEGIN
+    DECLARE EXIT HANDLER FOR 1020, 1205, 1213, 1021, 1030, 1037, 1038, 1041, 1114, 1197, 1206, 1047, 1290, 1836, 1053, 1317, 1927, 1969 RESIGNAL;
+    DECLARE EXIT HANDLER FOR SQLEXCEPTION GET DIAGNOSTICS CONDITION 1 failure = MESSAGE_TEXT;
+    IF nemcon_image.op <> 'D' THEN
+      SET difference = IF(nemcon_image.op = 'I', NULL, 'it is gone');
+      SELECT CONCAT_WS('; ', IF(nemcon_image.`new_id` IS NULL OR `account`.`id` <=> nemcon_image.`new_id`, NULL, CONCAT('id is ', IFNULL(LEFT(`account`.`id`, 60), 'NULL'), ', the branch had left ', IFNULL(LEFT(nemcon_image.`new_id`, 60), 'NULL'), ' and found ', IFNULL(LEFT(nemcon_image.`old_id`, 60), 'NULL'))),
+        IF(nemcon_image.`new_balance` IS NULL OR `account`.`balance` <=> nemcon_image.`new_balance`, NULL, CONCAT('balance is ', IFNULL(LEFT(`account`.`balance`, 60), 'NULL'), ', the branch had left ', IFNULL(LEFT(nemcon_image.`new_balance`, 60), 'NULL'), ' and found ', IFNULL(LEFT(nemcon_image.`old_balance`, 60), 'NULL'))))
+        INTO difference FROM `account` WHERE `account`.`id` = nemcon_image.`new_id` FOR UPDATE;
+    END IF;
+    IF nemcon_image.op <> 'I' AND IFNULL(difference, '-') <> '' OR nemcon_image.op = 'U' AND NOT (nemcon_image.`new_id` <=> nemcon_image.`old_id`) THEN -- another row may have got what was meant for this one
+      SELECT `account`.`id` <=> nemcon_image.`old_id` AND `account`.`balance` <=> nemcon_image.`old_balance` INTO as_before FROM `account` WHERE `account`.`id` = nemcon_image.`old_id` FOR UPDATE;
+    END IF;
+    IF difference IS NULL AND nemcon_image.op = 'I' OR as_before THEN -- IGNORE has left it as it was, after its triggers had run
+      SET difference = '';
+    ELSEIF IFNULL(difference, '') = '' THEN
+      SET @nemcon_restores = 1, @nemcon_of = of_tx, @nemcon_seq = of_seq;
+      CASE nemcon_image.op
+      WHEN 'I' THEN
+        DELETE FROM `account` WHERE `account`.`id` = nemcon_image.`new_id`;
+      WHEN 'U' THEN
+        UPDATE `account` SET `id` = nemcon_image.`old_id`, `balance` = nemcon_image.`old_balance` WHERE `account`.`id` = nemcon_image.`new_id`;
+      ELSE
+        INSERT INTO `account` (`id`, `balance`) VALUES (nemcon_image.`old_id`, nemcon_image.`old_balance`);
+      END CASE;
+      IF nemcon_image.op = 'I' THEN
+        SELECT 'it is still there after it was deleted' INTO failure FROM `account` WHERE `account`.`id` = nemcon_image.`new_id` FOR UPDATE;
+      ELSE
+        SET failure = 'it is missing after it was written';
+        SELECT CONCAT_WS('; ', IF(`account`.`id` <=> nemcon_image.`old_id`, NULL, CONCAT('id is ', IFNULL(LEFT(`account`.`id`, 60), 'NULL'), ' instead of ', IFNULL(LEFT(nemcon_image.`old_id`, 60), 'NULL'))),
+          IF(`account`.`balance` <=> nemcon_image.`old_balance`, NULL, CONCAT('balance is ', IFNULL(LEFT(`account`.`balance`, 60), 'NULL'), ' instead of ', IFNULL(LEFT(nemcon_image.`old_balance`, 60), 'NULL'))))
+          INTO failure FROM `account` WHERE `account`.`id` = nemcon_image.`old_id` FOR UPDATE;
+      END IF;
+    END IF;
+  END;
+  SET @nemcon_restores = NULL;
+  IF failure <> '' THEN
+    SET difference = CONCAT('not restored: ', failure, CASE nemcon_image.op WHEN 'I' THEN '' WHEN 'U' THEN '' ELSE '' END);
+  END IF;
+  SET problem = IF(difference <> '', CONCAT('account', ' | ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(IFNULL(nemcon_image.`new_id`, nemcon_image.`old_id`), 60), 'NULL'))), ' | ', difference, IF(nemcon_image.op = 'I', '', CONCAT('; its old values: ', CONCAT_WS(', ', CONCAT('id=', IFNULL(LEFT(nemcon_image.`old_id`, 60), 'NULL')), CONCAT('balance=', IFNULL(LEFT(nemcon_image.`old_balance`, 60), 'NULL')))))), NULL);
+END
+;;
+CREATE OR REPLACE PROCEDURE `nemcon_prune_account` (IN me BIGINT) MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE of_seq BIGINT UNSIGNED;
+  DECLARE skipped CURSOR FOR SELECT i.seq FROM `nemcon_image_account` i WHERE i.tx = me AND i.op <> 'I' AND (
+    SELECT NOT (ABS(t.nemcon_tx) <=> me) AND t.`id` <=> i.`old_id` AND t.`balance` <=> i.`old_balance`
+      FROM `account` t WHERE t.`id` = i.`old_id` LOCK IN SHARE MODE);
+  DECLARE EXIT HANDLER FOR NOT FOUND BEGIN END;
+  OPEN skipped;
+  LOOP
+    FETCH skipped INTO of_seq;
+    DELETE FROM `nemcon_image_account` WHERE tx = me AND seq = of_seq;
+  END LOOP;
+END
+;;
+CREATE OR REPLACE SQL SECURITY DEFINER VIEW `nemcon_settled_account` AS
+  SELECT t.`id`, t.`balance` FROM `account` t
+    WHERE t.nemcon_tx IS NULL OR NOT EXISTS (SELECT 1 FROM nemcon_branch b WHERE b.tx = ABS(t.nemcon_tx) AND b.state IN ('V', 'U') AND b.place <> b.tx)
+  UNION ALL
+  SELECT i.`old_id` AS `id`, i.`old_balance` AS `balance` FROM nemcon_branch b JOIN `nemcon_image_account` i ON i.tx = b.tx
+    WHERE b.state IN ('V', 'U') AND b.place <> b.tx AND i.op <> 'I'
+      AND NOT EXISTS (SELECT 1 FROM `nemcon_image_account` earlier WHERE earlier.tx = i.tx AND earlier.seq < i.seq AND earlier.`new_id` = i.`old_id`)
+;;
+CREATE OR REPLACE SQL SECURITY DEFINER VIEW nemcon_branches AS
+  SELECT gtrid, bqual, state, place, application, since, shipped, tx FROM nemcon_branch
+;;
+CREATE OR REPLACE SQL SECURITY DEFINER VIEW nemcon_images AS
+  SELECT 1 AS number, tx, seq, op FROM `nemcon_image_account`
+;;
+CREATE OR REPLACE FUNCTION nemcon_holders () RETURNS VARCHAR(400) CHARACTER SET utf8mb4 READS SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE who VARCHAR(300) CHARACTER SET utf8mb4;
+  DECLARE EXIT HANDLER FOR SQLEXCEPTION RETURN 'another transaction holds a row that is needed; GRANT PROCESS to the definer of this procedure to see which';
+  SELECT GROUP_CONCAT('connection ', t.trx_mysql_thread_id, ' of ', IFNULL(p.USER, '?'), ', since ', TIMESTAMPDIFF(SECOND, t.trx_started, NOW()), ' s' ORDER BY t.trx_started SEPARATOR '; ')
+    INTO who FROM information_schema.INNODB_TRX t LEFT JOIN information_schema.PROCESSLIST p ON p.ID = t.trx_mysql_thread_id
+    WHERE t.trx_rows_locked > 0 AND t.trx_mysql_thread_id <> CONNECTION_ID();
+  RETURN LEFT(CONCAT('another transaction holds a row that is needed', IFNULL(CONCAT(', one of: ', who), '')), 400);
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_restore (IN of_tx BIGINT, IN me BIGINT, IN leave_changed BOOLEAN, INOUT left_alone LONGTEXT CHARACTER SET utf8mb4)
+  MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE of_seq, started BIGINT UNSIGNED;
+  DECLARE of_number INT;
+  DECLARE caused INT DEFAULT 0;
+  DECLARE problem TEXT CHARACTER SET utf8mb4;
+  DECLARE capture_before INT DEFAULT @nemcon_capture;
+  DECLARE keys_before INT DEFAULT @@foreign_key_checks;
+  DECLARE zone_before VARCHAR(64) DEFAULT @@time_zone;
+  DECLARE changes CURSOR FOR SELECT number, seq FROM nemcon_images WHERE tx = of_tx ORDER BY seq DESC;
+  DECLARE CONTINUE HANDLER FOR NOT FOUND BEGIN END;
+  DECLARE EXIT HANDLER FOR SQLEXCEPTION
+  BEGIN
+    SET @nemcon_capture = capture_before, @nemcon_undoing = NULL, @nemcon_restores = NULL, SESSION time_zone = zone_before, SESSION foreign_key_checks = keys_before;
+    RESIGNAL;
+  END;
+  SET @nemcon_capture = NULL, @nemcon_undoing = 1, SESSION time_zone = '+00:00', SESSION foreign_key_checks = 0;
+  OPEN changes;
+  each_change: LOOP
+    SET of_number = NULL, caused = caused + 1;
+    IF @nemcon_capture = 2 AND started IS NOT NULL THEN
+      SELECT number, seq INTO of_number, of_seq FROM nemcon_images WHERE tx = me AND seq > started ORDER BY seq DESC LIMIT 1;
+    END IF;
+    IF of_number IS NULL THEN
+      FETCH changes INTO of_number, of_seq;
+      IF of_number IS NULL THEN LEAVE each_change; END IF;
+      SET caused = 0, started = UUID_SHORT();
+    END IF;
+    IF leave_changed THEN SAVEPOINT nemcon_change; END IF;
+    IF caused > 1000000 THEN
+      SELECT CONCAT(MAX(g.name), ' | ? | not restored: the triggers of the application fire each other without end'), NULL
+        INTO problem, started FROM nemcon_guarded_table g WHERE g.number = of_number;
+    ELSE
+      CASE of_number
+      WHEN 1 THEN CALL `nemcon_undo_account`(IF(caused > 0, me, of_tx), of_seq, problem);
+      END CASE;
+    END IF;
+    IF problem IS NOT NULL AND leave_changed THEN
+      ROLLBACK TO SAVEPOINT nemcon_change;
+      SET left_alone = CONCAT(left_alone, REPLACE(REPLACE(problem, '\r', ' '), '\n', ' '), '\n');
+    ELSEIF problem IS NOT NULL THEN
+      SET @nemcon_problem = problem, problem = LEFT(problem, 500);
+      SIGNAL SQLSTATE 'NU001' SET MYSQL_ERRNO = 30301, MESSAGE_TEXT = problem;
+    END IF;
+    IF caused > 0 THEN
+      CASE of_number
+      WHEN 1 THEN DELETE FROM `nemcon_image_account` WHERE tx = me AND seq = of_seq;
+      END CASE;
+    END IF;
+  END LOOP;
+  CLOSE changes;
+  SET @nemcon_capture = capture_before, @nemcon_undoing = NULL, @nemcon_restores = NULL, SESSION time_zone = zone_before, SESSION foreign_key_checks = keys_before;
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_undo (IN the_gtrid VARBINARY(28), IN the_bqual VARBINARY(12), IN leave_changed BOOLEAN)
+  MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE of_tx, me BIGINT;
+  DECLARE of_state CHAR(1);
+  DECLARE missing, of_images INT DEFAULT 0;
+  DECLARE why, left_alone LONGTEXT CHARACTER SET utf8mb4 DEFAULT '';
+  DECLARE code INT;
+  DECLARE wait_before INT DEFAULT @@innodb_lock_wait_timeout;
+  DECLARE CONTINUE HANDLER FOR NOT FOUND BEGIN END;
+  DECLARE EXIT HANDLER FOR SQLEXCEPTION
+  BEGIN
+    GET DIAGNOSTICS CONDITION 1 code = MYSQL_ERRNO;
+    ROLLBACK;
+    SET SESSION innodb_lock_wait_timeout = wait_before;
+    SAVEPOINT nemcon;
+    IF code = 1205 THEN
+      SET why = nemcon_holders();
+      RESIGNAL SET MESSAGE_TEXT = why;
+    END IF;
+    RESIGNAL;
+  END;
+  IF CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF') THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290, MESSAGE_TEXT = 'the server is read-only (read_only is ON), so the undo log cannot be changed'; END IF;
+  SET @nemcon_problem = NULL, SESSION innodb_lock_wait_timeout = 2;
+  ROLLBACK;
+  SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+  START TRANSACTION;
+  SELECT tx, state INTO of_tx, of_state FROM nemcon_branch WHERE gtrid = the_gtrid AND bqual = the_bqual FOR UPDATE;
+  IF of_tx IS NULL THEN
+    INSERT IGNORE INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since, shipped)
+      VALUES (NEXTVAL(nemcon_number), the_gtrid, the_bqual, 'R', 0, '', UNIX_TIMESTAMP(SYSDATE(3)) * 1000, 2);
+    IF ROW_COUNT() = 0 THEN -- it has voted at this moment
+      SELECT tx, state INTO of_tx, of_state FROM nemcon_branch WHERE gtrid = the_gtrid AND bqual = the_bqual FOR UPDATE;
+    END IF;
+  END IF;
+  IF of_state IN ('V', 'U') THEN -- first of all whoever waits for its rows is told to let them go
+    UPDATE nemcon_branch SET state = 'U', worker = CONNECTION_ID() WHERE tx = of_tx;
+    BEGIN
+      DECLARE EXIT HANDLER FOR 1205
+      BEGIN
+        IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
+        INSERT INTO nemcon_news (behind, ended) VALUES (NEXTVAL(nemcon_number), CONCAT(' ', of_tx, '=U'));
+      END;
+      INSERT INTO nemcon_news (behind, ended) VALUES (NEXTVAL(nemcon_number), CONCAT(' ', of_tx, '=U'));
+    END;
+    COMMIT;
+    EXECUTE IMMEDIATE CONCAT('DO SETVAL(nemcon_told, ', LAST_INSERT_ID(), ')');
+    COMMIT; -- without auto-commit even the sequence has begun a transaction
+    SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+    START TRANSACTION;
+    SET me = NEXTVAL(nemcon_number);
+    SET of_state = NULL;
+    SELECT state INTO of_state FROM nemcon_branch WHERE tx = of_tx AND worker = CONNECTION_ID() FOR UPDATE;
+    IF IFNULL(of_state, '') <> 'U' THEN
+      SIGNAL SQLSTATE '40001' SET MESSAGE_TEXT = 'another connection undoes this branch at the same time';
+    END IF;
+    SELECT IFNULL(MAX(images), 0) - (SELECT COUNT(*) FROM nemcon_images i WHERE i.tx = of_tx), MAX(images) INTO missing, of_images FROM nemcon_branch WHERE tx = of_tx;
+    IF missing > 0 THEN
+      SET why = CONCAT('nemcon_images | tx=', of_tx, ' | ', missing, ' of ', of_images, ' images are gone, so not all can be taken back');
+      IF NOT leave_changed THEN SIGNAL SQLSTATE 'NU001' SET MYSQL_ERRNO = 30301, MESSAGE_TEXT = why; END IF;
+      SET left_alone = CONCAT(why, '\n');
+    END IF;
+    CALL nemcon_restore(of_tx, me, leave_changed, left_alone);
+    DELETE FROM `nemcon_image_account` WHERE tx IN (of_tx, me);
+    DELETE FROM `nemcon_gone_1_8d99534b` WHERE nemcon_tx IN (of_tx, me);
+    UPDATE nemcon_branch SET state = 'R', worker = NULL, shipped = 2 WHERE tx = of_tx;
+    SET of_state = 'R';
+  END IF;
+  COMMIT;
+  SET SESSION innodb_lock_wait_timeout = wait_before;
+  SAVEPOINT nemcon;
+  SELECT IFNULL(of_state, 'R') AS state, left_alone;
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_join () MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  IF CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF') THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290, MESSAGE_TEXT = 'the server is read-only (read_only is ON), so the undo log cannot be changed'; END IF;
+  SET @nemcon_capture = IF(NEXTVAL(nemcon_number) > 0, 1, NULL), @nemcon_silent = NULL, @nemcon_images = 0, @nemcon_intent = NULL;
+  COMMIT;
+  SET autocommit = 0;
+  SAVEPOINT nemcon;
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_leave () SQL SECURITY DEFINER
+BEGIN
+  SET @nemcon_capture = NULL, @nemcon_silent = NULL, @nemcon_intent = NULL;
+  SET autocommit = 1;
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_vote (IN the_gtrid VARBINARY(28), IN the_bqual VARBINARY(12), IN how TINYINT)
+  MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE me BIGINT DEFAULT LASTVAL(nemcon_number);
+  DECLARE images_now INT DEFAULT 0;
+  DECLARE EXIT HANDLER FOR 1062 SIGNAL SQLSTATE '40000'
+    SET MYSQL_ERRNO = 30302, MESSAGE_TEXT = 'the branch was undone before it voted';
+  DECLARE EXIT HANDLER FOR 1305 SIGNAL SQLSTATE '2D000'
+    SET MYSQL_ERRNO = 30304, MESSAGE_TEXT = 'a statement has committed or rolled back the work before its end; look for COMMIT and DDL in routines';
+  IF @nemcon_silent = 1 AND how <> 1 THEN
+    SIGNAL SQLSTATE '25000' SET MYSQL_ERRNO = 30303,
+      MESSAGE_TEXT = 'nemcon.undo.firstDecides is set, so nothing is kept of what it did, and its commit would have to decide: without locks, and in one process';
+  END IF;
+  IF IFNULL(@nemcon_capture, @nemcon_silent) IS NULL OR me IS NULL THEN
+    SIGNAL SQLSTATE '25000' SET MYSQL_ERRNO = 30303,
+      MESSAGE_TEXT = 'the session has lost its variables, so its work was not captured; let nothing reset it between the pool and the server';
+  END IF;
+  IF CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF') THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290, MESSAGE_TEXT = 'the server is read-only (read_only is ON), so the undo log cannot be changed'; END IF;
+  RELEASE SAVEPOINT nemcon;
+  IF how = 2 AND @nemcon_images IS NOT NULL THEN
+    SET images_now = @nemcon_images;
+  ELSEIF how <> 1 THEN
+    IF @nemcon_changed_1 IS NOT NULL THEN
+      CALL `nemcon_prune_account`(me);
+      SELECT images_now + COUNT(*), NULL INTO images_now, @nemcon_changed_1 FROM `nemcon_image_account` i WHERE i.tx = me;
+    END IF;
+  END IF;
+  IF @nemcon_intent = me THEN
+    CALL nemcon_require_open();
+    UPDATE nemcon_branch SET state = IF(how = 1, 'O', 'V'), place = NEXTVAL(nemcon_number), since = UNIX_TIMESTAMP(SYSDATE(3)) * 1000, images = images_now WHERE tx = me;
+    DELETE FROM nemcon_news WHERE number = -me;
+  ELSE
+    INSERT INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since, images, shipped)
+      VALUES (me, the_gtrid, the_bqual, IF(how = 1, 'O', 'V'), NEXTVAL(nemcon_number), SUBSTRING_INDEX(USER(), '@', 1), UNIX_TIMESTAMP(SYSDATE(3)) * 1000, images_now, IF(@nemcon_silent = 1, 2, 0));
+  END IF;
+  IF how <> 1 THEN
+    INSERT INTO nemcon_news (number, behind) VALUES (-me, LASTVAL(nemcon_number));
+  END IF;
+  COMMIT;
+  SAVEPOINT nemcon;
+  SET @nemcon_images = 0, @nemcon_intent = NULL;
+  IF @nemcon_waited IS NOT NULL THEN
+    SELECT @nemcon_waited AS nemcon_waited;
+    SET @nemcon_waited = NULL;
+  END IF;
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_rollback (IN the_gtrid VARBINARY(28), IN the_bqual VARBINARY(12))
+  MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE me BIGINT DEFAULT LASTVAL(nemcon_number);
+  DECLARE ended BOOLEAN DEFAULT FALSE;
+  DECLARE has_intent BOOLEAN DEFAULT @nemcon_intent = me;
+  BEGIN
+    DECLARE EXIT HANDLER FOR 1305 SET ended = TRUE;
+    RELEASE SAVEPOINT nemcon;
+  END;
+  ROLLBACK;
+  SET @nemcon_intent = NULL;
+  IF ended THEN
+    SET autocommit = 0;
+  END IF;
+  IF ended AND has_intent THEN
+    CALL nemcon_undo(the_gtrid, the_bqual, FALSE);
+    DO NEXTVAL(nemcon_number); -- the next branch needs a number that no row has
+  ELSEIF ended AND EXISTS (SELECT 1 FROM nemcon_images WHERE tx = me) THEN
+    INSERT INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since)
+      VALUES (me, the_gtrid, the_bqual, 'V', NEXTVAL(nemcon_number), SUBSTRING_INDEX(USER(), '@', 1), UNIX_TIMESTAMP(SYSDATE(3)) * 1000);
+    INSERT INTO nemcon_news (number, behind) VALUES (-me, LASTVAL(nemcon_number));
+    COMMIT;
+    CALL nemcon_undo(the_gtrid, the_bqual, FALSE);
+  END IF;
+  COMMIT;
+  SAVEPOINT nemcon;
+  SET @nemcon_images = 0;
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_record_intent (IN the_gtrid VARBINARY(28), IN the_bqual VARBINARY(12))
+  MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE me BIGINT DEFAULT LASTVAL(nemcon_number);
+  DECLARE EXIT HANDLER FOR 1062 SIGNAL SQLSTATE '40000'
+    SET MYSQL_ERRNO = 30302, MESSAGE_TEXT = 'the branch was undone before it voted';
+  IF CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF') THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290, MESSAGE_TEXT = 'the server is read-only (read_only is ON), so the undo log cannot be changed'; END IF;
+  IF @nemcon_capture = 1 AND NOT (@nemcon_intent <=> me) THEN
+    INSERT INTO nemcon_branch (tx, gtrid, bqual, state, place, application, since)
+      VALUES (me, the_gtrid, the_bqual, 'V', me, SUBSTRING_INDEX(USER(), '@', 1), UNIX_TIMESTAMP(SYSDATE(3)) * 1000);
+    INSERT INTO nemcon_news (number, behind) VALUES (-me, LASTVAL(nemcon_number));
+    SET @nemcon_intent = me;
+  END IF;
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_commit (IN branches MEDIUMBLOB) MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE at, done INT DEFAULT 0;
+  DECLARE of_gtrid VARBINARY(28);
+  DECLARE of_bqual VARBINARY(12);
+  DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ROLLBACK; RESIGNAL; END;
+  IF CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF') THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290, MESSAGE_TEXT = 'the server is read-only (read_only is ON), so the undo log cannot be changed'; END IF;
+  IF @nemcon_commits IS NULL THEN -- a connection that does nothing else
+    SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED;
+    SET SESSION innodb_lock_wait_timeout = 1, @nemcon_commits = 1;
+  END IF;
+  START TRANSACTION;
+  SET @nemcon_ended = '';
+  WHILE at < LENGTH(branches) DO
+    SET of_gtrid = SUBSTRING(branches, at + 1, 28), of_bqual = SUBSTRING(branches, at + 29, 12);
+    UPDATE nemcon_branch FORCE INDEX (branch) SET state = 'C', worker = IF((@nemcon_ended := CONCAT(@nemcon_ended, ' ', tx, '=C')) IS NULL, NULL, NULL)
+      WHERE gtrid = of_gtrid AND bqual = of_bqual AND state = 'V';
+    SET done = done + ROW_COUNT(), at = at + 40;
+  END WHILE;
+  IF done > 0 THEN
+    BEGIN
+      DECLARE EXIT HANDLER FOR 1205
+      BEGIN
+        IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
+        INSERT INTO nemcon_news (behind, ended) VALUES (NEXTVAL(nemcon_number), @nemcon_ended);
+      END;
+      INSERT INTO nemcon_news (behind, ended) VALUES (NEXTVAL(nemcon_number), @nemcon_ended);
+    END;
+    COMMIT;
+    EXECUTE IMMEDIATE CONCAT('DO SETVAL(nemcon_told, ', LAST_INSERT_ID(), ')');
+  END IF;
+  COMMIT;
+  SELECT done;
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_forget (IN branches MEDIUMBLOB) MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE at INT DEFAULT 0;
+  DECLARE of_tx BIGINT;
+  DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ROLLBACK; RESIGNAL; END;
+  IF CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF') THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290, MESSAGE_TEXT = 'the server is read-only (read_only is ON), so the undo log cannot be changed'; END IF;
+  SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+  START TRANSACTION;
+  WHILE at < LENGTH(branches) DO
+    SELECT MAX(tx) INTO of_tx FROM nemcon_branch
+      WHERE gtrid = SUBSTRING(branches, at + 1, 28) AND bqual = SUBSTRING(branches, at + 29, 12);
+    DELETE FROM nemcon_branch WHERE tx = of_tx;
+    DELETE FROM nemcon_news WHERE number = -of_tx;
+    SET at = at + 40;
+  END WHILE;
+  COMMIT;
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_clean (IN branches_max INT) MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE done, now_ms, newest, highest, settled, settled_behind BIGINT DEFAULT 0;
+  DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ROLLBACK; RESIGNAL; END;
+  IF CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF') THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290, MESSAGE_TEXT = 'the server is read-only (read_only is ON), so the undo log cannot be changed'; END IF;
+  SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+  START TRANSACTION;
+  SET now_ms = UNIX_TIMESTAMP(SYSDATE(3)) * 1000;
+  FOR kept IN (SELECT DISTINCT k.nemcon_tx AS tx FROM `nemcon_gone_1_8d99534b` k LEFT JOIN nemcon_branch b ON b.tx = k.nemcon_tx AND b.state IN ('V', 'U') WHERE b.tx IS NULL LIMIT branches_max) DO
+    BEGIN
+      DECLARE EXIT HANDLER FOR 1205 IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF;
+      SET STATEMENT innodb_lock_wait_timeout = 0 FOR DELETE FROM `nemcon_gone_1_8d99534b` WHERE nemcon_tx = kept.tx;
+      SET done = done + 1;
+    END;
+  END FOR;
+  COMMIT; SET TRANSACTION ISOLATION LEVEL READ COMMITTED; START TRANSACTION;
+  SELECT MAX(last.since), MAX(last.place) INTO newest, highest FROM (
+    (SELECT since, place FROM nemcon_branch WHERE shipped = 0 ORDER BY place DESC LIMIT 1) UNION ALL
+    (SELECT since, place FROM nemcon_branch WHERE shipped = 1 ORDER BY place DESC LIMIT 1) UNION ALL
+    (SELECT since, place FROM nemcon_branch WHERE shipped = 2 ORDER BY place DESC LIMIT 1)) last;
+  FOR old IN (SELECT b.tx, b.place FROM (
+      (SELECT * FROM nemcon_branch WHERE shipped = 1 ORDER BY place LIMIT branches_max) UNION ALL
+      (SELECT * FROM nemcon_branch WHERE shipped = 0 ORDER BY place LIMIT branches_max)) b JOIN nemcon_redo r
+      WHERE b.state IN ('C', 'O') AND b.since < now_ms - r.keep_ms AND b.since < newest - 60000
+        AND (b.shipped = 1 OR r.shipping_until < now_ms - r.keep_ms)
+      ORDER BY b.place LIMIT branches_max) DO
+    DELETE FROM `nemcon_image_account` WHERE tx = old.tx;
+    UPDATE nemcon_branch SET shipped = 2 WHERE tx = old.tx;
+    UPDATE nemcon_redo SET floor = GREATEST(floor, old.place);
+    SET done = done + 1;
+  END FOR;
+  FOR late IN (SELECT tx FROM nemcon_branch
+      WHERE shipped = 2 AND state IN ('R', 'O') AND since < now_ms - 3600000 AND (place < highest OR place = 0) LIMIT branches_max) DO
+    DELETE FROM nemcon_branch WHERE tx = late.tx;
+    DELETE FROM nemcon_news WHERE number = -late.tx;
+    SET done = done + 1;
+  END FOR;
+  FOR ended IN (SELECT v.tx FROM (SELECT -number AS tx FROM nemcon_news WHERE number < 0 ORDER BY number DESC LIMIT branches_max) v LEFT JOIN nemcon_branch b ON b.tx = v.tx
+      WHERE b.tx IS NULL OR b.state NOT IN ('V', 'U') AND b.since < now_ms - 3600000) DO
+    DELETE FROM nemcon_news WHERE number = -ended.tx;
+    SET done = done + 1;
+  END FOR;
+  SET settled = (SELECT next_not_cached_value FROM nemcon_told) - 10 * 20;
+  SET settled_behind = (SELECT behind FROM nemcon_news WHERE number = settled);
+  FOR undecided IN (SELECT b.tx FROM nemcon_branch b JOIN nemcon_news v ON v.number = -b.tx WHERE b.state IN ('V', 'U') AND v.behind < settled_behind LIMIT branches_max) DO
+    BEGIN
+      DECLARE EXIT HANDLER FOR 1205 IF @@innodb_rollback_on_timeout THEN RESIGNAL; END IF; -- somebody waits for it
+      SET STATEMENT innodb_lock_wait_timeout = 0 FOR UPDATE nemcon_news SET behind = settled_behind WHERE number = -undecided.tx;
+    END;
+  END FOR;
+  DELETE FROM nemcon_news WHERE number > 0 AND number < LEAST(settled, (SELECT * FROM (SELECT MIN(number) FROM nemcon_news WHERE number > 0) first) + branches_max)
+    AND at < NOW() - INTERVAL 2 HOUR;
+  COMMIT;
+  SELECT LEAST(done, branches_max) AS done;
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_backlog () READS SQL DATA SQL SECURITY DEFINER
+  SELECT COUNT(*), IFNULL(UNIX_TIMESTAMP(SYSDATE(3)) * 1000 - MIN(since), 0), (SELECT COUNT(DISTINCT nemcon_tx) FROM `nemcon_gone_1_8d99534b`)
+    FROM nemcon_branch WHERE state IN ('V', 'U')
+;;
+CREATE OR REPLACE PROCEDURE nemcon_reaching (OUT written MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin, OUT called MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin)
+  READS SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE new_ones, earlier, any_name, called_name MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+  DECLARE length_before BIGINT DEFAULT @@group_concat_max_len;
+  DECLARE EXIT HANDLER FOR SQLEXCEPTION, SQLWARNING SET written = NULL, called = NULL, SESSION group_concat_max_len = length_before;
+  SET SESSION group_concat_max_len = 16000000;
+  SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR '|') INTO new_ones FROM (SELECT t.TABLE_NAME FROM information_schema.TABLES t WHERE t.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')
+  AND (t.TABLE_NAME NOT LIKE 'nemcon\\_%' OR t.TABLE_NAME = 'nemcon_outbox')
+  AND NOT EXISTS (SELECT 1 FROM nemcon_guarded_table g WHERE g.name = t.TABLE_NAME)
+  AND NOT EXISTS (SELECT 1 FROM nemcon_left_out l WHERE l.name = t.TABLE_NAME)) d;
+  SELECT CONCAT_WS('|', new_ones, GROUP_CONCAT(DISTINCT r.REFERENCED_TABLE_NAME SEPARATOR '|')) INTO new_ones FROM information_schema.REFERENTIAL_CONSTRAINTS r
+    WHERE r.CONSTRAINT_SCHEMA = DATABASE() AND LOCATE(CONCAT('|', r.TABLE_NAME, '|'), CONCAT('|', new_ones, '|')) > 0;
+  SET written = new_ones, called = 'execute';
+  REPEAT
+    SET earlier = CONCAT(written, '|', called);
+    IF earlier NOT REGEXP '^[A-Za-z0-9_]+([|][A-Za-z0-9_]+)*$' THEN SIGNAL SQLSTATE '45000'; END IF;
+    SET any_name = CONCAT('(?i)(?<![a-z_])(', earlier, ')(?![a-z0-9_])'), called_name = CONCAT('(?i)(?<![a-z_])(', called, ')(?![a-z0-9_])');
+    SET called = CONCAT_WS('|', 'execute',
+      (SELECT GROUP_CONCAT(ROUTINE_NAME ORDER BY ROUTINE_NAME SEPARATOR '|') FROM information_schema.ROUTINES
+        WHERE ROUTINE_SCHEMA NOT IN ('sys', 'mysql') AND ROUTINE_NAME NOT LIKE 'nemcon\\_%' AND (IFNULL(ROUTINE_DEFINITION, '') = '' OR CONVERT(ROUTINE_DEFINITION USING utf8mb4) COLLATE utf8mb4_bin REGEXP any_name)),
+      (SELECT GROUP_CONCAT(TABLE_NAME ORDER BY TABLE_NAME SEPARATOR '|') FROM information_schema.VIEWS
+        WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME NOT LIKE 'nemcon\\_%' AND (IFNULL(VIEW_DEFINITION, '') = '' OR CONVERT(VIEW_DEFINITION USING utf8mb4) COLLATE utf8mb4_bin REGEXP called_name)));
+    SET written = CONCAT_WS('|', new_ones,
+      (SELECT GROUP_CONCAT(TABLE_NAME ORDER BY TABLE_NAME SEPARATOR '|') FROM information_schema.VIEWS
+        WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME NOT LIKE 'nemcon\\_%' AND (IFNULL(VIEW_DEFINITION, '') = '' OR CONVERT(VIEW_DEFINITION USING utf8mb4) COLLATE utf8mb4_bin REGEXP any_name)),
+      (SELECT GROUP_CONCAT(EVENT_OBJECT_TABLE ORDER BY EVENT_OBJECT_TABLE SEPARATOR '|') FROM information_schema.TRIGGERS
+        WHERE EVENT_OBJECT_SCHEMA = DATABASE() AND TRIGGER_NAME NOT LIKE 'nemcon\\_%' AND (IFNULL(ACTION_STATEMENT, '') = '' OR CONVERT(ACTION_STATEMENT USING utf8mb4) COLLATE utf8mb4_bin REGEXP any_name)));
+  UNTIL LENGTH(earlier) >= LENGTH(CONCAT(written, '|', called)) END REPEAT;
+  SET SESSION group_concat_max_len = length_before;
+END
+;;
+CREATE OR REPLACE FUNCTION nemcon_manifest (the_table VARCHAR(64) CHARACTER SET utf8mb3 COLLATE utf8mb3_bin) RETURNS CHAR(32) READS SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE columns_now, keys_now, parents_now, triggers_now CHAR(32);
+  DECLARE length_before BIGINT DEFAULT @@group_concat_max_len;
+  SET SESSION group_concat_max_len = 100000000;
+  SELECT MD5(GROUP_CONCAT(COLUMN_NAME, ' ', COLUMN_TYPE, ' ', IFNULL(COLLATION_NAME, ''), ' ', IS_NULLABLE, IS_GENERATED ORDER BY ORDINAL_POSITION))
+    INTO columns_now FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = the_table;
+  SELECT MD5(GROUP_CONCAT(INDEX_NAME, ' ', COLUMN_NAME, ' ', IFNULL(SUB_PART, 0) ORDER BY INDEX_NAME, SEQ_IN_INDEX))
+    INTO keys_now FROM information_schema.STATISTICS WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = the_table AND NON_UNIQUE = 0;
+  SELECT MD5(GROUP_CONCAT(CONSTRAINT_NAME, ' ', REFERENCED_TABLE_NAME, ' ', UPDATE_RULE, DELETE_RULE ORDER BY CONSTRAINT_NAME))
+    INTO parents_now FROM information_schema.REFERENTIAL_CONSTRAINTS WHERE CONSTRAINT_SCHEMA = DATABASE() AND TABLE_NAME = the_table;
+  SELECT MD5(GROUP_CONCAT(TRIGGER_NAME, ' ', ACTION_TIMING, EVENT_MANIPULATION, ACTION_ORDER, IF(TRIGGER_NAME LIKE 'nemcon\\_%', ACTION_STATEMENT, REGEXP_REPLACE(ACTION_STATEMENT, '(--|#)[^\n]*|/[*](?s:.*?)[*]/|[[:space:]]+', ''))
+      ORDER BY ACTION_TIMING, EVENT_MANIPULATION, ACTION_ORDER))
+    INTO triggers_now FROM information_schema.TRIGGERS WHERE EVENT_OBJECT_SCHEMA = DATABASE() AND EVENT_OBJECT_TABLE = the_table;
+  SET SESSION group_concat_max_len = length_before;
+  RETURN MD5(CONCAT_WS(' ', columns_now, keys_now, parents_now, triggers_now));
+END
+;;
+CREATE OR REPLACE PROCEDURE nemcon_damage () COMMENT 'cf612416' MODIFIES SQL DATA SQL SECURITY DEFINER
+BEGIN
+  DECLARE new_tables, written, called MEDIUMTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+  SELECT GROUP_CONCAT(d.TABLE_NAME SEPARATOR ', ') INTO new_tables FROM (SELECT t.TABLE_NAME FROM information_schema.TABLES t WHERE t.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')
+  AND (t.TABLE_NAME NOT LIKE 'nemcon\\_%' OR t.TABLE_NAME = 'nemcon_outbox')
+  AND NOT EXISTS (SELECT 1 FROM nemcon_guarded_table g WHERE g.name = t.TABLE_NAME)
+  AND NOT EXISTS (SELECT 1 FROM nemcon_left_out l WHERE l.name = t.TABLE_NAME)) d;
+  IF new_tables IS NOT NULL THEN
+    CALL nemcon_reaching(written, called);
+  END IF;
+  SELECT IFNULL((SELECT GROUP_CONCAT(g.name COLLATE utf8mb4_bin SEPARATOR ', ') FROM nemcon_guarded_table g WHERE g.manifest <> nemcon_manifest(g.name)),
+      IF(EXISTS (SELECT 1 FROM nemcon_left_out), (SELECT GROUP_CONCAT(DISTINCT l.name SEPARATOR ', ') FROM information_schema.REFERENTIAL_CONSTRAINTS r
+  JOIN nemcon_left_out l ON BINARY l.name = BINARY r.TABLE_NAME
+  JOIN nemcon_guarded_table g ON BINARY g.name = BINARY r.REFERENCED_TABLE_NAME
+  WHERE r.CONSTRAINT_SCHEMA = DATABASE() AND r.UNIQUE_CONSTRAINT_SCHEMA = DATABASE()), NULL)),
+    new_tables,
+    NOT EXISTS (SELECT 1 FROM information_schema.ROUTINES r WHERE r.ROUTINE_TYPE <> 'PROCEDURE' AND r.ROUTINE_SCHEMA NOT IN ('sys', 'mysql') AND r.ROUTINE_NAME NOT LIKE 'nemcon\\_%'),
+    written, called;
+  COMMIT;
+  SAVEPOINT nemcon;
+END
+;;
+DELETE FROM nemcon_left_out
+;;
+DELETE FROM nemcon_guarded_table WHERE name NOT IN ('', 'account')
+;;
+REPLACE INTO nemcon_guarded_table (number, name, image, capture, manifest) VALUES (1, 'account', 'nemcon_image_account', 'UNDO', nemcon_manifest('account'))
