@@ -4,10 +4,12 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.spi.Deadline;
+import io.nemcon.xa.undo.FailedVote;
 import io.nemcon.xa.undo.UndoSession;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The H2 connection of one branch in undo mode. Its changes are recorded in the undo log from the first statement on,
@@ -23,6 +25,9 @@ final class H2UndoSession implements UndoSession {
     private final H2UndoLog undoLog;
 
     private long commitPosition;
+
+    /** The branch, once its vote has been sent. */
+    private @Nullable BranchId voted;
 
     H2UndoSession(H2Connection connection, H2WorkTracker workTracker, WorkGate gate, H2UndoLog undoLog) {
         this.connection = connection;
@@ -47,6 +52,7 @@ final class H2UndoSession implements UndoSession {
 
     @Override
     public void commitPhaseOne(BranchId branch, boolean onePhase) throws SQLException {
+        voted = branch;
         commitPosition = undoLog.toLogPosition(connection.commitPhaseOne(H2Functions.encodeId(branch), onePhase));
     }
 
@@ -58,6 +64,10 @@ final class H2UndoSession implements UndoSession {
     @Override
     public void rollback() throws SQLException {
         connection.rollback();
+        if (voted != null) {
+            FailedVote.requireNoEffect(undoLog.stateOf(connection, voted));
+            connection.rollback();
+        }
     }
 
     /**

@@ -107,7 +107,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, DatabaseLockWaits.Ow
                     settings,
                     place,
                     numbers,
-                    log.triggersCount(),
+                    log,
                     () -> !showsDecidedRows && !isolatesSnapshots && !triggersLock);
             session.begin();
             WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
@@ -131,7 +131,6 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, DatabaseLockWaits.Ow
         Connection own = Drivers.own(connection, settings.url());
         rowLogging.prefer(own);
         MariaDbUndoSession.leave(own, place);
-        connection.setAutoCommit(true);
     }
 
     @Override

@@ -2,15 +2,19 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.engine.ObservedWork;
+import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
 import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.undo.FailedVote;
 import io.nemcon.xa.undo.UndoSession;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.mariadb.jdbc.util.constants.ConnectionState;
 import org.mariadb.jdbc.util.constants.ServerStatus;
 
 /**
@@ -33,6 +37,7 @@ final class MariaDbUndoSession implements UndoSession {
     private final Owner owner;
     private final MariaDbWork work;
     private final AdapterSettings settings;
+    private final MariaDbUndoLog log;
     private final LogPlace place;
     private final AnswerLimit answers;
     private final VoteNumbers numbers;
@@ -48,6 +53,8 @@ final class MariaDbUndoSession implements UndoSession {
     /** Whether a statement had to wait for an undecided branch. */
     private boolean hasWaited;
 
+    private @Nullable SQLException voteError;
+
     /** @param mayCommitLate see {@link UndoSession#usesAsyncPhaseTwo} */
     MariaDbUndoSession(
             BranchId id,
@@ -57,11 +64,12 @@ final class MariaDbUndoSession implements UndoSession {
             AdapterSettings settings,
             LogPlace place,
             VoteNumbers numbers,
-            boolean triggersCount,
+            MariaDbUndoLog log,
             BooleanSupplier mayCommitLate)
             throws SQLException {
         this.isMySql = ServerKind.isMySql(connection);
-        this.triggersCount = triggersCount;
+        this.log = log;
+        this.triggersCount = log.triggersCount();
         this.mayCommitLate = mayCommitLate;
         this.numbers = numbers;
         this.id = id;
@@ -81,14 +89,24 @@ final class MariaDbUndoSession implements UndoSession {
         if (work.isReadOnly()) {
             answers.set();
             leave(connection, place); // there is nothing to capture, and no number could be drawn
-            connection.setAutoCommit(true);
             execute("START TRANSACTION READ ONLY");
             answers.lift();
         } else if (connection.getAutoCommit()) {
             answers.set();
             execute("CALL " + place.prefix() + "nemcon_join()");
-            connection.setAutoCommit(false); // Connector/J does not learn that from the server
+            tellDriverOfManualCommit();
             answers.lift();
+        }
+    }
+
+    /**
+     * Connector/J does not learn from the server that auto-commit is off. MariaDB's driver does, but after a reconnect it
+     * restores only the settings that are flagged. The new session would commit each statement, uncaptured.
+     */
+    private void tellDriverOfManualCommit() throws SQLException {
+        connection.setAutoCommit(false);
+        if (Drivers.isMariaDb(connection)) {
+            ((org.mariadb.jdbc.Connection) connection).getContext().addStateFlag(ConnectionState.STATE_AUTOCOMMIT);
         }
     }
 
@@ -112,6 +130,7 @@ final class MariaDbUndoSession implements UndoSession {
     static void leave(Connection connection, LogPlace place) throws SQLException {
         if (!connection.getAutoCommit()) {
             execute(connection, "CALL " + place.prefix() + "nemcon_leave()");
+            connection.setAutoCommit(true); // Connector/J does not learn that from the server
         }
     }
 
@@ -128,9 +147,6 @@ final class MariaDbUndoSession implements UndoSession {
         answers.set();
         if (work.isReadOnly()) {
             execute("COMMIT");
-        } else if (isMySql) {
-            execute("COMMIT");
-            execute("SAVEPOINT nemcon");
         } else {
             endRead();
         }
@@ -138,7 +154,12 @@ final class MariaDbUndoSession implements UndoSession {
     }
 
     private void endRead() throws SQLException {
-        execute("BEGIN NOT ATOMIC COMMIT; SAVEPOINT nemcon; END");
+        if (isMySql) {
+            execute("COMMIT");
+            execute("SAVEPOINT nemcon");
+        } else {
+            execute("BEGIN NOT ATOMIC COMMIT; SAVEPOINT nemcon; END");
+        }
     }
 
     /** A writer that meets the branch before waits for it. */
@@ -167,6 +188,7 @@ final class MariaDbUndoSession implements UndoSession {
         try {
             hasWaited = isMySql ? numbers.send(connection, vote) : numbers.run(connection, vote);
         } catch (SQLException e) {
+            voteError = e;
             throw RowProblems.isReport(e) ? failedRehearsal(e) : e;
         }
     }
@@ -198,6 +220,18 @@ final class MariaDbUndoSession implements UndoSession {
                 work.isReadOnly()
                         ? "ROLLBACK"
                         : "CALL " + place.prefix() + "nemcon_rollback(" + MariaDbXid.pair(id) + ")");
+        if (voteError != null) {
+            requireNoEffect(voteError);
+        }
+    }
+
+    private void requireNoEffect(SQLException error) throws SQLException {
+        if (MariaDbErrors.is(error, MariaDbUndoSchema.NOT_CAPTURED)) {
+            // The driver may have repeated the vote in a new session, while the first one is still committing.
+            throw error;
+        }
+        FailedVote.requireNoEffect(log.stateOf(connection, id));
+        endRead();
     }
 
     @Override

@@ -82,6 +82,10 @@ public interface UndoSession {
         return piggybacked.isEmpty();
     }
 
+    /**
+     * Rolls back the local transaction. Throws unless that is certain to leave nothing of the branch: an error of the
+     * vote does not prove that the vote failed.
+     */
     void rollback() throws SQLException;
 
     /**

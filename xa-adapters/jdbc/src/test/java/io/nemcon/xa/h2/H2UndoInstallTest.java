@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.PrepareAnswer;
+import io.nemcon.core.commit.Ended;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.h2.undo.UndoFunctions;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.undo.install.UndoSchema.Capture;
 import io.nemcon.xa.undo.install.UndoSchema.Choice;
@@ -14,6 +16,7 @@ import io.nemcon.xa.undo.install.UndoSchema.Difference;
 import io.nemcon.xa.undo.install.UndoSchema.Script;
 import io.nemcon.xa.undo.install.UndoSchema.Step;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -267,6 +270,43 @@ class H2UndoInstallTest extends H2UndoFixture {
 
         NemconDataSource openDataSource() throws SQLException {
             return open("shop");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"id int primary key, n int", "id uuid primary key, n int", "code int primary key, n int"})
+    void schemaThatWasDroppedAndCreatedAgainIsGuardedAgain(String columns) throws SQLException {
+        runSql("create schema shop", "create table shop.item (id int primary key, n int)");
+        install("shop.item");
+        transactions.begin();
+        execute(open("before"), "insert into shop.item values (1, 1)");
+        transactions.commit();
+        runSql("drop schema shop cascade", "create schema shop", "create table shop.item (" + columns + ")");
+
+        install("shop.item");
+
+        undo(executeAndPrepare(open("shop"), "insert into shop.item values (repeat('0', 32), 2)"));
+        assertThat(queryRows("select * from shop.item")).isEmpty();
+    }
+
+    @Test
+    void errorAfterTheCommitIsNotReportedAsRollback() throws SQLException {
+        install();
+        runSql("drop alias nemcon.vote", "create alias nemcon.vote for '" + FailingVote.class.getName() + ".vote'");
+        withdrawTen(open("shop"));
+
+        assertThat(transactions.commitOnePhase().ended()).isEqualTo(Ended.COMMITTED);
+        assertThat(queryRows("select * from account")).contains("1,90");
+    }
+
+    /** A vote that fails after it has committed. */
+    public static final class FailingVote {
+        private FailingVote() {}
+
+        public static long vote(Connection connection, byte[] id, boolean onePhase, String application)
+                throws SQLException {
+            UndoFunctions.vote(connection, id, onePhase, application);
+            throw new SQLException("cancelled", "57014", 57014);
         }
     }
 }

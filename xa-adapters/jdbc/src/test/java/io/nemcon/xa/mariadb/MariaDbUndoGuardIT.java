@@ -8,6 +8,7 @@ import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.undo.ChangedRowException;
 import io.nemcon.xa.undo.UndoLog.State;
@@ -16,7 +17,10 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -198,6 +202,43 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
         }
     }
 
+    /** A gap lock stops the undo between drawing the number of its notification and inserting it. */
+    @Test
+    void aWriterLearnsOfAnUndoWhoseNotificationWasOvertaken() throws Exception {
+        String before = all("person", "pet");
+        commit(voted(orders, "update account set balance = 1 where id = 1"));
+        Transaction transaction = voted(orders, "update person set age = 11 where id = 1");
+        long drawn = Long.parseLong(ask("select max(number) + 1 from nemcon_news"));
+        try (Connection gap = connect();
+                Connection writer = patient()) {
+            writer.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+            gap.setAutoCommit(false);
+            ask(gap, "select 1 from nemcon_news where number = " + drawn + " for update");
+            Future<State> undo = inBackground(() -> undo(transaction));
+            await().until(() ->
+                    ask("select 1 from information_schema.processlist where info like 'INSERT INTO nemcon_news%'")
+                            != null);
+            execute( // as the end of another branch does
+                    ServerKind.isMySql(gap)
+                            ? "insert into nemcon_told values ((" + drawn + " << 24) + 1)"
+                            : "do setval(nemcon_told, " + drawn + ")");
+            Future<String> refusal = inBackground(() -> refused(writer, "update person set age = 12 where id = 1"));
+            await().until(() -> ask("select 1 from information_schema.processlist where state = 'User sleep'") != null);
+
+            gap.rollback();
+
+            assertThat(undo.get()).isEqualTo(State.UNDONE);
+            assertThat(refusal.get()).contains("being undone");
+        }
+        assertThat(all("person", "pet")).isEqualTo(before);
+    }
+
+    private static <T> Future<T> inBackground(Callable<T> work) {
+        FutureTask<T> task = new FutureTask<>(work);
+        new Thread(task).start();
+        return task;
+    }
+
     @Test
     void anUndoThatWaitsForARowSaysWhoMayHoldIt() throws Exception {
         String before = all("person", "pet");
@@ -354,6 +395,19 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
         assertThat(answer.why()).contains("committed or rolled back");
         assertThat(all("person", "pet")).isEqualTo(before);
         commit(voted(orders, "update person set age = 14 where id = 1"));
+    }
+
+    @Test
+    void aConnectionThatLostItsVariablesVotesNoAndServesNoOtherBranch() throws Exception {
+        String before = all("person", "pet");
+        Transaction transaction = transactions.begin();
+        execute(orders, "set @nemcon_capture = null");
+        execute(orders, "update person set age = 11 where id = 1");
+
+        assertThat(endWorkAndGetBranch(transaction).prepare().vote()).hasToString("NO");
+        transaction.branch("orders").release();
+
+        assertUndone(voted(orders, "update person set age = 12 where id = 1"), before);
     }
 
     /** Ends a branch's session as the death of its application would, and returns the branches that an agent finds. */

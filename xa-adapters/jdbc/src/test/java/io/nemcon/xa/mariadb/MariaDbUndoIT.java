@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
+import io.nemcon.core.commit.Ended;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
@@ -140,5 +141,20 @@ class MariaDbUndoIT extends MariaDbUndoBank {
         assertThat(ask("show create table account")).isEqualTo("account");
         assertThat(ask("select count(*) from information_schema.columns where table_schema = database()"))
                 .isEqualTo("2");
+    }
+
+    @Test
+    void anErrorAfterTheCommitIsNotReportedAsARollback() throws Exception {
+        NemconDataSource orders = watched();
+        String vote = ask("select routine_definition from information_schema.routines"
+                + " where routine_schema = database() and routine_name = 'nemcon_vote'");
+        execute(
+                "drop procedure nemcon_vote",
+                "create procedure nemcon_vote (the_gtrid varbinary(28), the_bqual varbinary(12), how tinyint) begin "
+                        + vote + "; signal sqlstate '45000'; end");
+        withdrawTen(orders);
+
+        assertThat(transactions.commitOnePhase().ended()).isEqualTo(Ended.COMMITTED);
+        assertThat(ask("select balance from account where id = 1")).isEqualTo("90");
     }
 }

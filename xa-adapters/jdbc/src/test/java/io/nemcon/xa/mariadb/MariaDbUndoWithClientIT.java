@@ -1,8 +1,10 @@
 package io.nemcon.xa.mariadb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
@@ -10,6 +12,7 @@ import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.TestMariaDb;
 import io.nemcon.xa.undo.Undo;
+import jakarta.transaction.RollbackException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -18,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two databases in undo mode under a real client that would let a database decide. */
 class MariaDbUndoWithClientIT {
@@ -116,5 +121,45 @@ class MariaDbUndoWithClientIT {
 
         assertThat(balances()).isEqualTo("90 110");
         await().until(() -> ask("stock", "select state from nemcon_branch where shipped = 0"), "C"::equals);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, ''", "true, ''", "true, &transactionReplay=true"})
+    void aDriverThatReconnectsCommitsNothingOfTheBranch(boolean afterAWrite, String options) throws Exception {
+        try (HikariDataSource pool = new HikariDataSource()) {
+            pool.setJdbcUrl(url("orders").replace("mariadb:", "mariadb:sequential:") + options);
+            pool.setMaximumPoolSize(1);
+            try (NemconDataSource borrowing = NemconDataSource.builder(nemcon, "borrowing")
+                    .url(url("orders"))
+                    .borrowFrom(pool)
+                    .mode(Mode.UNDO)
+                    .examine(false)
+                    .build()) {
+                long session;
+                try (Connection connection = pool.getConnection()) {
+                    session =
+                            connection.unwrap(org.mariadb.jdbc.Connection.class).getThreadId();
+                }
+                nemcon.userTransaction().begin();
+                borrowing.getConnection().close();
+                if (afterAWrite) {
+                    add(borrowing, -1);
+                }
+                TestMariaDb.execute(url("orders"), "kill " + session);
+                for (int attempt = 0; attempt < 2; attempt++) {
+                    try {
+                        add(borrowing, -10);
+                    } catch (SQLException lost) {
+                        // The application tries again.
+                    }
+                }
+
+                assertThatThrownBy(nemcon.userTransaction()::commit).isInstanceOf(RollbackException.class);
+
+                assertThat(balances()).isEqualTo("100 100");
+                transfer(borrowing, stock);
+                assertThat(balances()).isEqualTo("90 110");
+            }
+        }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mysql.cj.conf.PropertySet;
 import com.mysql.cj.jdbc.JdbcConnection;
+import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.mysql.MySqlAdapter;
@@ -32,6 +33,23 @@ class MySqlConnectorJUndoIT extends MySqlUndoIT {
             PropertySet options = connection.unwrap(JdbcConnection.class).getPropertySet();
 
             assertThat(options.getBooleanProperty("autoReconnect").getValue()).isFalse();
+        }
+    }
+
+    @Test
+    void aBorrowedConnectionGoesBackWithoutAutoCommit() throws SQLException {
+        install();
+        try (HikariDataSource pool = new HikariDataSource()) {
+            pool.setJdbcUrl(TestMySql.withMySqlScheme(url) + "&useLocalSessionState=true");
+            pool.setAutoCommit(false);
+            pool.setMaximumPoolSize(1);
+            try (NemconDataSource orders = builder("orders").borrowFrom(pool).build()) {
+                commit(voted(orders, WITHDRAW_TEN));
+
+                try (Connection returned = pool.getConnection()) {
+                    assertThat(ask(returned, "select @@autocommit")).isEqualTo("0");
+                }
+            }
         }
     }
 }
