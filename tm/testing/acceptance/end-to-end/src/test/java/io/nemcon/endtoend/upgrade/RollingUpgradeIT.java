@@ -33,7 +33,8 @@ import org.junit.jupiter.api.Timeout;
 class RollingUpgradeIT extends EndToEnd {
 
     private static final String RELEASED_COMMAND_LINE = "io.nemcon.samples.NemconCommand";
-    private static final String RELEASED_APPLICATION = "io.nemcon.samples.demo.app.TransferApp";
+    private static final String SAMPLES_APPLICATION = "io.nemcon.samples.demo.app.TransferApp";
+    private static final String DEMO_APPLICATION = "io.nemcon.demo.app.TransferApp";
     private static final String CURRENT_APPLICATION = TransferApp.class.getName();
     private static final long BALANCE_EACH = 1_000;
     private static final int COMMITS_PER_PHASE = 20;
@@ -45,29 +46,36 @@ class RollingUpgradeIT extends EndToEnd {
 
     @Test
     void noCommitIsLostInAnUpgradeFromTheLatestRelease() throws Exception {
-        upgrade(Releases.builtFrom("cc0032a"), 11, JvmLaunch.SMALL);
+        upgrade(Releases.builtFrom("8fbd05a"), DEMO_APPLICATION, 13, JvmLaunch.SMALL);
+    }
+
+    @Test
+    @Tag("release")
+    void noCommitIsLostInAnUpgradeFromLedgerVersion11() throws Exception {
+        upgrade(Releases.builtFrom("cc0032a"), SAMPLES_APPLICATION, 11, JvmLaunch.SMALL);
     }
 
     @Test
     @Tag("release")
     void noCommitIsLostInAnUpgradeFromLedgerVersion6() throws Exception {
-        upgrade(Releases.builtFrom("00b69b7"), 6, JvmLaunch.SMALL);
+        upgrade(Releases.builtFrom("00b69b7"), SAMPLES_APPLICATION, 6, JvmLaunch.SMALL);
     }
 
     @Test
     @Tag("release")
     void noCommitIsLostInAnUpgradeFromTheReleaseWithRocksDb() throws Exception {
-        upgrade(Releases.builtFrom("1f3b3e2"), 1, Releases.currentWithLogTakeover());
+        upgrade(Releases.builtFrom("1f3b3e2"), SAMPLES_APPLICATION, 1, Releases.currentWithLogTakeover());
     }
 
-    private void upgrade(JvmLaunch release, int ledgerVersion, JvmLaunch current) throws Exception {
+    private void upgrade(JvmLaunch release, String oldMainClass, int ledgerVersion, JvmLaunch current)
+            throws Exception {
         databases = startDatabases();
         databases.create(BankApplication.ACCOUNTS, BALANCE_EACH);
         group = teardown.add(
                 TmGroup.start(folder, GroupLaunch.of(3).with(release).withMain(RELEASED_COMMAND_LINE)));
         awaitLedgerVersion(ledgerVersion);
-        BankApplication oldAuto = startApplication("old-auto", release, RELEASED_APPLICATION, DecidedBy.AUTO);
-        BankApplication oldGroup = startApplication("old-group", release, RELEASED_APPLICATION, DecidedBy.GROUP);
+        BankApplication oldAuto = startApplication("old-auto", release, oldMainClass, DecidedBy.AUTO);
+        BankApplication oldGroup = startApplication("old-group", release, oldMainClass, DecidedBy.GROUP);
         awaitCommits("before the upgrade");
 
         upgradeNodes(current);

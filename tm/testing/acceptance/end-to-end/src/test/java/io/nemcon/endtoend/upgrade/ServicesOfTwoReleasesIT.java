@@ -21,10 +21,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Callers and services of the latest release work with those of this one, in both directions. */
+/** Callers and services of earlier releases work with those of this one, in both directions. */
 class ServicesOfTwoReleasesIT {
 
     @TempDir
@@ -41,7 +42,17 @@ class ServicesOfTwoReleasesIT {
     }
 
     @Test
-    void transactionsSpanBothReleases() throws Exception {
+    void transactionsSpanThisReleaseAndTheLatestOne() throws Exception {
+        callInBothDirections(Releases.builtFrom("8fbd05a"));
+    }
+
+    @Test
+    @Tag("release")
+    void transactionsSpanThisReleaseAndTheOneWithLedgerVersion11() throws Exception {
+        callInBothDirections(Releases.builtFrom("cc0032a"));
+    }
+
+    private void callInBothDirections(JvmLaunch release) throws Exception {
         database = teardown.add(PostgresServer.builder()
                 .setting("max_prepared_transactions", "20")
                 .start());
@@ -50,7 +61,6 @@ class ServicesOfTwoReleasesIT {
             statement.execute("create table served (name text)");
         }
         group = teardown.add(TmGroup.start(folder, 1));
-        JvmLaunch release = Releases.builtFrom("cc0032a");
         Path testClasses = Path.of(CountingService.class
                 .getProtectionDomain()
                 .getCodeSource()
