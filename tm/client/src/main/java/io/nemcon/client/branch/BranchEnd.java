@@ -7,8 +7,10 @@ import io.nemcon.core.commit.Ended;
  *
  * @param ended the result, as verified in the database
  * @param why a message with details; empty for an ordinary COMMITTED or ROLLED_BACK
+ * @param awaitsRedoCopy whether the branch is known to be committed, and is UNSETTLED only because a recovery agent has
+ *     yet to copy its changes to the redo log
  */
-public record BranchEnd(Ended ended, String why) {
+public record BranchEnd(Ended ended, String why, boolean awaitsRedoCopy) {
 
     /** The result type for adapters written against the first release. New adapters use {@link Ended}. */
     public enum Kind {
@@ -27,6 +29,14 @@ public record BranchEnd(Ended ended, String why) {
 
     public static final BranchEnd COMMITTED = new BranchEnd(Ended.COMMITTED, "");
     public static final BranchEnd ROLLED_BACK = new BranchEnd(Ended.ROLLED_BACK, "");
+
+    /** The branch is committed, but only the recovery agent that keeps the redo log may report it as finished. */
+    public static final BranchEnd AWAITING_REDO_COPY = new BranchEnd(Ended.UNSETTLED, "", true);
+
+    /** Creates the result of a branch that does not wait for a redo log. */
+    public BranchEnd(Ended ended, String why) {
+        this(ended, why, false);
+    }
 
     /** Creates a result from the older {@link Kind}, for compatibility with existing adapters. */
     public BranchEnd(Kind kind, String why) {

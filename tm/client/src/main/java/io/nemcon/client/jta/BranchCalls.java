@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,9 @@ final class BranchCalls {
      * proves the commit if this process crashes before the report, and an operator has to check it.
      */
     private boolean reportsImmediately;
+
+    /** The results of committing the prepared branches; empty before phase two and after a rollback. */
+    private final List<BranchEnd> commitResults = new ArrayList<>();
 
     /** Whether prepare calls or read-only checks are running, which a timeout may cancel. */
     private volatile boolean voting;
@@ -225,15 +229,34 @@ final class BranchCalls {
         List<Step> next = List.of();
         for (int i = 0; i < targets.size(); i++) {
             Enlistment branch = targets.get(i);
+            BranchEnd result = Objects.requireNonNull(results.apply(i));
             if (phase == Phase.ROLLBACK) {
                 checkForImplicitCommit(branch);
+            } else {
+                commitResults.add(result);
             }
-            BranchEnd result = Objects.requireNonNull(results.apply(i));
             incidents.reportIfAbnormal(branch, phase, result);
             next = protocol.onBranchCompleted(
                     branch.number(), result.ended(), BranchIncidents.describeResult(branch, result));
         }
         return next;
+    }
+
+    /**
+     * Whether phase two is known to have committed every prepared branch. Readers then see their changes, even if the
+     * branches count as unfinished until they are in a redo log.
+     */
+    boolean areAllPreparedBranchesCommitted() {
+        return allCommitResultsMatch(result -> result.ended() == Ended.COMMITTED || result.awaitsRedoCopy());
+    }
+
+    /** Whether phase two was to commit the prepared branches, and found all of them rolled back. */
+    boolean areAllPreparedBranchesLost() {
+        return allCommitResultsMatch(result -> result.ended().isRolledBack());
+    }
+
+    private boolean allCommitResultsMatch(Predicate<BranchEnd> condition) {
+        return !commitResults.isEmpty() && commitResults.stream().allMatch(condition);
     }
 
     /** Records the result of a commit without prepare, by the only branch or by the last resource. */

@@ -188,9 +188,7 @@ final class LocalCommitDriver {
             return result;
         }
         CompletableFuture<Result> response = pendingDecision;
-        if (response != null
-                || loggedOutcome == Outcome.COMMITTED && !protocol.isCompletedAsDecided()
-                || protocol.mayHaveChangesToUndo()) {
+        if (response != null || mayRecoveryStillChangeRows()) {
             locks.releaseThreadAndSessionLocks();
         }
         if (response == null) {
@@ -201,6 +199,13 @@ final class LocalCommitDriver {
             response.whenComplete(this::onDelayedDecision); // Must be last: a background thread now owns this object.
         }
         return result;
+    }
+
+    /** Whether a recovery agent may still commit or undo a branch, and so change what the holder of a lock reads. */
+    private boolean mayRecoveryStillChangeRows() {
+        boolean unfinished =
+                loggedOutcome == Outcome.COMMITTED ? !protocol.isCompletedAsDecided() : protocol.mayHaveChangesToUndo();
+        return unfinished && !branches.areAllPreparedBranchesCommitted();
     }
 
     private void executeSteps(List<Step> first) {
@@ -360,7 +365,7 @@ final class LocalCommitDriver {
                 onReported.andThen(acknowledged -> closeSlot()).andThen(reported::complete));
         if (!locksNeedAnnouncement) {
             locks.renewThreadLockOwnerId();
-        } else if (!report.unfinished().isEmpty()
+        } else if (!report.unfinished().isEmpty() && !branches.areAllPreparedBranchesCommitted()
                 || locks.isAnyOwnedByTransaction() && !awaitReportAcknowledged(reported)) {
             locks.releaseThreadAndSessionLocks();
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.fake.FakeBranch;
@@ -95,6 +96,24 @@ class LocalModeLocksTest {
         DistributedLock both = one.locks().all("account", "order");
         assertThat(both.tryLock(20, TimeUnit.SECONDS)).isTrue();
         both.unlock();
+        lock.unlock();
+
+        await().untilAsserted(() -> assertThat(group.locks()).isEmpty());
+    }
+
+    @Test
+    void aThreadKeepsItsLockIfAPreparedBranchAwaitsTheRedoLog() throws Exception {
+        ask(new SessionCommand.RegisterAgent(STOCK, SessionCommand.RegisterAgent.KNOWS_DECIDERS + 1));
+        lock.lock();
+        for (int i = 0; i < 3; i++) {
+            FakeBranch stock = new FakeBranch("stock").onCommit(() -> BranchEnd.AWAITING_REDO_COPY);
+            begin(local());
+            one.enlister().enlist(STOCK, stock);
+            tx.lock("order");
+            tx.commit();
+            assertThat(lock.isHeldByCurrentThread()).isTrue();
+            group.finish(stock.id());
+        }
         lock.unlock();
 
         await().untilAsserted(() -> assertThat(group.locks()).isEmpty());

@@ -147,6 +147,39 @@ class LockThenCommitTest {
     }
 
     @Test
+    void aThreadKeepsItsLockWhileItsCommitsAwaitTheRedoLogAndTheNextHolderWaitsForThem() throws Exception {
+        DistributedLock lock = one.locks().lock("account");
+        lock.lock();
+        FakeBranch undoMode = new FakeBranch("orders").inUndoMode();
+        for (FakeBranch branch : new FakeBranch[] {orders, undoMode}) {
+            tx.begin();
+            work(branch.onCommit(() -> BranchEnd.AWAITING_REDO_COPY));
+            tx.commit();
+            assertThat(lock.isHeldByCurrentThread()).isTrue();
+        }
+        lock.unlock();
+
+        CompletableFuture<Long> next = waits();
+        group.finish(orders.id());
+        assertThat(group.waiting("account")).isEqualTo(1);
+        group.finish(undoMode.id());
+        assertThat(next.get(20, TimeUnit.SECONDS)).isPositive();
+    }
+
+    @Test
+    void aThreadLosesItsLockIfOneBranchAwaitsTheRedoLogAndAnotherIsInDoubt() throws Exception {
+        DistributedLock lock = one.locks().lock("account");
+        lock.lock();
+        tx.begin();
+        work(orders.onCommit(() -> BranchEnd.AWAITING_REDO_COPY));
+        one.enlister()
+                .enlist(new ResourceName("stock"), new FakeBranch("stock").onCommit(() -> BranchEnd.unsettled("")));
+        tx.commit();
+
+        assertThat(lock.isHeldByCurrentThread()).isFalse();
+    }
+
+    @Test
     void aRolledBackTransactionFreesItsLocksAtOnce() throws Exception {
         tx.begin();
         tx.lock("account");
