@@ -88,6 +88,17 @@ record BranchIncidents(Sessions sessions, Gtrid gtrid, List<Enlistment> branches
         return implicitCommit;
     }
 
+    /** Opens an incident for each branch that a joined process has rolled back in a transaction that was committed. */
+    void reportCommitWithoutVote() {
+        for (Enlistment branch : branches) {
+            openIncident(
+                    IncidentKind.HEURISTIC_ROLLBACK,
+                    branch,
+                    "the transaction was committed without the consent of a service, which has rolled back "
+                            + branch.describe());
+        }
+    }
+
     private void openIncident(IncidentKind kind, Enlistment branch, String evidence) {
         LOG.error("tx {}: {}", gtrid, evidence);
         BranchId id = BranchId.of(gtrid, branch.resource(), branch.number());

@@ -310,18 +310,8 @@ final class JoinedCommitDriver implements Terminator {
 
     private void rollBackBeforeVote() {
         Outcome decided = knownOutcome();
-        if (decided == Outcome.COMMITTED) {
-            LOG.error(
-                    "{} was committed without the vote of this process (session {}), so the work that this process did"
-                            + " in it is rolled back",
-                    transaction,
-                    session);
-        }
         parts().lifecycle().claimRollback(decided == null ? timeoutCause() : alreadyDecidedCause(decided));
         rollBackBranches();
-        if (decided == Outcome.COMMITTED) {
-            completeAndUnregister(decided);
-        }
     }
 
     private BranchCalls createBranchCalls(String reason) {
@@ -383,7 +373,16 @@ final class JoinedCommitDriver implements Terminator {
         if (decided == null || calls == null) {
             throw new IllegalStateException(transaction + ": the branches of this process can't be finished yet");
         }
-        executeSteps(calls, protocol.onDecisionLogged(decided));
+        if (decided == Outcome.COMMITTED && protocol.phase() == JoinProtocol.Phase.GIVEN_UP) {
+            LOG.error(
+                    "{} was committed without the vote of this process (session {}), so the work that this process did"
+                            + " in it is rolled back",
+                    transaction,
+                    session);
+            calls.incidents().reportCommitWithoutVote();
+        } else {
+            executeSteps(calls, protocol.onDecisionLogged(decided));
+        }
         completeAndUnregister(decided);
     }
 
@@ -426,26 +425,36 @@ final class JoinedCommitDriver implements Terminator {
     private void releaseAndRunAfterCompletion(Outcome decided) {
         releaseBranches();
         TransactionParts parts = parts();
+        Told result = resultOfOwnWork(decided);
         int status =
-                switch (decided) {
-                    case COMMITTED -> Status.STATUS_COMMITTED;
-                    case ABORTED -> Status.STATUS_ROLLEDBACK;
-                    case FORGOTTEN, PENDING -> Status.STATUS_UNKNOWN;
+                switch (result.kind()) {
+                    case COMMITTED, HEURISTIC_COMMIT -> Status.STATUS_COMMITTED;
+                    case ROLLED_BACK, HEURISTIC_ROLLBACK -> Status.STATUS_ROLLEDBACK;
+                    case MIXED, UNKNOWN -> Status.STATUS_UNKNOWN;
                 };
         parts.lifecycle().setStatus(status);
-        parts.lifecycle().setResult(toResult(decided));
+        parts.lifecycle().setResult(result);
         parts.synchronizations().runAfterCompletion(status, transaction);
         parts.values().clear();
         parts.lifecycle().markAfterCompletionDone();
     }
 
-    private static Told toResult(Outcome decided) {
-        return switch (decided) {
-            case COMMITTED -> Told.COMMITTED;
-            case ABORTED -> new Told(Told.Kind.ROLLED_BACK, Reason.NONE, "the decision was ABORT");
-            case FORGOTTEN, PENDING ->
-                new Told(Told.Kind.UNKNOWN, Reason.NONE, "this process does not know its outcome");
-        };
+    /** Returns what became of this process's work. A decision to commit covers only work that it has voted for. */
+    private Told resultOfOwnWork(Outcome decided) {
+        if (decided == Outcome.ABORTED) {
+            return new Told(Told.Kind.ROLLED_BACK, Reason.NONE, "the decision was ABORT");
+        }
+        JoinedVote vote = protocol.vote();
+        if (vote != null && vote.vote() == Vote.NO) {
+            return new Told(Told.Kind.ROLLED_BACK, Reason.NONE, "this process has rolled back its work in it");
+        }
+        BranchCalls calls = branchCalls;
+        if (decided != Outcome.COMMITTED || vote == null || calls == null) {
+            return new Told(Told.Kind.UNKNOWN, Reason.NONE, "this process does not know its outcome");
+        }
+        return calls.areAllPreparedBranchesLost()
+                ? new Told(Told.Kind.HEURISTIC_ROLLBACK, Reason.NONE, "the branches of this process were rolled back")
+                : Told.COMMITTED;
     }
 
     private @Nullable Outcome knownOutcome() {

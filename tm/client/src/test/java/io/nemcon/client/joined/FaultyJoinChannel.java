@@ -1,5 +1,6 @@
 package io.nemcon.client.joined;
 
+import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Result;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 final class FaultyJoinChannel extends ForwardingGroupChannel {
 
     private final List<CompletableFuture<Void>> joinResponseGates = new ArrayList<>();
+    private final CompletableFuture<GroupNews> client = new CompletableFuture<>();
     private int joinCount;
     private volatile boolean reportsAllAsCommitted;
 
@@ -34,6 +36,11 @@ final class FaultyJoinChannel extends ForwardingGroupChannel {
     /** Reports every joined transaction as committed from now on, whatever its real outcome. */
     void reportAllAsCommitted() {
         reportsAllAsCommitted = true;
+    }
+
+    /** Notifies the client that a transaction is committed, although it is still undecided. */
+    void notifyOfCommit(Gtrid gtrid) {
+        client.join().joinedDecided(gtrid, Outcome.COMMITTED);
     }
 
     private synchronized CompletableFuture<Void> joinResponseGate(int joinIndex) {
@@ -56,6 +63,7 @@ final class FaultyJoinChannel extends ForwardingGroupChannel {
 
     @Override
     public void onNews(GroupNews listener) {
+        client.complete(listener);
         super.onNews((GroupNews) Proxy.newProxyInstance(
                 GroupNews.class.getClassLoader(), new Class<?>[] {GroupNews.class}, (proxy, method, arguments) -> {
                     if (reportsAllAsCommitted && method.getName().equals("joinedDecided")) {

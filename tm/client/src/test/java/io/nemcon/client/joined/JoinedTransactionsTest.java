@@ -226,22 +226,48 @@ class JoinedTransactionsTest {
             CompletableFuture<Integer> completionStatus = new CompletableFuture<>();
             callService(misled, context, scope -> {
                 enlist(misled, "shelf", shelf);
-                misled.synchronizationRegistry().registerInterposedSynchronization(new Synchronization() {
-                    @Override
-                    public void beforeCompletion() {}
-
-                    @Override
-                    public void afterCompletion(int status) {
-                        completionStatus.complete(status);
-                    }
-                });
+                recordCompletion(misled, completionStatus);
                 scope.setRollbackOnly();
             });
 
             assertThatThrownBy(() -> app.transactionManager().commit()).isInstanceOf(RollbackException.class);
-            assertThat(completionStatus.get(20, TimeUnit.SECONDS)).isEqualTo(Status.STATUS_COMMITTED);
+            assertThat(completionStatus.get(20, TimeUnit.SECONDS)).isEqualTo(Status.STATUS_ROLLEDBACK);
             assertThat(shelf.calls()).contains("rollback").doesNotContain("commit");
         }
+    }
+
+    @Test
+    void serviceThatIsNotifiedOfCommitBeforeItsVoteReportsRollbackAndOpensIncident() throws Exception {
+        FaultyJoinChannel channel = new FaultyJoinChannel(node.channel("misled"));
+        channel.releaseJoinResponse(0);
+        try (Nemcon misled = openClient("misled", channel)) {
+            TransactionContext context = begin();
+            CompletableFuture<Integer> completionStatus = new CompletableFuture<>();
+            callService(misled, context, scope -> {
+                enlist(misled, "shelf", shelf);
+                recordCompletion(misled, completionStatus);
+            });
+
+            channel.notifyOfCommit(context.gtrid());
+
+            assertThat(completionStatus.get(20, TimeUnit.SECONDS)).isEqualTo(Status.STATUS_ROLLEDBACK);
+            assertThat(shelf.calls()).contains("rollback").doesNotContain("prepare", "commit");
+            await().atMost(20, TimeUnit.SECONDS).until(() -> !incidents().isEmpty());
+            assertThat(incidents().get(0).kind()).isEqualTo(IncidentKind.HEURISTIC_ROLLBACK);
+            app.transactionManager().rollback();
+        }
+    }
+
+    private static void recordCompletion(Nemcon process, CompletableFuture<Integer> completionStatus) {
+        process.synchronizationRegistry().registerInterposedSynchronization(new Synchronization() {
+            @Override
+            public void beforeCompletion() {}
+
+            @Override
+            public void afterCompletion(int status) {
+                completionStatus.complete(status);
+            }
+        });
     }
 
     /** A thread that joins the transaction and enlists a branch, unless the join is refused. */
@@ -621,9 +647,14 @@ class JoinedTransactionsTest {
     void heuristicRollbackInServiceOpensIncident() throws Exception {
         TransactionContext context = begin();
         shelf.onCommit(() -> new BranchEnd(Ended.ROLLED_BACK, "by somebody's hand"));
-        callService(stock, context, scope -> enlist(stock, "shelf", shelf));
+        CompletableFuture<Integer> completionStatus = new CompletableFuture<>();
+        callService(stock, context, scope -> {
+            enlist(stock, "shelf", shelf);
+            recordCompletion(stock, completionStatus);
+        });
         app.transactionManager().commit();
 
+        assertThat(completionStatus.get(20, TimeUnit.SECONDS)).isEqualTo(Status.STATUS_ROLLEDBACK);
         await().atMost(20, TimeUnit.SECONDS).until(() -> !incidents().isEmpty());
         assertThat(incidents().get(0).kind()).isEqualTo(IncidentKind.HEURISTIC_ROLLBACK);
         assertThat(incidents().get(0).evidence()).contains("branch shelf is ROLLED_BACK (by somebody's hand)");
