@@ -53,6 +53,11 @@ public interface RedoDialect {
     /** Returns the name of one of the undo log's own tables, such as {@code branch}. */
     String undoLogTableName(String table);
 
+    /** Returns the statements that give a new table of the undo log the owner and the options of the other ones. */
+    default List<String> afterCreateTableSql(String tableName) {
+        return List.of();
+    }
+
     /** Returns an SQL expression for the database's current time, in milliseconds since 1970. */
     String nowMsSql();
 
