@@ -7,16 +7,13 @@ import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.decision.LastResourceDecision;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.DriverCalls;
-import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
-import java.sql.Types;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,8 +28,6 @@ import org.postgresql.jdbc.PreferQueryMode;
  * after any exception but a refusal ({@link #refused}) nothing is known of what it did.
  */
 final class PostgresSession implements Decisions.Work {
-
-    private static final String FORCED = SynchronousCommit.FORCED;
 
     /** SQL expression that returns the transaction id. */
     static final String XID = "pg_catalog.pg_current_xact_id()";
@@ -73,7 +68,7 @@ final class PostgresSession implements Decisions.Work {
         }
     }
 
-    private void beginIfPooled() throws SQLException {
+    void beginIfPooled() throws SQLException {
         Pooler.Start start = pooled;
         if (start != null) {
             limitAnswers();
@@ -167,7 +162,7 @@ final class PostgresSession implements Decisions.Work {
         throw new SQLException("PostgreSQL did not return the id of the transaction that it was to prepare", "08P01");
     }
 
-    private String answeredAndEnded(Statement statement, String end) throws SQLException {
+    String answeredAndEnded(Statement statement, String end) throws SQLException {
         return ended(statement, end, singleNumber(statement));
     }
 
@@ -182,112 +177,6 @@ final class PostgresSession implements Decisions.Work {
         }
         SynchronousCommit.requireAcknowledged(warnings);
         return answer;
-    }
-
-    /**
-     * Votes in undo mode and commits, both in one round trip; if the vote is refused, COMMIT is not run. A prepared
-     * statement, because the server takes longer to parse it than to run it.
-     *
-     * @param decided see {@link io.nemcon.xa.undo.UndoSession#commitPhaseOne}
-     * @return the transaction id
-     */
-    String vote(BranchId branch, boolean decided) throws SQLException {
-        limitAnswers();
-        return DriverCalls.answer(() -> {
-            try (PreparedStatement statement =
-                    connection.prepareStatement("select nemcon.vote(?, ?, ?), " + FORCED + ";COMMIT")) {
-                statement.setBytes(1, branch.gtrid().toBytes());
-                statement.setBytes(2, branch.bqual());
-                statement.setBoolean(3, decided);
-                statement.execute();
-                return answeredAndEnded(statement, "COMMIT");
-            }
-        });
-    }
-
-    /**
-     * Like {@link #vote(BranchId, boolean)}, and commits others as {@link io.nemcon.xa.undo.UndoSession#commitPhaseOne(BranchId,
-     * boolean, List)} says. Only if the undo log can do that.
-     */
-    Voted vote(BranchId branch, boolean decided, List<BranchId> others) throws SQLException {
-        limitAnswers();
-        return DriverCalls.answer(() -> {
-            try (PreparedStatement statement =
-                    connection.prepareStatement("select nemcon.vote(?, ?, ?, ?), " + FORCED + ";COMMIT")) {
-                statement.setBytes(1, branch.gtrid().toBytes());
-                statement.setBytes(2, branch.bqual());
-                statement.setBoolean(3, decided);
-                bindIds(statement, 4, others);
-                statement.execute();
-                return Voted.of(answeredAndEnded(statement, "COMMIT"));
-            }
-        });
-    }
-
-    private void bindIds(PreparedStatement statement, int parameter, List<BranchId> branches) throws SQLException {
-        if (branches.isEmpty()) {
-            statement.setNull(parameter, Types.ARRAY, "_bytea");
-        } else {
-            statement.setArray(parameter, ids(branches));
-        }
-    }
-
-    private Array ids(List<BranchId> branches) throws SQLException {
-        byte[][] ids = new byte[2 * branches.size()][];
-        int at = 0;
-        for (BranchId one : branches) {
-            ids[at++] = one.gtrid().toBytes();
-            ids[at++] = one.bqual();
-        }
-        return connection.createArrayOf("bytea", ids);
-    }
-
-    /** Like {@link #vote}, for a branch whose commit decides its transaction: also inserts the row that says so. */
-    String voteAndDecide(LastResourceDecision decision, BranchId branch) throws SQLException {
-        limitAnswers();
-        return DriverCalls.answer(() -> {
-            try (PreparedStatement statement = connection.prepareStatement("with decided as (" + decision.insertSql()
-                    + " returning 1) select nemcon.vote(?, ?, true) from decided;COMMIT")) {
-                int next = decision.bindInsertParameters(statement);
-                statement.setBytes(next, branch.gtrid().toBytes());
-                statement.setBytes(next + 1, branch.bqual());
-                statement.execute();
-                return answeredAndEnded(statement, "COMMIT");
-            }
-        });
-    }
-
-    /**
-     * The same, and commits others as {@link #vote(BranchId, boolean, List)} does. Only if the undo log can do that.
-     */
-    Voted voteAndDecide(LastResourceDecision decision, BranchId branch, List<BranchId> others) throws SQLException {
-        limitAnswers();
-        return DriverCalls.answer(() -> {
-            try (PreparedStatement statement = connection.prepareStatement("with decided as (" + decision.insertSql()
-                    + " returning 1) select nemcon.vote(?, ?, true, ?) from decided;COMMIT")) {
-                int next = decision.bindInsertParameters(statement);
-                statement.setBytes(next, branch.gtrid().toBytes());
-                statement.setBytes(next + 1, branch.bqual());
-                bindIds(statement, next + 2, others);
-                statement.execute();
-                return Voted.of(answeredAndEnded(statement, "COMMIT"));
-            }
-        });
-    }
-
-    /**
-     * Votes in another transaction, because the branch's own is read-only and so can't write its vote. Nothing is lost
-     * with it.
-     */
-    String voteApart(BranchId branch, boolean decided) throws SQLException {
-        rollback();
-        connection.setReadOnly(false);
-        try {
-            beginIfPooled();
-            return vote(branch, decided);
-        } finally {
-            connection.setReadOnly(true);
-        }
     }
 
     /**
@@ -541,7 +430,7 @@ final class PostgresSession implements Decisions.Work {
      * Sets the connection up for commands that end a phase: they have a time limit, and several in one string go as one
      * message, without savepoints between them.
      */
-    private void limitAnswers() throws SQLException {
+    void limitAnswers() throws SQLException {
         if (!switched) {
             switched = true;
             switchTo(PreferQueryMode.EXTENDED_FOR_PREPARED);

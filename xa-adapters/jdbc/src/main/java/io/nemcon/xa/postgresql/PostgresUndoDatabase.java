@@ -138,7 +138,7 @@ final class PostgresUndoDatabase implements DatabaseLockWaits.Owner, AdaptedData
             UndoCommands commands = new UndoCommands(
                     id,
                     settings,
-                    new PostgresUndoSession(session, work, log, decision, reports, othersMax),
+                    new PostgresUndoSession(session, connection.connection(), work, log, decision, reports, othersMax),
                     log,
                     settler);
             return plain.withLockWaits(session, new TwoPhaseBranch(id, settings, connection, gate, commands));

@@ -327,7 +327,11 @@ final class PostgresUndoLog implements UndoLog {
 
     @Override
     public String errorMessage(SQLException error) {
-        return PostgresErrors.message(error);
+        return PostgresErrors.message(error)
+                + (PostgresErrors.is(error, PostgresErrors.READ_ONLY_TRANSACTION)
+                        ? "; the undo log has to be written, so use a writable primary, and do not make a transaction read-only"
+                                + " after it has written"
+                        : "");
     }
 
     @Override

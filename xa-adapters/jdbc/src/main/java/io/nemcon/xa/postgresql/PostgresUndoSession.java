@@ -19,6 +19,7 @@ final class PostgresUndoSession implements UndoSession {
     private static final long SILENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final PostgresSession session;
+    private final PostgresUndoVotes votes;
     private final PostgresWork work;
     private final PostgresUndoLog log;
 
@@ -50,12 +51,15 @@ final class PostgresUndoSession implements UndoSession {
     /** @param othersMax see {@link UndoSession#piggybackedCommitsMax} */
     PostgresUndoSession(
             PostgresSession session,
+            Connection connection,
             PostgresWork work,
             PostgresUndoLog log,
             LastResourceDecision decision,
             LeftReports reports,
-            int othersMax) {
+            int othersMax)
+            throws SQLException {
         this.session = session;
+        this.votes = new PostgresUndoVotes(session, connection, othersMax > 0);
         this.work = work;
         this.log = log;
         this.decision = decision;
@@ -108,28 +112,15 @@ final class PostgresUndoSession implements UndoSession {
         }
         ending = true;
         try {
-            boolean all = voted(branch, decided, others);
-            answeredNanos = System.nanoTime();
-            return all;
+            return answered(votes.vote(branch, decided, others, !work.isPlain()), others);
         } catch (SQLException e) {
-            if (PostgresErrors.is(e, PostgresErrors.READ_ONLY_TRANSACTION)) {
-                number = Long.parseLong(session.voteApart(branch, decided));
-                return others.isEmpty();
-            }
             refusedVote = PostgresErrors.is(e, PostgresErrors.DUPLICATE_KEY) ? null : branch;
             throw e;
         }
     }
 
-    private boolean voted(BranchId branch, boolean decided, List<BranchId> others) throws SQLException {
-        if (othersMax == 0) {
-            number = Long.parseLong(session.vote(branch, decided));
-            return others.isEmpty();
-        }
-        return answered(session.vote(branch, decided, others), others);
-    }
-
     private boolean answered(Voted answer, List<BranchId> others) {
+        answeredNanos = System.nanoTime();
         number = answer.number();
         hasWaited = answer.hasWaited();
         return answer.others() == others.size();
@@ -155,8 +146,7 @@ final class PostgresUndoSession implements UndoSession {
         ending = true;
         boolean all;
         try {
-            all = decided(branch, others);
-            answeredNanos = System.nanoTime();
+            all = answered(votes.decide(decision, branch, others), others);
         } catch (SQLException e) {
             refusedVote = branch;
             PostgresErrors.refusedByTable(e, decision);
@@ -164,14 +154,6 @@ final class PostgresUndoSession implements UndoSession {
         }
         reports.isCompletionReportedByAgent(session.idle());
         return all;
-    }
-
-    private boolean decided(BranchId branch, List<BranchId> others) throws SQLException {
-        if (othersMax == 0) {
-            number = Long.parseLong(session.voteAndDecide(decision, branch));
-            return others.isEmpty();
-        }
-        return answered(session.voteAndDecide(decision, branch, others), others);
     }
 
     /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
+import io.nemcon.core.commit.Ended;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
@@ -13,6 +14,7 @@ import io.nemcon.xa.twophase.TwoPhaseBranch;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -96,5 +98,51 @@ class UndoBranchOnPostgresIT extends PostgresUndoTest {
                     .contains("no undo log in this database")
                     .contains("nemcon undo install");
         }
+    }
+
+    private static final List<String> READ_ONLY =
+            List.of("set transaction read only", "select set_config('transaction_read_only', 'on', true)");
+
+    @Test
+    void aBranchThatBecomesReadOnlyAfterAWriteIsRolledBackAndSaysSo() throws SQLException {
+        installUndo();
+        NemconDataSource orders = open("orders");
+        for (String readOnly : READ_ONLY) {
+            withdrawTen(orders);
+            execute(orders, readOnly);
+            OnePhaseEnd end = transactions.commitOnePhase();
+            assertThat(end.ended()).isEqualTo(Ended.ROLLED_BACK);
+            assertThat(end.why()).contains("read-only");
+
+            Transaction transaction = withdrawTen(orders);
+            execute(orders, readOnly);
+            Branch branch = endWorkAndGetBranch(transaction);
+            assertThat(branch.prepare().vote()).isEqualTo(Vote.NO);
+            branch.release();
+        }
+        assertThat(balance(1)).isEqualTo("100");
+    }
+
+    @Test
+    void aReadOnlyBranchCommitsAndLeavesItsConnectionWritable() throws SQLException {
+        installUndo();
+        NemconDataSource orders = open(builder("orders").maximumPoolSize(1));
+        for (String readOnly : READ_ONLY) {
+            transactions.begin();
+            execute(orders, readOnly);
+            assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
+        }
+        Transaction transaction = transactions.begin();
+        execute(orders, "set transaction read only");
+        execute(orders, "select pg_current_xact_id() from account");
+        Branch branch = endWorkAndGetBranch(transaction);
+        assertThat(branch.prepare().vote()).isEqualTo(Vote.YES);
+        assertThat(branch.commit()).isEqualTo(BranchEnd.COMMITTED);
+        branch.release();
+
+        withdrawTen(orders);
+
+        assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
+        assertThat(balance(1)).isEqualTo("90");
     }
 }
