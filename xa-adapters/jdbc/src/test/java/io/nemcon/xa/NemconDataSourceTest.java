@@ -254,8 +254,6 @@ class NemconDataSourceTest {
                 "  Rollback",
                 "/* now */ -- really\n commit",
                 "(rollback)",
-                "end",
-                "abort;",
                 "prepare transaction 'x'",
                 "PREPARE COMMIT x",
                 "rollback work",

@@ -4,11 +4,10 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.core.BaseConnection;
 import org.postgresql.core.BaseStatement;
 import org.postgresql.core.QueryExecutor;
-import org.postgresql.util.PSQLException;
-import org.postgresql.util.PSQLWarning;
-import org.postgresql.util.ServerErrorMessage;
+import org.postgresql.core.ResultHandlerBase;
 
 /**
  * Keeps the driver from turning a failed end of a transaction into a success. The driver silently sends a message again
@@ -16,7 +15,7 @@ import org.postgresql.util.ServerErrorMessage;
  * PREPARE TRANSACTION or COMMIT. The work is rolled back then, and the second attempt would end an empty transaction.
  */
 final class DriverRetry {
-    /** The SQLSTATE of the second attempt: an error of SAVEPOINT, or a warning of COMMIT. */
+    /** The SQLSTATE of the second attempt, in which SAVEPOINT fails. */
     static final String NO_TRANSACTION = "25P01";
 
     static final String ADVICE =
@@ -29,15 +28,33 @@ final class DriverRetry {
         statement.unwrap(BaseStatement.class).executeWithFlags(sql, QueryExecutor.QUERY_SUPPRESS_BEGIN);
     }
 
-    /** Throws if these warnings of a COMMIT show that it was a second attempt, so that nothing was committed. */
-    static void requireFirstAttempt(@Nullable SQLWarning warnings) throws SQLException {
-        for (SQLWarning warning = warnings; warning != null; warning = warning.getNextWarning()) {
-            ServerErrorMessage message = warning instanceof PSQLWarning known ? known.getServerErrorMessage() : null;
-            if (message != null
-                    && NO_TRANSACTION.equals(message.getSQLState())
-                    && "EndTransactionBlock".equals(message.getRoutine())) {
-                throw new PSQLException(message);
+    /**
+     * Sends COMMIT exactly once, and checks that the server has answered with that command's tag. {@code
+     * Connection.commit} would show a second attempt only by a warning, which {@code client_min_messages} may hide.
+     *
+     * @return the server's warnings
+     */
+    static @Nullable SQLWarning commitOnce(BaseConnection connection) throws SQLException {
+        SQLWarning beforeFirst = new SQLWarning();
+        ResultHandlerBase answer = new ResultHandlerBase() {
+            @Override
+            public void handleWarning(SQLWarning warning) {
+                beforeFirst.setNextWarning(warning);
             }
-        }
+
+            @Override
+            public void handleCommandStatus(String tag, long updateCount, long insertOid) {
+                if (!tag.equals("COMMIT")) {
+                    handleError(new SQLException("PostgreSQL has answered COMMIT with " + tag, "25P02"));
+                }
+            }
+        };
+        QueryExecutor executor = connection.getQueryExecutor();
+        int flags = QueryExecutor.QUERY_ONESHOT
+                | QueryExecutor.QUERY_NO_METADATA
+                | QueryExecutor.QUERY_NO_RESULTS
+                | QueryExecutor.QUERY_SUPPRESS_BEGIN;
+        executor.execute(executor.createSimpleQuery("COMMIT"), null, answer, 0, 0, flags);
+        return beforeFirst.getNextWarning();
     }
 }

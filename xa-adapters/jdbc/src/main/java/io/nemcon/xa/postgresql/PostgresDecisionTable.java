@@ -105,16 +105,6 @@ public final class PostgresDecisionTable extends DecisionTable {
         return index + 1;
     }
 
-    /** Reads the catalog, because any error would end the transaction. */
-    @Override
-    protected boolean isUnchanged(Connection inTransaction, Gtrid sessionKey, ServerState state) {
-        try {
-            return state.decisionTableId().isEmpty() || state.decisionTableId().equals(queryString(inTransaction, OID));
-        } catch (SQLException failedBefore) {
-            return true; // the transaction rolls back anyway
-        }
-    }
-
     @Override
     protected int detailsLengthMax() {
         return Integer.MAX_VALUE;

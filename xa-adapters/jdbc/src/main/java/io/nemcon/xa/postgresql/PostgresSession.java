@@ -308,11 +308,10 @@ final class PostgresSession implements Decisions.Work {
     /** Commits. Only in state OPEN: a failed transaction would be rolled back. */
     void commit() throws SQLException {
         limitTime();
-        connection.clearWarnings();
-        DriverCalls.run(connection::commit);
-        requireIdle("COMMIT");
-        DriverRetry.requireFirstAttempt(connection.getWarnings());
-        SynchronousCommit.requireAcknowledged(connection.getWarnings());
+        if (state() != TransactionState.IDLE) {
+            DriverCalls.run(() -> SynchronousCommit.requireAcknowledged(DriverRetry.commitOnce(connection)));
+            requireIdle("COMMIT");
+        }
     }
 
     /** Like {@link #commit()}, after the SQL expression that returns the transaction id was evaluated. */
@@ -323,8 +322,8 @@ final class PostgresSession implements Decisions.Work {
         limitAnswers();
         DriverCalls.run(() -> {
             try (Statement statement = connection.createStatement()) {
-                DriverRetry.executeWithoutBegin(statement, "select " + number + ";COMMIT");
-                DriverRetry.requireFirstAttempt(statement.getWarnings());
+                // The savepoint makes a second attempt of the driver fail.
+                DriverRetry.executeWithoutBegin(statement, "select " + number + ";SAVEPOINT nemcon_commit;COMMIT");
                 answeredAndEnded(statement, "COMMIT");
             }
         });

@@ -46,6 +46,7 @@ class DriverRetryIT extends PostgresTest {
                 "create table item (id int primary key)",
                 "create function fail() returns trigger language plpgsql as $$ begin raise sqlstate '26000'; end $$",
                 "create constraint trigger fail after insert on item initially deferred for each row execute function fail()");
+        url += "&options=-c%20client_min_messages=error"; // Not even a warning shows the second attempt.
         DecidedBy decidedBy =
                 commitMode == CommitMode.TWO_PHASE || commitMode == CommitMode.UNDO ? DecidedBy.GROUP : DecidedBy.AUTO;
         try (Nemcon nemcon = Nemcon.open(NemconConfig.embedded(folder).decidedBy(decidedBy));

@@ -25,6 +25,7 @@ import org.mariadb.jdbc.client.util.ClosableLock;
 import org.mariadb.jdbc.message.ClientMessage;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.BaseStatement;
+import org.postgresql.core.QueryExecutor;
 
 /** Wraps real JDBC drivers in proxies that throw the exception of a {@link DriverFault}. */
 public final class DriverProxies {
@@ -63,10 +64,18 @@ public final class DriverProxies {
                 case "createStatement" -> wrapStatement((Statement) realCall.run(), fault);
                 case "prepareStatement" ->
                     wrapPreparedStatement((PreparedStatement) realCall.run(), (String) args[0], fault);
+                case "getQueryExecutor" -> wrapExecutor(real.getQueryExecutor(), fault);
                 case "commit" -> fault.intercept("COMMIT", realCall);
                 case "rollback" -> fault.intercept("ROLLBACK", realCall);
                 default -> realCall.run();
             };
+        });
+    }
+
+    private static QueryExecutor wrapExecutor(QueryExecutor real, DriverFault fault) {
+        return proxy(QueryExecutor.class, (method, args) -> {
+            DriverFault.DriverCall realCall = () -> invokeReal(real, method, args);
+            return method.getName().equals("execute") ? fault.intercept(args[0].toString(), realCall) : realCall.run();
         });
     }
 
