@@ -22,8 +22,8 @@ final class NewestCommit {
     static final String NO_POSITION = "null";
 
     /** SQL condition: whether this role may read both positions. */
-    static final String ALLOWED = "has_function_privilege('pg_catalog.pg_current_wal_insert_lsn()', 'execute')"
-            + " and has_function_privilege('pg_catalog.pg_last_wal_replay_lsn()', 'execute')";
+    static final String ALLOWED = PostgresFunctions.mayCall("pg_current_wal_insert_lsn()") + " and "
+            + PostgresFunctions.mayCall("pg_last_wal_replay_lsn()");
 
     private record Place(long timeline, long position) {}
 
@@ -60,6 +60,14 @@ final class NewestCommit {
 
     private volatile Position.Commits group = (timeline, position) -> {};
 
+    /** Asks for the privilege first, because the server would log its refusal. A standby has no such position yet. */
+    static boolean canReadPosition(PostgresIdentity.Answers server) throws SQLException {
+        return "t".equals(server.to("select " + ALLOWED))
+                && PostgresFunctions.ifAvailable(
+                                server, "select 1, case when not pg_is_in_recovery() then " + POSITION + " end")
+                        != null;
+    }
+
     /** See {@link Position#reportCommitsTo}. */
     void reportTo(Position.Commits listener) {
         group = listener;
@@ -84,7 +92,7 @@ final class NewestCommit {
 
     /** See {@link Position#lostCommit}. */
     static String lostBy(PostgresIdentity.Answers server, long timeline, long position) throws SQLException {
-        long now = PostgresTimelines.parse(server.to(PostgresTimelines.question()));
+        long now = PostgresTimelines.askTimeline(server);
         if (now == PostgresTimelines.UNKNOWN || now == timeline) {
             return "";
         }
@@ -100,7 +108,7 @@ final class NewestCommit {
     /** Returns null if the server has replayed nothing since its start, or this role may not ask. */
     private static @Nullable String replayedBy(PostgresIdentity.Answers server) throws SQLException {
         return "t".equals(server.to("select " + ALLOWED))
-                ? server.to("select pg_catalog.pg_last_wal_replay_lsn()::text")
+                ? PostgresFunctions.ifAvailable(server, "select pg_catalog.pg_last_wal_replay_lsn()::text")
                 : null;
     }
 

@@ -12,6 +12,7 @@ import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.engine.TwoPhasePort;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.spi.Trials;
 import io.nemcon.xa.twophase.BranchCommands;
 import java.sql.SQLException;
@@ -219,7 +220,12 @@ final class PostgresCommands implements BranchCommands, TwoPhasePort, LastResour
     @Override
     public Optional<String> multiResourceAdvice() {
         return decision.adviceForMultiResourceUse(
-                id, "to let " + settings.name() + " prepare transactions, run " + PostgresErrors.RAISE_PREPARED);
+                id,
+                "to let " + settings.name() + " prepare transactions, "
+                        + (settings.mode() == Mode.LOCAL
+                                ? "use two-phase mode, and if max_prepared_transactions is 0, "
+                                : "")
+                        + "run " + PostgresErrors.RAISE_PREPARED);
     }
 
     @Override

@@ -17,8 +17,7 @@ final class PostgresDeciderTags {
             + " and t.classid = " + KEY + " and t.objsubid = 2 group by 1 having count(distinct t.objid) = 1";
 
     /** SQL condition: whether this role may take such a lock. */
-    static final String ALLOWED =
-            "has_function_privilege('pg_catalog.pg_try_advisory_xact_lock_shared(int4, int4)', 'execute')";
+    static final String ALLOWED = PostgresFunctions.mayCall("pg_try_advisory_xact_lock_shared(int4, int4)");
 
     private PostgresDeciderTags() {}
 

@@ -4,7 +4,6 @@ import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.xa.decision.LastResourceDecision;
 import java.sql.SQLException;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
 
@@ -35,8 +34,8 @@ final class PostgresErrors {
     /** SQLSTATEs for a missing table, schema, column or right, and for the null by which an insert refuses itself. */
     private static final Set<String> TABLE_REFUSED = Set.of("42P01", "3F000", "42703", "23502", INSUFFICIENT_PRIVILEGE);
 
-    /** Leaves out errors that pass, such as timeouts and a lack of resources. */
-    private static final Pattern UNAVAILABLE = Pattern.compile("(?:42|0A|22|3F|P0|XX)...|55000");
+    /** Pattern of the SQLSTATEs of {@link #isUnavailable}. It leaves out errors that pass, such as timeouts. */
+    static final String UNAVAILABLE = "(?:42|0A|22|3F|P0|XX)...|55000";
 
     private PostgresErrors() {}
 
@@ -56,8 +55,7 @@ final class PostgresErrors {
     /** Whether the server says that a function, view or setting is missing, forbidden or not implemented. */
     static boolean isUnavailable(SQLException error) {
         boolean fromServer = error instanceof PSQLException known && known.getServerErrorMessage() != null;
-        return fromServer
-                && UNAVAILABLE.matcher(String.valueOf(error.getSQLState())).matches();
+        return fromServer && String.valueOf(error.getSQLState()).matches(UNAVAILABLE);
     }
 
     static boolean is(SQLException error, String state) {

@@ -32,6 +32,9 @@ final class PostgresFacts {
     /** Name of the check that is made only behind a pooler. */
     static final String POOLER = "pooler";
 
+    private static final String WITHOUT_FUNCTIONS =
+            "use local mode, or grant the user EXECUTE on that function if the server has it";
+
     private static final int OLD_SECONDS = 300;
 
     /** SQLSTATE of a server that starts, stops or recovers; {@link PostgresInspection} uses it for a standby too. */
@@ -88,7 +91,7 @@ final class PostgresFacts {
                                 driver + " needs one extra round trip for each commit",
                                 "use org.postgresql:postgresql 42.7.2 or newer"));
         facts.pooler(settings);
-        facts.preparedTransactions(settings.maySkipPrepare());
+        facts.preparedTransactions(settings.maySkipPrepare(), settings.mode() == Mode.LOCAL);
         if (forOthers) {
             facts.findings.add(new PostgresRights(server).finding());
             String user =
@@ -114,6 +117,7 @@ final class PostgresFacts {
                         ? "wait, because the server is starting, stopping or recovering; if this persists, it is a"
                                 + " standby, so name the primary in the URL"
                         : "name the primary in the URL, or add targetServerType=primary";
+            case "42883", PostgresErrors.NOT_SUPPORTED -> WITHOUT_FUNCTIONS;
             default -> "";
         };
     }
@@ -138,10 +142,14 @@ final class PostgresFacts {
             findings.add(Finding.unableToPrepare(
                     "server version",
                     message + " is too old; Nemcon needs version 13 or newer to look up the outcome of a transaction",
-                    "upgrade the server"));
-        } else {
-            findings.add(Finding.ok("server version", message));
+                    "upgrade the server, or use local mode"));
+            return;
         }
+        String lacking = PostgresFunctions.lacking(server.connection());
+        findings.add(
+                lacking.isEmpty()
+                        ? Finding.ok("server version", message)
+                        : Finding.problem("server functions", lacking, WITHOUT_FUNCTIONS));
     }
 
     private void pooler(AdapterSettings settings) throws SQLException {
@@ -162,7 +170,7 @@ final class PostgresFacts {
                                         + " connect directly to the server"));
     }
 
-    private void preparedTransactions(boolean maySkip) throws SQLException {
+    private void preparedTransactions(boolean maySkip, boolean local) throws SQLException {
         long limit = number("select current_setting('max_prepared_transactions')");
         if (limit == 0 && maySkip) {
             findings.add(new Finding(
@@ -181,6 +189,9 @@ final class PostgresFacts {
                     PREPARED,
                     "max_prepared_transactions is 0, so it cannot take part in two-phase commit",
                     PostgresErrors.RAISE_PREPARED));
+            return;
+        }
+        if (local) {
             return;
         }
         long used = number("select count(*) from pg_prepared_xacts");

@@ -7,7 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,14 +30,18 @@ final class PostgresFunctions {
 
     private PostgresFunctions() {}
 
-    /** Returns the server's error if it refuses the query. The connection is in auto-commit mode. */
-    static Optional<String> refusalOf(Connection connection, String query) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(query);
-            return Optional.empty();
+    /** Returns an SQL condition that is true if this function of the catalog exists, and the role may call it. */
+    static String mayCall(String signature) {
+        return "has_function_privilege(to_regprocedure('pg_catalog." + signature + "')::oid, 'execute')";
+    }
+
+    /** Returns the answer to a query of optional functions; null if the server does not run them. */
+    static @Nullable String ifAvailable(PostgresIdentity.Answers server, String query) throws SQLException {
+        try {
+            return server.to(query);
         } catch (SQLException e) {
-            if (PostgresErrors.isUnavailable(e) && !connection.isClosed()) {
-                return Optional.of(PostgresErrors.message(e));
+            if (PostgresErrors.isUnavailable(e)) {
+                return null;
             }
             throw e;
         }
@@ -45,9 +49,16 @@ final class PostgresFunctions {
 
     /** Says what the server lacks; empty if it has all that the adapter requires. */
     static String lacking(Connection connection) throws SQLException {
-        return refusalOf(connection, String.join(";", REQUIRED))
-                .map(error -> "the server lacks a function of PostgreSQL 13, or this user may not call it: " + error)
-                .orElse("");
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(String.join(";", REQUIRED));
+            return "";
+        } catch (SQLException e) {
+            if (!PostgresErrors.isUnavailable(e)) {
+                throw e;
+            }
+            return "the server lacks a function of PostgreSQL 13, or this user may not call it: "
+                    + PostgresErrors.message(e);
+        }
     }
 
     /** A server that does not answer counts as complete, because the adapter's checks report that with a remedy. */

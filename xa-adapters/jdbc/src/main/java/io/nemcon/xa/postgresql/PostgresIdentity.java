@@ -1,6 +1,7 @@
 package io.nemcon.xa.postgresql;
 
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,15 +30,7 @@ record PostgresIdentity(int major, String cluster, String oid, String name) {
 
     /** The identity as text, as the group keeps it and people read it; empty if the server does not tell. */
     static String wordsOf(Answers server) throws SQLException {
-        try {
-            String message = server.to(QUESTION);
-            return message == null ? "" : message;
-        } catch (SQLException e) {
-            if (PostgresErrors.isRefusal(e)) {
-                return "";
-            }
-            throw e;
-        }
+        return Objects.requireNonNullElse(PostgresFunctions.ifAvailable(server, QUESTION), "");
     }
 
     /**
@@ -45,16 +38,11 @@ record PostgresIdentity(int major, String cluster, String oid, String name) {
      * timeline comes first because a standby that takes over may have been started before its primary.
      */
     static long runOf(Answers server) throws SQLException {
-        try {
-            String run = server.to("select (('x' || " + PostgresTimelines.TIMELINE + ")::bit(32)::int8 << 42)"
-                    + " + (extract(epoch from pg_postmaster_start_time()) * 1000)::int8");
-            return run == null ? 0 : Long.parseLong(run);
-        } catch (SQLException e) {
-            if (PostgresErrors.isRefusal(e)) {
-                return 0;
-            }
-            throw e;
-        }
+        String run = PostgresFunctions.ifAvailable(
+                server,
+                "select (('x' || " + PostgresTimelines.TIMELINE + ")::bit(32)::int8 << 42)"
+                        + " + (extract(epoch from pg_postmaster_start_time()) * 1000)::int8");
+        return run == null ? 0 : Long.parseLong(run);
     }
 
     static @Nullable PostgresIdentity parse(String message) {

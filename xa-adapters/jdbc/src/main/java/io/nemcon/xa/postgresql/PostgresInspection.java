@@ -302,7 +302,7 @@ final class PostgresInspection implements SharedSession.User, AutoCloseable {
     /** The server's timeline, which stays the same while the connection lives: see {@link #requireSameServer}. */
     private long timeline() throws SQLException {
         if (timeline == PostgresTimelines.UNKNOWN) {
-            timeline = PostgresTimelines.parse(text(PostgresTimelines.question()));
+            timeline = PostgresTimelines.askTimeline(this::text);
         }
         return timeline;
     }

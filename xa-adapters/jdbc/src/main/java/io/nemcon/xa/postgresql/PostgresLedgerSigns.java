@@ -26,8 +26,8 @@ final class PostgresLedgerSigns {
     /** First half of the lock's key: "NEML". */
     private static final int KEY = 0x4E454D4C;
 
-    private static final String MAY_LOCK = "select 1 where has_table_privilege('pg_catalog.pg_locks', 'select') and"
-            + " has_function_privilege('pg_catalog.pg_try_advisory_lock_shared(int4, int4)', 'execute')";
+    private static final String MAY_LOCK = "select 1 where has_table_privilege('pg_catalog.pg_locks', 'select') and "
+            + PostgresFunctions.mayCall("pg_try_advisory_lock_shared(int4, int4)");
 
     private static final String HOLDERS = "select 1 from pg_catalog.pg_locks where locktype = 'advisory' and classid = "
             + KEY + " and objsubid = 2 and database = (select oid from pg_catalog.pg_database where datname ="

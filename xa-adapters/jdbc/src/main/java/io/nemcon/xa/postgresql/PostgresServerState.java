@@ -53,7 +53,7 @@ final class PostgresServerState {
                     weakness(row, redo));
         } catch (SQLException e) {
             String state = String.valueOf(e.getSQLState());
-            if (!state.startsWith("42") && !state.startsWith("0A") && !state.startsWith("55")) {
+            if (!state.matches(PostgresErrors.UNAVAILABLE)) {
                 throw e;
             }
             // a function is missing or forbidden, as on servers that only speak PostgreSQL's protocol

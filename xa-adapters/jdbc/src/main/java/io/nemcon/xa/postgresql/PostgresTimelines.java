@@ -38,8 +38,11 @@ final class PostgresTimelines {
 
     private volatile boolean behindPooler;
 
-    /** False once the server has refused to tell, as some do that have no such log. */
-    private volatile boolean told = true;
+    /** Which functions of the write-ahead log this server runs for this role. */
+    private record LogFunctions(boolean timeline, boolean positions) {}
+
+    /** Null until they were tried. */
+    private volatile @Nullable LogFunctions logFunctions;
 
     private volatile boolean kept;
 
@@ -49,7 +52,7 @@ final class PostgresTimelines {
 
     /** Whether the role may read positions in the write-ahead log, as the newest connection found it. */
     boolean arePositionsAllowed() {
-        return positionsAllowed && told;
+        return positionsAllowed;
     }
 
     /** Whether prepared branches can record who decides, as the newest connection found it. */
@@ -64,29 +67,44 @@ final class PostgresTimelines {
 
     /** Identifies the run of the server by its start time: a server that was set back was also restarted. */
     String incarnationOf(Connection pooled) throws SQLException {
-        if (told) {
-            try {
-                String[] answer = ask(
-                        pooled,
-                        "select " + INCARNATION + ", " + TIMELINE + ", " + KEPT + ", " + PostgresDeciderTags.ALLOWED
-                                + ", " + Pooler.PID + ", " + Pooler.RUN + ", " + NewestCommit.ALLOWED,
-                        7);
-                positionsAllowed = "t".equals(answer[6]);
-                noteRun(pooled, answer[4], answer[5]);
-                tagsAllowed = "t".equals(answer[3]);
-                kept = "t".equals(answer[2]);
-                byConnection.put(pooled.unwrap(Connection.class), parse(answer[1]));
-                return answer[0] + " " + answer[1];
-            } catch (SQLException e) {
-                if (!PostgresErrors.isRefusal(e) || pooled.isClosed()) {
-                    throw e;
-                }
-                told = false;
+        try {
+            return incarnationOf(pooled, logFunctions(pooled));
+        } catch (SQLException e) {
+            if (!PostgresErrors.isUnavailable(e)) {
+                throw e;
             }
+            logFunctions = null; // A privilege was revoked, or this is another server.
+            return incarnationOf(pooled, logFunctions(pooled));
         }
-        String[] answer = ask(pooled, "select " + INCARNATION + ", " + Pooler.PID + ", " + Pooler.RUN, 3);
-        noteRun(pooled, answer[1], answer[2]);
-        return String.valueOf(answer[0]);
+    }
+
+    private String incarnationOf(Connection pooled, LogFunctions log) throws SQLException {
+        String[] answer = ask(
+                pooled,
+                "select " + INCARNATION + ", " + (log.timeline ? TIMELINE : "null") + ", " + KEPT + ", "
+                        + PostgresDeciderTags.ALLOWED + ", " + Pooler.PID + ", " + Pooler.RUN + ", "
+                        + NewestCommit.ALLOWED,
+                7);
+        positionsAllowed = log.positions && "t".equals(answer[6]);
+        noteRun(pooled, answer[4], answer[5]);
+        tagsAllowed = "t".equals(answer[3]);
+        kept = "t".equals(answer[2]);
+        if (log.timeline) {
+            byConnection.put(pooled.unwrap(Connection.class), parse(answer[1]));
+        }
+        return answer[0] + " " + answer[1];
+    }
+
+    /** Some servers have these functions in their catalog and refuse to run them, so each is called once. */
+    private LogFunctions logFunctions(Connection pooled) throws SQLException {
+        LogFunctions known = logFunctions;
+        if (known == null) {
+            PostgresIdentity.Answers server = question -> ask(pooled, question, 1)[0];
+            boolean timeline = PostgresFunctions.ifAvailable(server, "select 1, " + TIMELINE) != null;
+            known = new LogFunctions(timeline, timeline && NewestCommit.canReadPosition(server));
+            logFunctions = known;
+        }
+        return known;
     }
 
     private void noteRun(Connection pooled, @Nullable String pid, @Nullable String run) throws SQLException {
@@ -133,9 +151,9 @@ final class PostgresTimelines {
         return hexadecimal == null ? UNKNOWN : Long.parseLong(hexadecimal, 16);
     }
 
-    /** Query for the timeline, for a connection outside of the pool. */
-    static String question() {
-        return "select " + TIMELINE;
+    /** Asks for the server's timeline. */
+    static long askTimeline(PostgresIdentity.Answers server) throws SQLException {
+        return parse(PostgresFunctions.ifAvailable(server, "select " + TIMELINE));
     }
 
     /**
