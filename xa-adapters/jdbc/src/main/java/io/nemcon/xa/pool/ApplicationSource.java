@@ -101,12 +101,7 @@ public final class ApplicationSource implements SideConnections, AutoCloseable {
     }
 
     private LentConnection lent(Connection pooled) throws SQLException {
-        try {
-            return new LentConnection(source, pooled, driver);
-        } catch (SQLException | RuntimeException failed) {
-            Connecting.close(pooled);
-            throw failed;
-        }
+        return new LentConnection(source, pooled, driver);
     }
 
     /** Gives the reserved connections up. A transaction that is not over yet may still borrow side connections. */

@@ -6,6 +6,7 @@ import io.nemcon.xa.handle.ConnectionMap;
 import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.DatabaseAdapter;
+import io.nemcon.xa.spi.DriverCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -83,9 +84,16 @@ public final class DriverAccess {
 
     /** Returns a connection that fails if the wrapper replaces the driver's connection. It closes the wrapper. */
     Connection pinned(Connection wrapper) throws SQLException {
+        return pinned(wrapper, wrapper::close);
+    }
+
+    /** @param closing closes a wrapper around a known driver */
+    Connection pinned(Connection wrapper, DriverCalls.Command closing) throws SQLException {
         try {
             Connection physical = physical(wrapper);
-            return adapter == null || physical == wrapper ? wrapper : new PinnedConnection(this, wrapper, physical);
+            return adapter == null || physical == wrapper
+                    ? wrapper
+                    : new PinnedConnection(this, wrapper, physical, closing);
         } catch (SQLException | RuntimeException failed) {
             Connecting.close(wrapper);
             throw failed;

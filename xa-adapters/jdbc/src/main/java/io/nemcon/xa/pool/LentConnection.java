@@ -3,6 +3,7 @@ package io.nemcon.xa.pool;
 import io.nemcon.xa.handle.DelegatingConnection;
 import io.nemcon.xa.handle.FilteredConnection;
 import io.nemcon.xa.spi.AdaptedDatabase;
+import io.nemcon.xa.spi.Connecting;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,11 +20,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class LentConnection extends DelegatingConnection {
 
+    /** Stands for the network timeout of a driver that has none. */
+    private static final int NO_TIMEOUTS = -1;
+
     private final Connection pooled;
     private final Connection pinned;
     private final Connection physical;
     private final Loan loan;
     private final boolean autoCommitBefore;
+    private final int networkTimeoutBefore;
     private final AtomicBoolean ended = new AtomicBoolean();
 
     /** This and the next one are null unless the setting was changed. */
@@ -34,12 +39,32 @@ final class LentConnection extends DelegatingConnection {
     /** Null unless the connection has served a branch. */
     private @Nullable AdaptedDatabase branchOf;
 
+    /** Owns the pooled connection, even if it throws. */
     LentConnection(DataSource pool, Connection pooled, DriverAccess driver) throws SQLException {
         this.pooled = pooled;
-        this.physical = driver.physical(pooled);
-        this.pinned = driver.pinned(pooled);
-        this.loan = Loan.of(pool, pooled);
-        this.autoCommitBefore = physical.getAutoCommit();
+        try {
+            this.physical = driver.physical(pooled);
+            this.pinned = driver.pinned(pooled);
+            this.loan = Loan.of(pool, pooled);
+        } catch (SQLException | RuntimeException failed) {
+            Connecting.close(pooled);
+            throw failed;
+        }
+        try {
+            this.autoCommitBefore = physical.getAutoCommit();
+        } catch (SQLException broken) {
+            loan.evict(physical);
+            throw broken;
+        }
+        this.networkTimeoutBefore = networkTimeout();
+    }
+
+    int networkTimeout() {
+        try {
+            return physical.getNetworkTimeout();
+        } catch (SQLException | RuntimeException | AbstractMethodError unsupported) {
+            return NO_TIMEOUTS;
+        }
     }
 
     /** Sets the auto-commit mode. Ends the transaction that the pool's validation query may have left open. */
@@ -143,6 +168,9 @@ final class LentConnection extends DelegatingConnection {
         }
         if (isolationBefore != null) {
             pooled.setTransactionIsolation(isolationBefore);
+        }
+        if (networkTimeoutBefore != NO_TIMEOUTS && networkTimeout() != networkTimeoutBefore) {
+            physical.setNetworkTimeout(Runnable::run, networkTimeoutBefore);
         }
         loan.end();
     }

@@ -20,13 +20,18 @@ abstract class Loan {
 
     private static final String DRUID = "com.alibaba.druid.pool.DruidPooledConnection";
 
+    private static final String AGROAL = "io.agroal.pool.wrapper.ConnectionWrapper";
     private static final @Nullable Class<?> TOMCAT = Reflection.find("org.apache.tomcat.jdbc.pool.PooledConnection");
 
     static Loan of(DataSource pool, Connection pooled) throws SQLException {
         if (pool instanceof HikariDataSource hikari) {
             return new OfHikari(hikari, pooled);
         }
-        return pooled.getClass().getName().equals(DRUID) ? new OfDruid(pooled) : new OfOtherPool(pooled);
+        return switch (pooled.getClass().getName()) {
+            case DRUID -> new OfDruid(pooled);
+            case AGROAL -> new OfAgroal(pooled);
+            default -> new OfOtherPool(pooled);
+        };
     }
 
     /** Called before the connection goes back to the pool, or on to the application. */
@@ -105,6 +110,24 @@ abstract class Loan {
             Object holder = Reflection.get(pooled, "getConnectionHolder");
             Reflection.call(Reflection.get(holder, "getDataSource"), "discardConnection", holder.getClass(), holder);
             Reflection.call(pooled, "abandond");
+        }
+    }
+
+    /** Agroal never takes an aborted connection back, and would lend a closed one again unless it is told. */
+    private static final class OfAgroal extends Loan {
+        private final Connection pooled;
+
+        OfAgroal(Connection pooled) {
+            this.pooled = pooled;
+        }
+
+        @Override
+        void evict(Connection physical) {
+            inBackground(
+                    () -> Reflection.call(Reflection.get(pooled, "getHandler"), "setFlushOnly"),
+                    () -> physical.abort(Runnable::run),
+                    physical::close,
+                    pooled::close);
         }
     }
 

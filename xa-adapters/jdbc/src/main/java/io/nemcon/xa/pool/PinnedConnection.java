@@ -1,6 +1,7 @@
 package io.nemcon.xa.pool;
 
 import io.nemcon.xa.handle.DelegatingConnection;
+import io.nemcon.xa.spi.DriverCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.Executor;
@@ -15,11 +16,13 @@ final class PinnedConnection extends DelegatingConnection {
     private final DriverAccess driver;
     private final Connection wrapper;
     private final Connection physical;
+    private final DriverCalls.Command closing;
 
     /** Whether the wrapper was seen to take another connection for reading. */
     private boolean switchesForReading;
 
-    PinnedConnection(DriverAccess driver, Connection wrapper, Connection physical) {
+    PinnedConnection(DriverAccess driver, Connection wrapper, Connection physical, DriverCalls.Command closing) {
+        this.closing = closing;
         this.driver = driver;
         this.wrapper = wrapper;
         this.physical = physical;
@@ -60,7 +63,7 @@ final class PinnedConnection extends DelegatingConnection {
 
     @Override
     public void close() throws SQLException {
-        wrapper.close();
+        closing.run();
     }
 
     @Override

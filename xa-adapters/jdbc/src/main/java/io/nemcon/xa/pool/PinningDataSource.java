@@ -24,12 +24,21 @@ final class PinningDataSource implements DataSource {
 
     @Override
     public Connection getConnection() throws SQLException {
-        return driver.pinned(connections.open());
+        return pinned(connections.open());
     }
 
     @Override
     public Connection getConnection(String user, String password) throws SQLException {
-        return driver.pinned(source.getConnection(user, password));
+        return pinned(source.getConnection(user, password));
+    }
+
+    /**
+     * The source may be a pool. It must not lend the session again, which may be in doubt, so that recovery ends it.
+     */
+    private Connection pinned(Connection wrapper) throws SQLException {
+        Connection physical = driver.physical(wrapper);
+        Loan loan = Loan.of(source, wrapper);
+        return driver.pinned(wrapper, () -> loan.evict(physical));
     }
 
     @Override

@@ -15,8 +15,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class ReservedConnection extends DelegatingConnection implements SharedSession {
 
-    private static final int NO_TIMEOUTS = -1;
-
     private final Reservation reservation;
     private final Connection physical;
     private final Duration turnTimeout;
@@ -36,19 +34,11 @@ final class ReservedConnection extends DelegatingConnection implements SharedSes
         this.session = session;
         this.physical = session.delegate();
         this.turnTimeout = Duration.ofMillis(withinMs);
-        this.otherTimeoutMs = networkTimeoutOf(session);
-    }
-
-    private static int networkTimeoutOf(Connection connection) {
-        try {
-            return connection.getNetworkTimeout();
-        } catch (SQLException | RuntimeException | AbstractMethodError unsupported) {
-            return NO_TIMEOUTS;
-        }
+        this.otherTimeoutMs = session.networkTimeout();
     }
 
     private void swapTimeouts() throws SQLException {
-        int present = otherTimeoutMs == NO_TIMEOUTS ? NO_TIMEOUTS : session.getNetworkTimeout();
+        int present = session.networkTimeout();
         if (present != otherTimeoutMs) {
             session.setNetworkTimeout(Runnable::run, otherTimeoutMs);
             otherTimeoutMs = present;
