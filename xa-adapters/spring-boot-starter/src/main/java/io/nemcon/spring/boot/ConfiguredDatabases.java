@@ -8,7 +8,6 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.DatabaseResourceAdapter;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
-import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -20,7 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -28,6 +28,8 @@ import org.springframework.util.StringUtils;
 
 /** Opens databases by their properties, and migrates their tables. */
 final class ConfiguredDatabases {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ConfiguredDatabases.class);
 
     private static final Pattern IN_MEMORY = Pattern.compile("jdbc:(h2:mem|hsqldb:mem|derby:memory):");
 
@@ -164,20 +166,52 @@ final class ConfiguredDatabases {
         return create(resource, prefix, propertiesOf(prefix), login::copyStateTo, builder);
     }
 
-    /** Opens a database that has no other connections than those of a pool of the application, and can't prepare. */
-    NemconDataSource borrowingInLocalMode(DataSource pool, String resource, String prefix) {
-        return build(
+    /** Opens a database that has no other connections than those of a pool of the application. */
+    NemconDataSource borrowingWithoutLogin(DataSource pool, String resource, String prefix) {
+        return create(
                 resource,
                 prefix,
-                builder(resource, prefix).borrowFrom(pool).pool(own -> PoolLogin.copyLimits(pool, own)));
+                propertiesOf(prefix),
+                own -> PoolLogin.copyLimits(pool, own),
+                builder(resource, prefix).borrowFrom(pool));
     }
 
-    /** Opens a database that pools the connections of a data source of the application, and can't prepare. */
-    NemconDataSource pooling(DataSource source, String resource, String prefix) {
-        return build(
+    /** Like {@link #borrowingWithoutLogin}, for a database that has refused two-phase mode for this reason. */
+    NemconDataSource borrowingInLocalMode(DataSource pool, String resource, String prefix, String why) {
+        DatabaseProperties wanted = propertiesOf(prefix);
+        boolean asked = wanted.getMode() == Mode.LOCAL;
+        wanted.setMode(Mode.LOCAL);
+        NemconDataSource database = create(
                 resource,
                 prefix,
-                builder(resource, prefix).dataSource(source).pool(own -> PoolLogin.copyLimits(source, own)));
+                wanted,
+                own -> PoolLogin.copyLimits(pool, own),
+                builder(resource, prefix).borrowFrom(pool));
+        if (!asked) {
+            warnOfLocalMode(resource, prefix, why);
+        }
+        return database;
+    }
+
+    private static void warnOfLocalMode(String resource, String prefix, String why) {
+        LOG.warn(
+                "The data source of resource {} does not use two-phase commit: {}. It takes part in local mode, so a transaction"
+                        + " that uses it together with another such data source fails. If it is a read replica,"
+                        + " set {}.enlist=false. Otherwise remove the cause, or set {}.mode=local to accept this.",
+                resource,
+                why,
+                prefix,
+                prefix);
+    }
+
+    /** Opens a database that pools the connections of a data source of the application. */
+    NemconDataSource pooling(DataSource source, String resource, String prefix) {
+        return create(
+                resource,
+                prefix,
+                propertiesOf(prefix),
+                own -> PoolLogin.copyLimits(source, own),
+                builder(resource, prefix).dataSource(source));
     }
 
     /** Has something closed at shutdown, after the databases that are opened later. */
@@ -213,25 +247,15 @@ final class ConfiguredDatabases {
         if (url != null) {
             builder.url(url);
         }
-        properties.putIfAbsent(Mode.PROPERTY, modeOf(wanted, url).label());
+        Optional.ofNullable(wanted.getMode()).ifPresent(builder::mode);
+        builder.preferTwoPhase(why -> warnOfLocalMode(resource, prefix, why));
         properties.forEach(builder::property);
         NemconDataSource database = build(resource, prefix, builder);
-        ResourceAddress address = new ResourceAddress(
-                new ResourceName(resource), url == null ? "" : url, pool.getUsername(), pool.getPassword(), properties);
-        recoverables.add(() -> new DatabaseResourceAdapter().open(address));
+        recoverables.add(() -> DatabaseResourceAdapter.open(database));
         if (url != null && IN_MEMORY.matcher(url).lookingAt()) {
             inMemory.add(database.name());
         }
         return database;
-    }
-
-    private static Mode modeOf(DatabaseProperties wanted, @Nullable String url) {
-        if (wanted.getMode() != null) {
-            return wanted.getMode();
-        }
-        boolean byDriver =
-                wanted.getXaDataSource() != null || wanted.getProperties().containsKey(ResourceAddress.DRIVER_CLASS);
-        return byDriver || url == null || Adapters.forUrl(url) != null ? Mode.TWO_PHASE : Mode.LOCAL;
     }
 
     /** Binds the properties onto the pool's settings, so that those without a property stay as they are. */

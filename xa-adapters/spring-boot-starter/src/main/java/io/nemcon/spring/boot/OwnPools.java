@@ -36,7 +36,7 @@ record OwnPools(ConfiguredDatabases databases) {
         }
         HikariConfig login = PoolLogin.of(pool);
         if (login == null) {
-            return inLocalMode(pool, name, resource, "Nemcon can't read its URL and login, which recovery needs");
+            return DataSourceProxies.of(pool, databases.borrowingWithoutLogin(pool, resource, prefix));
         }
         String url = Adapters.direct(login.getJdbcUrl());
         DatabaseAdapter adapter = Adapters.forUrl(url);
@@ -49,7 +49,7 @@ record OwnPools(ConfiguredDatabases databases) {
             boolean replica = isReplica(pool);
             String why = replica ? "its database is read-only" : String.valueOf(refused.getMessage());
             if (hasLocalModeAsFallback(pool, login, prefix)) {
-                return inLocalMode(pool, name, resource, why);
+                return DataSourceProxies.of(pool, databases.borrowingInLocalMode(pool, resource, prefix, why));
             }
             if (replica) {
                 throw new UnsafeBeanException(
@@ -86,8 +86,7 @@ record OwnPools(ConfiguredDatabases databases) {
             PoolSettingsReader.copyOf(pool, login);
             return false;
         } catch (PoolSettingsReader.UnsupportedSettingException noCopy) {
-            Mode wanted = databases.propertiesOf(prefix).getMode();
-            return wanted == null || wanted == Mode.LOCAL;
+            return allowsLocalMode(prefix);
         }
     }
 
@@ -96,12 +95,14 @@ record OwnPools(ConfiguredDatabases databases) {
         try {
             settings = PoolSettingsReader.copyOf(pool, login);
         } catch (PoolSettingsReader.UnsupportedSettingException noCopy) {
-            return inLocalMode(
-                    pool,
-                    name,
-                    resource,
+            String prefix = NamedDatabases.prefixOf(name);
+            String why =
                     "for H2 and for a list of servers Nemcon needs a pool of its own, which can't have the setting "
-                            + noCopy.getMessage());
+                            + noCopy.getMessage();
+            if (!allowsLocalMode(prefix)) {
+                throw new SQLException(why + "; remove that setting, or set " + prefix + ".mode=local");
+            }
+            return DataSourceProxies.of(pool, databases.borrowingInLocalMode(pool, resource, prefix, why));
         }
         NemconDataSource database = databases.inPlaceOf(settings, resource, NamedDatabases.prefixOf(name));
         if (!(pool instanceof HikariDataSource hikari)) {
@@ -119,19 +120,8 @@ record OwnPools(ConfiguredDatabases databases) {
         return DataSourceProxies.of(database.unwrap(HikariDataSource.class), database);
     }
 
-    private DataSource inLocalMode(DataSource pool, String name, String resource, String why) {
-        String prefix = NamedDatabases.prefixOf(name);
-        NemconDataSource database = databases.borrowingInLocalMode(pool, resource, prefix);
-        if (databases.propertiesOf(prefix).getMode() != Mode.LOCAL) {
-            LOG.warn(
-                    "The data source '{}' can't use two-phase commit: {}. It takes part in local mode, so a transaction"
-                            + " that uses it together with another such data source fails. If it is a read replica,"
-                            + " set {}.enlist=false. Otherwise remove the cause, or set {}.mode=local to accept this.",
-                    name,
-                    why,
-                    prefix,
-                    prefix);
-        }
-        return DataSourceProxies.of(pool, database);
+    private boolean allowsLocalMode(String prefix) {
+        Mode wanted = databases.propertiesOf(prefix).getMode();
+        return wanted == null || wanted == Mode.LOCAL;
     }
 }
