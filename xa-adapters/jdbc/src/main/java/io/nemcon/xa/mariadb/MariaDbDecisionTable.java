@@ -49,6 +49,7 @@ public class MariaDbDecisionTable extends DecisionTable {
         String run = queryString(
                 connection,
                 "SELECT CONCAT_WS('/', @@hostname, @@port, @@server_id, CAST(@@read_only AS CHAR), "
+                        + "IF(CAST(@@innodb_read_only AS CHAR) IN ('0', 'OFF'), NULL, 'reader'), "
                         + ConnectionOwners.serverStarted(connection) + ")");
         return ServerState.ofIncarnation(String.valueOf(run), (restore + crash).strip());
     }

@@ -31,7 +31,8 @@ final class MariaDbWhereabouts implements Position<SQLException> {
     private static final String UP_TO_DATE = "SET STATEMENT wsrep_sync_wait = 1 FOR ";
 
     /** Part of each question, since a proxy may send the next one to another server. */
-    private static final String WRITABLE = " FROM nemcon_redo WHERE CAST(@@read_only AS CHAR) IN ('0', 'OFF')";
+    private static final String WRITABLE = " FROM nemcon_redo WHERE CAST(@@read_only AS CHAR) IN ('0', 'OFF')"
+            + " AND CAST(@@innodb_read_only AS CHAR) IN ('0', 'OFF')";
 
     private final Connection connection;
     private final ReachedNumber reached;

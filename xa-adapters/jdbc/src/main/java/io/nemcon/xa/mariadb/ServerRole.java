@@ -16,7 +16,8 @@ final class ServerRole {
     static void requirePrimary(Connection connection) throws SQLException {
         if (ServerList.isReadOnly(connection)) {
             throw new SQLException(
-                    "the server is read-only (read_only is ON), so it is a replica or about to become one",
+                    "the server is read-only (read_only or innodb_read_only is ON), so it is a replica or about to"
+                            + " become one",
                     "HY000",
                     MariaDbErrors.READ_ONLY);
         }

@@ -22,6 +22,9 @@ public final class ServerList {
     /** A comma that is not inside parentheses or brackets. */
     private static final Pattern SEPARATOR = Pattern.compile(",(?![^(\\[]*[)\\]])");
 
+    /** MySQL's and MariaDB's error code for a system variable that the server does not have. */
+    private static final int UNKNOWN_VARIABLE = 1193;
+
     private ServerList() {}
 
     /** Returns a URL for each server of the list. Any other URL is returned as the only element. */
@@ -37,11 +40,30 @@ public final class ServerList {
                 .toList();
     }
 
-    /** Asks a MySQL or MariaDB server whether it refuses writes, as a replica does. */
+    /**
+     * Asks a MySQL or MariaDB server whether it refuses writes. A replica has {@code read_only} set, whereas a reader
+     * on shared storage, as in Aurora, has only {@code innodb_read_only}. A compatible server without InnoDB may lack
+     * that variable.
+     */
     public static boolean isReadOnly(Connection connection) throws SQLException {
+        try {
+            return isAnyOn(connection, "SELECT CAST(@@read_only AS CHAR), CAST(@@innodb_read_only AS CHAR)");
+        } catch (SQLException e) {
+            if (e.getErrorCode() != UNKNOWN_VARIABLE) {
+                throw e;
+            }
+            return isAnyOn(connection, "SELECT CAST(@@read_only AS CHAR)");
+        }
+    }
+
+    private static boolean isAnyOn(Connection connection, String query) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT CAST(@@read_only AS CHAR)")) {
-            return !row.next() || !Set.of("0", "OFF").contains(row.getString(1));
+                ResultSet row = statement.executeQuery(query)) {
+            boolean on = !row.next();
+            for (int column = 1; !on && column <= row.getMetaData().getColumnCount(); column++) {
+                on = !Set.of("0", "OFF").contains(row.getString(column));
+            }
+            return on;
         }
     }
 }
