@@ -290,6 +290,11 @@ public interface RecoverableResource extends AutoCloseable {
         return "";
     }
 
+    /** Returns the state of the recovery of branches that applications have prepared in other modes. */
+    default OtherModes otherModes() {
+        return OtherModes.NONE;
+    }
+
     @Override
     void close();
 }

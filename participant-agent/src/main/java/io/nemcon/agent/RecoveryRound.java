@@ -72,6 +72,11 @@ final class RecoveryRound {
     /** Number of prepared branches that the resource has listed. */
     private int preparedCount;
 
+    /** The unfinished branches that were passed to the protocol. */
+    private List<Answer.UnfinishedBranch> verifiableBranches = List.of();
+
+    private List<Answer.UnfinishedBranch> unfinishedBranches = List.of();
+
     RecoveryRound(
             AgentPort port,
             RecoverableResource resource,
@@ -100,11 +105,18 @@ final class RecoveryRound {
     int run(Set<SessionId> disconnected)
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         boolean completed = false;
+        boolean hadCommitMarkers = hasCommitMarkers(resource);
         try {
             pendingSteps.addAll(protocol.beginRound(
                     TimeUnit.NANOSECONDS.toMillis(port.host().nanoTime()), disconnected));
             while (!pendingSteps.isEmpty()) {
-                pendingSteps.addAll(executeStep(pendingSteps.remove()));
+                RecoveryStep step = pendingSteps.remove();
+                pendingSteps.addAll(executeStep(step));
+                if (step instanceof RecoveryStep.ListPrepared
+                        && (hadCommitMarkers != hasCommitMarkers(resource)
+                                || !verifiableBranches.equals(selectVerifiable()))) {
+                    return 1; // The scan has found other modes than the round has assumed, so the next one starts over.
+                }
             }
             completed = true;
             return remainingBranchCount;
@@ -113,6 +125,33 @@ final class RecoveryRound {
                 protocol.abandonRound();
             }
         }
+    }
+
+    static boolean hasCommitMarkers(RecoverableResource resource) {
+        return resource.hasWitness() || resource.otherModes().hasWitness();
+    }
+
+    /** Explains why the resource may have branches that this agent cannot finish; empty if it has none. */
+    String obstacle() {
+        String obstacle = resource.otherModes().obstacle();
+        return obstacle.isEmpty()
+                ? unfinishedBranches.stream()
+                        .map(this::obstacleTo)
+                        .filter(found -> !found.isEmpty())
+                        .findFirst()
+                        .orElse("")
+                : obstacle;
+    }
+
+    private String obstacleTo(Answer.UnfinishedBranch branch) {
+        return resource.otherModes().obstacleTo(branch.witness());
+    }
+
+    /** A branch of a mode that cannot be read is not listed, but must count neither as finished nor as lost. */
+    private List<Answer.UnfinishedBranch> selectVerifiable() {
+        return unfinishedBranches.stream()
+                .filter(branch -> obstacleTo(branch).isEmpty())
+                .toList();
     }
 
     private List<RecoveryStep> executeStep(RecoveryStep step)
@@ -138,7 +177,9 @@ final class RecoveryRound {
                     && (foreignReports.deferIfForeignBranch(incident, firstNonEmptyScan)
                             || (incident.kind() == IncidentKind.LOST_BRANCH
                                     && wasReportedAsRolledBack(incident.branch())));
-            if (!suppressed) {
+            boolean incompleteScan = report.command() instanceof SessionCommand.Scanned
+                    && !obstacle().isEmpty();
+            if (!suppressed && !incompleteScan) {
                 sendToCoordinator(report.command());
             }
         } else if (step instanceof RecoveryStep.Forget forget) {
@@ -178,7 +219,9 @@ final class RecoveryRound {
         health.recordUnfinishedBranches(answer);
         markerCheckLimiter.beginRound(answer);
         fullScanRequested = answer.scanWanted();
-        return answer;
+        unfinishedBranches = answer.branches();
+        verifiableBranches = selectVerifiable();
+        return new Answer.Unfinished(answer.index(), answer.scanWanted(), verifiableBranches);
     }
 
     private List<Listed> listPrepared() throws ResourceUnreachableException {

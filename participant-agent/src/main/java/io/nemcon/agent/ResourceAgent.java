@@ -12,6 +12,7 @@ import io.nemcon.core.recovery.RecoveryProtocol;
 import io.nemcon.core.recovery.RecoverySettings;
 import io.nemcon.core.text.Durations;
 import io.nemcon.node.host.Host;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -96,6 +97,7 @@ final class ResourceAgent implements AutoCloseable {
 
     private final MarkerCheckLimiter markerCheckLimiter = new MarkerCheckLimiter();
     private final NeglectedBranches neglectedBranches = new NeglectedBranches();
+    private final ObstacleHandover obstacleHandover = new ObstacleHandover();
     private final EvidenceLookup evidenceLookup;
     private final ForeignBranchReports foreignReports;
     private final OtherLedgerCheck otherLedgerCheck;
@@ -150,6 +152,7 @@ final class ResourceAgent implements AutoCloseable {
     /** Created in the first round, because it needs the group's id. Agent thread only. */
     private @Nullable RecoveryProtocol protocol;
 
+    private boolean protocolHasCommitMarkers;
     private @Nullable GroupId groupId;
 
     /** The value of {@link #sessionGeneration} when the coordinator group's id was last queried. */
@@ -308,6 +311,7 @@ final class ResourceAgent implements AutoCloseable {
         }
         roundBeganNanos = host.nanoTime();
         long waitMs = runRoundOrStandBy();
+        resource.otherModes().endRound();
         roundBeganNanos = null;
         if (closeTimedOut) {
             resource.close();
@@ -426,7 +430,9 @@ final class ResourceAgent implements AutoCloseable {
      */
     private boolean tryIdleScan() throws ResourceUnreachableException {
         if (!scanPace.canSkipFullRound()
-                || !RecoveryRound.listPreparedIn(resource).isEmpty()) {
+                || obstacleHandover.isObstructed()
+                || !RecoveryRound.listPreparedIn(resource).isEmpty()
+                || !resource.otherModes().obstacle().isEmpty()) {
             return false;
         }
         health.recordScan();
@@ -472,7 +478,8 @@ final class ResourceAgent implements AutoCloseable {
      * group, to which the former group's branches are foreign.
      */
     private RecoveryProtocol protocolForCurrentGroup() throws GroupUnreachableException, InterruptedException {
-        RecoveryProtocol current = protocol;
+        boolean hasCommitMarkers = RecoveryRound.hasCommitMarkers(resource);
+        RecoveryProtocol current = hasCommitMarkers == protocolHasCommitMarkers ? protocol : null;
         int generation = sessionGeneration;
         if (current != null && groupIdSessionGeneration == generation) {
             return current;
@@ -481,7 +488,9 @@ final class ResourceAgent implements AutoCloseable {
         groupIdSessionGeneration = generation;
         if (current == null || !id.equals(groupId)) {
             groupId = id;
-            current = new RecoveryProtocol(id, resource.name(), resource.hasWitness(), settings);
+            current = new RecoveryProtocol(id, resource.name(), hasCommitMarkers, settings);
+            protocolHasCommitMarkers = hasCommitMarkers;
+            resource.otherModes().limitTo(id);
             protocol = current;
             markerPurge = new CommitMarkerPurge(port, resource, id, notificationPending::get);
             lastResourceRecovery = new LastResourceRecovery(port, resource, id, logFilter, notificationPending::get);
@@ -505,7 +514,8 @@ final class ResourceAgent implements AutoCloseable {
         boolean restored = suspended || !found.suspensionReason().isEmpty();
         RecoveryRound round = new RecoveryRound(
                 port, resource, currentProtocol, health, logFilter, markerCheckLimiter, foreignReports, restored);
-        int remaining = round.run(disconnectedSessions.recentlyDisconnected());
+        // Taking over early is safe only if the branches of the configured mode have commit markers too.
+        int remaining = round.run(resource.hasWitness() ? disconnectedSessions.recentlyDisconnected() : Set.of());
         scanPace.recordFullRound(round.preparedCount());
         if (round.hasDeferredMarkerChecks()) {
             job.wake();
@@ -514,6 +524,9 @@ final class ResourceAgent implements AutoCloseable {
         if (!hindrance.isEmpty()) {
             round.sendToCoordinator(cannotRecoverIncident(hindrance));
             stepDown(hindrance);
+            return 0;
+        }
+        if (reportObstacle(round.obstacle())) {
             return 0;
         }
         if (lastResourceRecovery != null) {
@@ -597,6 +610,11 @@ final class ResourceAgent implements AutoCloseable {
             position = resource.isNumbered() ? new ResourcePosition(resource) : new PlacePosition<>(resource::place);
         }
         RestoreDetector.Finding found = new RestoreDetector(coordinator, port).checkResource(resource.name(), position);
+        Position<ResourceUnreachableException> decisions =
+                found.refusalReason().isEmpty() ? resource.otherModes().evidenceOfDecisions() : null;
+        if (decisions != null) {
+            found = new RestoreDetector(coordinator, port).checkResource(resource.name(), decisions);
+        }
         identityMismatch = found.identityMismatch();
         restoreCheckPending = !identityMismatch.isEmpty();
         if (!found.suspensionReason().isEmpty() && logFilter.isNewMessage("suspended", found.suspensionReason())) {
@@ -639,6 +657,21 @@ final class ResourceAgent implements AutoCloseable {
         health.recordRole(false);
         health.recordResourceFailure(reason);
         coordinator.request(new SessionCommand.UnregisterAgent(resource.name(), registrationSequence.getAsLong()));
+    }
+
+    /** Shows an obstacle in this agent's health. Returns whether the agent has stepped down because of it. */
+    private boolean reportObstacle(String obstacle) throws GroupUnreachableException, InterruptedException {
+        if (!obstacle.isEmpty()) {
+            health.recordResourceFailure(obstacle);
+            if (logFilter.isNewMessage("obstacle", obstacle)) {
+                LOG.warn("resource {}: {}", resource.name(), obstacle);
+            }
+        }
+        boolean stepsDown = obstacleHandover.onRound(!obstacle.isEmpty(), host.nanoTime()) && active;
+        if (stepsDown) {
+            stepDown(obstacle); // This lasts only seconds, because mustStaySteppedDown() ignores this reason.
+        }
+        return stepsDown;
     }
 
     /** Checks whether the reason for which this agent stepped down still holds. */

@@ -5,10 +5,12 @@ import io.nemcon.agent.ResourceAdapter;
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.internal.DriverObjects;
+import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.vendor.VendorAdapter;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
@@ -52,6 +54,12 @@ public final class DatabaseResourceAdapter implements ResourceAdapter {
     /** Opens the database of a data source for a further agent in the same process, over its side connections. */
     public static RecoverableResource open(NemconDataSource source) {
         return source.recoverable();
+    }
+
+    /** Whether the server behind a connection refuses writes, as a replica does; false for an unknown database. */
+    public static boolean isReadOnlyServer(Connection connection) throws SQLException {
+        RecoveryDialect dialect = RecoveryDialect.of(connection);
+        return dialect != null && dialect.isReadOnlyServer(connection);
     }
 
     /** Accepts databases that can't prepare: the agent asks them which transactions they decided. */

@@ -1,6 +1,8 @@
 package io.nemcon.xa;
 
 import io.nemcon.agent.RecoverableResource;
+import io.nemcon.xa.recovery.AllModesRecovery;
+import io.nemcon.xa.recovery.ModeRecovery;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DatabaseAdapter;
@@ -14,6 +16,7 @@ final class Recoveries {
     /** @param adapter null if the database has none */
     static RecoverableResource of(
             @Nullable DatabaseAdapter adapter, AdapterSettings settings, AdaptedDatabase database) {
-        return database.recoverable();
+        RecoverableResource configured = database.recoverable();
+        return configured instanceof ModeRecovery ofOneMode ? new AllModesRecovery(ofOneMode) : configured;
     }
 }

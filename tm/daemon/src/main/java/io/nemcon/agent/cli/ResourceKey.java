@@ -2,6 +2,7 @@ package io.nemcon.agent.cli;
 
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.wire.config.Setting;
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +75,7 @@ record ResourceKey(String resource, String field) implements Setting {
             case PASSWORD_FILE -> "file with the password on its first line";
             case WITNESS_SCHEMA ->
                 "schema of the table nemcon_witness for MariaDB, MySQL and XA data sources (default: the connection's)";
-            case MODE -> "two-phase, local or undo, as in the applications (default: two-phase)";
+            case MODE -> "two-phase (default), local or undo; selects the checks, as all modes are recovered";
             case "redo.folder" -> "folder for a redo log, not on the database's disks (default: no redo log)";
             case "redo.keep" -> "how long a redo file is kept after its last write (default: 7d)";
             case "redo.keepInDatabase" -> "how long the changes also stay in the database (default: 24h)";

@@ -10,9 +10,12 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
+import io.nemcon.xa.decision.Door;
 import io.nemcon.xa.engine.DatabaseRecovery;
 import io.nemcon.xa.local.QualifiedTable;
+import io.nemcon.xa.recovery.ModeRecovery;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Mode;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -25,9 +28,10 @@ import org.jspecify.annotations.Nullable;
  * The recovery agent's access to an H2 database in two-phase mode. H2 does not report the age of a prepared branch, and
  * keeps no commit markers.
  */
-final class H2Recovery extends DatabaseRecovery<Connection> {
+final class H2Recovery extends DatabaseRecovery<Connection> implements ModeRecovery {
 
-    private final H2XaDataSource source;
+    private final AdapterSettings settings;
+    private final Door connections;
     private final H2PreparedBranches preparedBranches;
     private final AgentsDecisions decisions;
 
@@ -41,18 +45,23 @@ final class H2Recovery extends DatabaseRecovery<Connection> {
     private boolean databaseIdDropped;
 
     H2Recovery(AdapterSettings settings, H2XaDataSource source, H2PreparedBranches preparedBranches) {
+        this(settings, withinMs -> source.plainConnection(), preparedBranches);
+    }
+
+    H2Recovery(AdapterSettings settings, Door connections, H2PreparedBranches preparedBranches) {
         super(settings.name());
         this.decisions = new AgentsDecisions(
                 connection -> new QualifiedTable(connection, connection.getSchema()),
                 this::withConnection,
                 settings.verifyTimeout());
-        this.source = source;
+        this.settings = settings;
+        this.connections = connections;
         this.preparedBranches = preparedBranches;
     }
 
     @Override
     protected Connection connect() throws SQLException {
-        return source.plainConnection();
+        return connections.open(settings.verifyTimeout().toMillis());
     }
 
     @Override
@@ -67,7 +76,11 @@ final class H2Recovery extends DatabaseRecovery<Connection> {
 
     @Override
     public List<Listed> prepared() throws ResourceUnreachableException {
-        return ask(H2PreparedBranches::listPreparedNames).stream()
+        return ask(H2Recovery::listPrepared);
+    }
+
+    static List<Listed> listPrepared(Connection connection) throws SQLException {
+        return H2PreparedBranches.listPreparedNames(connection).stream()
                 .map(text -> new Listed(H2Names.parse(text), text, 0))
                 .toList();
     }
@@ -91,7 +104,18 @@ final class H2Recovery extends DatabaseRecovery<Connection> {
         return decisions;
     }
 
-    private <T> T withConnection(AgentsDecisions.Task<T> task) throws ResourceUnreachableException {
+    @Override
+    public Mode mode() {
+        return Mode.TWO_PHASE;
+    }
+
+    @Override
+    public AdapterSettings settings() {
+        return settings;
+    }
+
+    @Override
+    public <T> T withConnection(AgentsDecisions.Task<T> task) throws ResourceUnreachableException {
         return ask(task::run);
     }
 

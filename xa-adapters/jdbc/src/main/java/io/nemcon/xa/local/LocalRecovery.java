@@ -3,7 +3,6 @@ package io.nemcon.xa.local;
 import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.Position;
-import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
@@ -16,7 +15,9 @@ import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.failover.CommitEvidence;
 import io.nemcon.xa.failover.FailoverDialect;
+import io.nemcon.xa.recovery.ModeRecovery;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A database in local mode, as its agent sees it. It has no prepared branches, only decisions to ask for.
  */
-final class LocalRecovery implements RecoverableResource {
+final class LocalRecovery implements ModeRecovery {
 
     private static final String NEVER_PREPARED = "a database in local mode has no prepared branches";
 
@@ -35,21 +36,39 @@ final class LocalRecovery implements RecoverableResource {
     /** Null if the database has no evidence of lost commits. */
     private final @Nullable CheckedServer checked;
 
+    private final @Nullable FailoverDialect failover;
+
+    /** Whether a scan has reached a primary. A data source may also be meant for a replica. */
+    private boolean usesPrimary;
+
     LocalRecovery(
             AdapterSettings settings,
             SharedConnection connection,
             DecisionTable table,
             @Nullable FailoverDialect failover) {
-
+        this.failover = failover;
         this.settings = settings;
         this.connection = connection;
         CommitEvidence evidence = failover == null ? null : failover.evidence();
-        this.checked =
-                failover == null || evidence == null ? null : new CheckedServer(this::ask, table, failover, evidence);
-        this.decisions = new AgentsDecisions(table, checked == null ? this::ask : checked, settings.verifyTimeout());
+        this.checked = failover == null || evidence == null
+                ? null
+                : new CheckedServer(this::withConnection, table, failover, evidence);
+        this.decisions =
+                new AgentsDecisions(table, checked == null ? this::withConnection : checked, settings.verifyTimeout());
     }
 
-    private <T> T ask(AgentsDecisions.Task<T> question) throws ResourceUnreachableException {
+    @Override
+    public Mode mode() {
+        return Mode.LOCAL;
+    }
+
+    @Override
+    public AdapterSettings settings() {
+        return settings;
+    }
+
+    @Override
+    public <T> T withConnection(AgentsDecisions.Task<T> question) throws ResourceUnreachableException {
         try {
             return connection.run(question);
         } catch (SQLException e) {
@@ -65,8 +84,19 @@ final class LocalRecovery implements RecoverableResource {
         return settings.name();
     }
 
+    /** Gives up the connection to a former primary, where a scan would miss the branches of other modes. */
     @Override
-    public List<Listed> prepared() {
+    public List<Listed> prepared() throws ResourceUnreachableException {
+        FailoverDialect dialect = failover;
+        if (dialect != null) {
+            usesPrimary = withConnection(open -> {
+                boolean readOnly = dialect.isReadOnly(open);
+                if (readOnly && usesPrimary) {
+                    throw new SQLException("the server has become read-only, so it is no longer the primary", "25006");
+                }
+                return !readOnly;
+            });
+        }
         return List.of();
     }
 

@@ -14,6 +14,7 @@ import io.nemcon.xa.ledgers.LedgerRows;
 import io.nemcon.xa.mariadb.MariaDbInspection.PreparedRow;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Deadline;
+import io.nemcon.xa.spi.Mode;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ final class MariaDbRecovery extends XaRecovery {
     private final AdapterSettings settings;
     private final WitnessTable table;
     private final OldWitnesses sweep;
-    private final RecoveredCommits recovered = new RecoveredCommits();
+    private final RecoveredCommits recovered;
     private final Departures departures = new Departures();
     private final LivingOwners livingOwners = new LivingOwners(System::nanoTime);
 
@@ -40,6 +41,7 @@ final class MariaDbRecovery extends XaRecovery {
 
     MariaDbRecovery(AdapterSettings settings, WitnessTable table) {
         super(settings);
+        this.recovered = new RecoveredCommits(settings.mode() == Mode.TWO_PHASE);
         this.settings = settings;
         this.table = table;
         this.sweep = new OldWitnesses(table, settings.name());

@@ -1,5 +1,6 @@
 package io.nemcon.xa.mariadb;
 
+import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.xa.decision.ServerState;
 import io.nemcon.xa.local.QualifiedTable;
 import io.nemcon.xa.mariadb.undo.ServerKind;
@@ -8,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The table of decisions in MySQL. Other servers that speak its protocol get here too, and may lack its variables. */
 public final class MySqlDecisionTable extends QualifiedTable {
@@ -15,8 +17,18 @@ public final class MySqlDecisionTable extends QualifiedTable {
     /** The error codes for a missing privilege on a database, a table and a column. */
     private static final Set<Integer> ACCESS_DENIED = Set.of(1044, 1142, 1143);
 
+    /** The database in whose catalog the table is looked up; null if it is queried instead. */
+    private final @Nullable String catalog;
+
     public MySqlDecisionTable(Connection connection) throws SQLException {
         super(connection, connection.getCatalog());
+        this.catalog = Drivers.isMariaDb(DriverConnections.unwrapFully(connection)) ? connection.getCatalog() : null;
+    }
+
+    /** MariaDB's driver would log the error of a query on a missing table. */
+    @Override
+    protected boolean exists(Connection connection) throws SQLException {
+        return catalog == null ? super.exists(connection) : new MariaDbDecisionTable(catalog).exists(connection);
     }
 
     @Override

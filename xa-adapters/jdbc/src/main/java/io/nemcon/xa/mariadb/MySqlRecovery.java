@@ -11,7 +11,6 @@ import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.ledgers.LedgerRows;
-import io.nemcon.xa.local.QualifiedTable;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.vendor.WitnessRows;
 import java.sql.Connection;
@@ -48,7 +47,7 @@ final class MySqlRecovery extends XaRecovery implements BatchedMarkers {
 
     @Override
     DecisionTable decisionTable(Connection connection) throws SQLException {
-        return new QualifiedTable(connection, connection.getCatalog());
+        return new MySqlDecisionTable(connection);
     }
 
     @Override

@@ -38,6 +38,13 @@ final class RecoveredCommits {
     /** The first list since that start. The crash before it has left no other branches. */
     private Set<BranchId> firstListed = Set.of();
 
+    /** Whether the agent lists prepared branches in each scan, and has checked that it reads the right witness table. */
+    private final boolean inTwoPhaseMode;
+
+    RecoveredCommits(boolean inTwoPhaseMode) {
+        this.inTwoPhaseMode = inTwoPhaseMode;
+    }
+
     /** Called with each list of prepared branches. */
     void listed(MariaDbInspection server, List<BranchId> prepared) {
         if (serverStarted == null || serverStarted != server.serverStarted()) {
@@ -54,6 +61,10 @@ final class RecoveredCommits {
     String doubtAbout(MariaDbInspection server, BranchId branch) throws SQLException {
         if (Trials.isTrial(branch)) {
             return "it is a test branch of Nemcon's own database checks";
+        }
+        if (!inTwoPhaseMode) {
+            return "only an agent with mode=two-phase can tell whether it is a one-phase commit that a server crash"
+                    + " interrupted";
         }
         if (!firstListed.contains(branch)) {
             return "it was prepared after the server started, so it can't be a one-phase commit that a server crash"

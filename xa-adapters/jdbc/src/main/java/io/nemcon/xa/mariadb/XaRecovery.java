@@ -12,8 +12,10 @@ import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.engine.DatabaseRecovery;
+import io.nemcon.xa.recovery.ModeRecovery;
 import io.nemcon.xa.redo.RedoShipping;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Mode;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The server lists the prepared branches of all its databases. Their bqual tells which of them are this resource's;
  * the others are reported and not touched.
  */
-abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> {
+abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> implements ModeRecovery {
 
     private final AdapterSettings settings;
     private final MariaDbKeeping keeping;
@@ -44,7 +46,7 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> {
         super(settings.name());
         this.settings = settings;
         this.keeping = new MariaDbKeeping(settings);
-        this.decisions = new AgentsDecisions(this::decisionTable, this::onConnection, settings.verifyTimeout());
+        this.decisions = new AgentsDecisions(this::decisionTable, this::withConnection, settings.verifyTimeout());
     }
 
     /** Returns the table of an application that uses this database in local mode. */
@@ -145,7 +147,18 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> {
         return decisions;
     }
 
-    private <T> T onConnection(AgentsDecisions.Task<T> task) throws ResourceUnreachableException {
+    @Override
+    public Mode mode() {
+        return Mode.TWO_PHASE;
+    }
+
+    @Override
+    public AdapterSettings settings() {
+        return settings;
+    }
+
+    @Override
+    public <T> T withConnection(AgentsDecisions.Task<T> task) throws ResourceUnreachableException {
         return ask(server -> task.run(server.connection()));
     }
 

@@ -12,9 +12,11 @@ import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
 import io.nemcon.xa.engine.DatabaseRecovery;
+import io.nemcon.xa.recovery.ModeRecovery;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.redo.RedoShipping;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A PostgreSQL database as its agent sees it.
  */
-final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> {
+final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> implements ModeRecovery {
 
     private final AdapterSettings settings;
     private final LeftReports reports;
@@ -42,7 +44,7 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> {
         this.settings = settings;
         this.reports = new LeftReports(settings.url());
         this.decisions = new AgentsDecisions(
-                new PostgresDecisionTable(unknownIdentity), this::onConnection, settings.verifyTimeout());
+                new PostgresDecisionTable(unknownIdentity), this::withConnection, settings.verifyTimeout());
     }
 
     @Override
@@ -121,7 +123,18 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> {
         return decisions;
     }
 
-    private <T> T onConnection(AgentsDecisions.Task<T> task) throws ResourceUnreachableException {
+    @Override
+    public Mode mode() {
+        return Mode.TWO_PHASE;
+    }
+
+    @Override
+    public AdapterSettings settings() {
+        return settings;
+    }
+
+    @Override
+    public <T> T withConnection(AgentsDecisions.Task<T> task) throws ResourceUnreachableException {
         return ask(inspection -> task.run(inspection.connection()));
     }
 

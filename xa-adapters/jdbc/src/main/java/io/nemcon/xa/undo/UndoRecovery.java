@@ -14,10 +14,13 @@ import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.engine.DatabaseRecovery;
+import io.nemcon.xa.recovery.ModeRecovery;
+import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.redo.RedoShipping;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.spi.Mode;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -31,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * The recovery agent's access to a database in undo mode. Branches that have committed locally and await their decision
  * appear as prepared.
  */
-public final class UndoRecovery extends DatabaseRecovery<Connection> {
+public final class UndoRecovery extends DatabaseRecovery<Connection> implements ModeRecovery {
 
     private static final int CLEANUP_BATCH_SIZE = 1_000;
 
@@ -48,6 +51,8 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> {
 
     /** The decisions that this database has recorded as a last resource; null if it has no decision table. */
     private final @Nullable AgentsDecisions decisions;
+
+    private @Nullable DecisionTable decisionTable;
 
     /** For each undecided branch whose last undo attempt needs an operator, the reason for the failure. */
     private final Map<BranchId, String> undoFailureReasons = new ConcurrentHashMap<>();
@@ -68,8 +73,20 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> {
         this.undo = new CheckedUndo(undoLog);
         this.completionReporting = new LeftReports(settings.url());
         DecisionTable table = undoLog.decisionTable();
-        this.decisions =
-                table == null ? null : new AgentsDecisions(table, this::withConnection, settings.verifyTimeout());
+        this.decisions = table == null
+                ? null
+                : new AgentsDecisions(
+                        open -> decisionTable(open, table), this::withConnection, settings.verifyTimeout());
+    }
+
+    /** MySQL shares its undo log with MariaDB, but not its decision table. */
+    private DecisionTable decisionTable(Connection open, DecisionTable ofUndoLog) throws SQLException {
+        if (decisionTable == null) {
+            RecoveryDialect dialect = RecoveryDialect.of(open);
+            DecisionTable ofLocalMode = dialect == null ? null : dialect.decisionTable(open);
+            decisionTable = ofLocalMode == null ? ofUndoLog : ofLocalMode;
+        }
+        return decisionTable;
     }
 
     @Override
@@ -308,7 +325,18 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> {
         return decisions == null ? super.decisions() : decisions;
     }
 
-    private <T> T withConnection(AgentsDecisions.Task<T> task) throws ResourceUnreachableException {
+    @Override
+    public Mode mode() {
+        return Mode.UNDO;
+    }
+
+    @Override
+    public AdapterSettings settings() {
+        return settings;
+    }
+
+    @Override
+    public <T> T withConnection(AgentsDecisions.Task<T> task) throws ResourceUnreachableException {
         return ask(open -> DriverCalls.answer(() -> task.run(open)));
     }
 

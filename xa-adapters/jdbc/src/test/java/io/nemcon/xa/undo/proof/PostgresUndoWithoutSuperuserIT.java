@@ -3,6 +3,7 @@ package io.nemcon.xa.undo.proof;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.xa.recovery.AllModesRecovery;
 import io.nemcon.xa.undo.UndoRecovery;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -280,7 +281,8 @@ class PostgresUndoWithoutSuperuserIT {
 
     private List<String> forceUndoSkippingConflicts() throws Exception {
         UndoTestApp application = database.application();
-        List<String> skipped = ((UndoRecovery) application.recoveryResource()).settle(application.branchId());
+        AllModesRecovery recovery = (AllModesRecovery) application.recoveryResource();
+        List<String> skipped = ((UndoRecovery) recovery.configured()).settle(application.branchId());
         assertThat(application.recoveryResource().prepared()).isEmpty();
         return skipped;
     }
