@@ -17,10 +17,16 @@ import java.util.Map;
 record ContractLogin(String url, String user, String password, Mode mode, Map<String, String> properties) {
 
     private static final String BORROWED_POOL_PROPERTY = "nemcon.test.borrows";
+    private static final String POOL_ONLY_PROPERTY = "nemcon.test.poolOnly";
 
     /** Returns settings with which the data source borrows its connections from a Druid pool with filters. */
     ContractLogin withBorrowedPool() {
         return withProperties(Map.of(BORROWED_POOL_PROPERTY, "true"));
+    }
+
+    /** Returns settings with which the data source gets such a pool, but neither its URL nor its login. */
+    ContractLogin withPoolOnly() {
+        return withProperties(Map.of(POOL_ONLY_PROPERTY, "true"));
     }
 
     ContractLogin withUser(String otherUser, String otherPassword) {
@@ -45,6 +51,9 @@ record ContractLogin(String url, String user, String password, Mode mode, Map<St
 
     NemconDataSourceBuilder configure(NemconDataSourceBuilder source) {
         properties.forEach(source::property);
+        if (properties.containsKey(POOL_ONLY_PROPERTY)) {
+            return source.borrowFrom(newPool()).mode(mode);
+        }
         if (!user.isEmpty()) {
             source.user(user).password(password);
         }
