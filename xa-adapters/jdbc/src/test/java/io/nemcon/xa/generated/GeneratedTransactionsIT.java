@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class GeneratedTransactionsIT {
     private static final String SETUPS = System.getProperty("nemcon.setups", "");
-    private static final int SAMPLE_SERIES_LENGTH = 100;
+    private static final int SAMPLE_SERIES_LENGTH = 130;
     private static final int SERIES_LENGTH = Math.min(200, Integer.getInteger("nemcon.seriesLength", 200));
 
     /** A series spends much of its time waiting for lock timeouts, disks and recovery. */
@@ -61,7 +61,7 @@ class GeneratedTransactionsIT {
     @Test
     void answersAreTrueInAFixedSample() throws Exception {
         check(SAMPLE.stream()
-                .map(setups -> Series.draw(setups, setups.hashCode(), SAMPLE_SERIES_LENGTH))
+                .map(setups -> Series.draw(setups, setups.hashCode(), SAMPLE_SERIES_LENGTH, true))
                 .filter(series -> Pattern.compile(SETUPS)
                         .matcher(series.setup().toString())
                         .find())
@@ -75,7 +75,8 @@ class GeneratedTransactionsIT {
         System.out.println("The first seed is " + seed);
         List<Series> all = new ArrayList<>();
         for (int left = Integer.getInteger("nemcon.transactions", 20_000); left > 0; left -= SERIES_LENGTH) {
-            all.add(Series.draw(SETUPS, seed + all.size(), Math.min(left, SERIES_LENGTH)));
+            all.add(Series.draw(
+                    SETUPS, seed + all.size(), Math.min(left, SERIES_LENGTH), Boolean.getBoolean("nemcon.sweep")));
         }
         check(all);
     }

@@ -6,6 +6,11 @@ import io.nemcon.xa.spi.Mode;
 final class Limits {
     private Limits() {}
 
+    /** H2 cannot roll back the prepared branch of a closed connection completely. */
+    static boolean survivesLostConnections(Setup setup) {
+        return setup.product() != Product.H2 || setup.mode() != Mode.TWO_PHASE;
+    }
+
     /** Local mode misses a procedure's commit if the connection is lost or the server rolls back afterwards. */
     static boolean excludes(Setup setup, Plan plan) {
         return proceduresCanCommit(setup)

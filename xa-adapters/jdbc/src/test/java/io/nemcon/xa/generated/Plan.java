@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param otherFirst whether the other database is used before the one under test
  */
 record Plan(List<Step> steps, Ending ending, boolean otherFirst, Optional<Cut> cut) {
-    static final Plan ORDINARY = new Plan(List.of(Step.INSERT), Ending.WITH_WRITER, false, Optional.empty());
+    static final Plan ORDINARY = of(Ending.WITH_WRITER, Step.INSERT);
 
     enum Ending {
         ALONE,
@@ -31,10 +31,12 @@ record Plan(List<Step> steps, Ending ending, boolean otherFirst, Optional<Cut> c
      */
     record Cut(int afterSteps, int message, boolean delivered) {}
 
+    static Plan of(Ending ending, Step... steps) {
+        return new Plan(List.of(steps), ending, false, Optional.empty());
+    }
+
     static Plan draw(Choices choose, Setup setup) {
-        List<Step> possible = Stream.of(Step.values())
-                .filter(step -> step.isPossibleIn(setup))
-                .toList();
+        List<Step> possible = Step.possibleIn(setup);
         List<Step> steps = new ArrayList<>();
         if (choose.oneIn(2)) {
             steps.add(Step.INSERT);

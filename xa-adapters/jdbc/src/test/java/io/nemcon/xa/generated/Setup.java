@@ -103,9 +103,8 @@ record Setup(
         return hasAllModes || (mode == Mode.LOCAL && !withUrl);
     }
 
-    /** H2 cannot roll back the prepared branch of a closed connection, as the table of guarantees says. */
     boolean mayLoseConnections() {
-        return product.hasServer() && !(product == Product.H2 && mode == Mode.TWO_PHASE);
+        return product.hasServer() && Limits.survivesLostConnections(this);
     }
 
     /** Returns the application's URL for the plain URL of its database. */

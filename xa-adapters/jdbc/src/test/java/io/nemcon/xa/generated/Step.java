@@ -1,5 +1,8 @@
 package io.nemcon.xa.generated;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /** One piece of a transaction's work. {@link Work} carries it out. */
 enum Step {
     INSERT,
@@ -31,7 +34,11 @@ enum Step {
     DISCARDING_PROCEDURE,
     KILL_SESSION;
 
-    boolean isPossibleIn(Setup setup) {
+    static List<Step> possibleIn(Setup setup) {
+        return Stream.of(values()).filter(step -> step.isPossibleIn(setup)).toList();
+    }
+
+    private boolean isPossibleIn(Setup setup) {
         Product product = setup.product();
         return switch (this) {
             case COPY, RESET_ALL, DEALLOCATE_ALL, FAILING_DEFERRED_TRIGGER -> product.isPostgres();

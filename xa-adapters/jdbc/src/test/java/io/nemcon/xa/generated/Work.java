@@ -34,8 +34,8 @@ record Work(Connection connection, Writes writes, Product product, Database data
                 execute(product.isPostgres() ? "set local client_min_messages = error" : "set @clerk = 1");
             case RESET_ALL -> execute("reset all");
             case DEALLOCATE_ALL -> execute("deallocate all");
-            case SET_READ_ONLY -> execute("set transaction read only", READ);
-            case SET_ISOLATION -> execute("set transaction isolation level repeatable read", READ);
+            case SET_READ_ONLY -> setTransaction("read only");
+            case SET_ISOLATION -> setTransaction("isolation level repeatable read");
             case JDBC_READ_ONLY -> connection.setReadOnly(true);
             case JDBC_ISOLATION -> connection.setTransactionIsolation(Connection.TRANSACTION_READ_UNCOMMITTED);
             case JDBC_NETWORK_TIMEOUT -> connection.setNetworkTimeout(Runnable::run, 123_000);
@@ -68,6 +68,14 @@ record Work(Connection connection, Writes writes, Product product, Database data
         int id = writes.attempt();
         execute(withId(sql, id));
         writes.confirmWritten(id);
+    }
+
+    /** InnoDB keeps the setting for the next transaction, unless a statement begins this one. */
+    private void setTransaction(String characteristic) throws SQLException {
+        execute("set transaction " + characteristic);
+        if (product.isInnoDb()) {
+            execute(READ);
+        }
     }
 
     private void insertDuplicate() throws SQLException {
