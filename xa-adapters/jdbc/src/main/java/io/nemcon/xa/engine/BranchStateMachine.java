@@ -111,7 +111,7 @@ public class BranchStateMachine implements Branch {
     public PrepareAnswer endReadOnly() {
         Optional<String> obstacle = closeForWork();
         if (obstacle.isPresent()) {
-            return voteNo(obstacle.get(), failure());
+            return voteNo(obstacle.get(), obstacleCause());
         }
         try {
             return transaction.endIfReadOnly() ? voteReadOnly() : PrepareAnswer.yes(Witness.NONE);
@@ -135,7 +135,7 @@ public class BranchStateMachine implements Branch {
         }
         Optional<String> obstacle = closeForWork();
         if (obstacle.isPresent()) {
-            return voteNo(obstacle.get(), failure());
+            return voteNo(obstacle.get(), obstacleCause());
         }
         if (!transaction.worked()) {
             BranchEnd undone = rollback();
@@ -192,7 +192,7 @@ public class BranchStateMachine implements Branch {
     public OnePhaseEnd commitOnePhase() {
         Optional<String> obstacle = closeForWork();
         if (obstacle.isPresent()) {
-            return rollBackUnsent(obstacle.get(), failure());
+            return rollBackUnsent(obstacle.get(), obstacleCause());
         }
         try {
             transaction.beforeOnePhaseCommit();
@@ -299,7 +299,7 @@ public class BranchStateMachine implements Branch {
         }
         Optional<String> obstacle = closeForWork();
         if (obstacle.isPresent()) {
-            return rollBackUnsent(obstacle.get(), failure());
+            return rollBackUnsent(obstacle.get(), obstacleCause());
         }
         Optional<String> refusal = lastResourceRefusal();
         if (refusal.isPresent()) {
@@ -470,9 +470,20 @@ public class BranchStateMachine implements Branch {
         if (!connection.isIdle()) {
             return Optional.of("a statement is still running in another thread; wait for it before the commit");
         }
+        SQLException loss = connection.sessionLoss();
+        if (loss != null) {
+            return Optional.of("its connection was lost: " + transaction.message(loss));
+        }
         return writeRefusal != null && transaction.work().mayHaveWritten()
                 ? Optional.of(writeRefusal)
                 : transaction.obstacle().or(connection::staleSnapshot);
+    }
+
+    private @Nullable SQLException obstacleCause() {
+        SQLException failure = failure();
+        return failure == null && end == null && connection.isUsable() && connection.isIdle()
+                ? connection.sessionLoss()
+                : failure;
     }
 
     /** Returns the error as text. Gives the connection up, unless the error is a plain refusal. */

@@ -2,6 +2,7 @@ package io.nemcon.xa.engine;
 
 import java.sql.SQLException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The one connection of a branch, as far as its state machine has to know it. Once lost it is never used again. */
 public interface ConnectionLease {
@@ -10,6 +11,11 @@ public interface ConnectionLease {
 
     /** Gives the connection up, because its state is unknown. */
     void lose();
+
+    /** Returns the error that shows that the work's session is gone, or null. The driver may have opened another. */
+    default @Nullable SQLException sessionLoss() {
+        return null;
+    }
 
     /** Refuses new statements of the application from now on. */
     void seal();

@@ -66,11 +66,6 @@ interface DelegatedStatement extends Statement {
     }
 
     @Override
-    default boolean getMoreResults() throws SQLException {
-        return delegate().getMoreResults();
-    }
-
-    @Override
     default void setFetchDirection(int value) throws SQLException {
         delegate().setFetchDirection(value);
     }
@@ -103,11 +98,6 @@ interface DelegatedStatement extends Statement {
     @Override
     default void clearBatch() throws SQLException {
         delegate().clearBatch();
-    }
-
-    @Override
-    default boolean getMoreResults(int value) throws SQLException {
-        return delegate().getMoreResults(value);
     }
 
     @Override

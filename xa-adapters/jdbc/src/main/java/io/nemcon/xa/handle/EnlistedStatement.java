@@ -73,6 +73,18 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
     }
 
     @Override
+    public boolean getMoreResults() throws SQLException {
+        handle.requireUsable();
+        return handle.gate().nextResult(target::getMoreResults);
+    }
+
+    @Override
+    public boolean getMoreResults(int current) throws SQLException {
+        handle.requireUsable();
+        return handle.gate().nextResult(() -> target.getMoreResults(current));
+    }
+
+    @Override
     public void addBatch(String sql) throws SQLException {
         SqlText added = allowed(sql);
         kept = kept.mayEnd() ? kept : added;

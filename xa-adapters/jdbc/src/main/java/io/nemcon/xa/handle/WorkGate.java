@@ -53,6 +53,7 @@ public final class WorkGate {
     private @Nullable ResultSet rows;
 
     private final SessionPlace place;
+    private final SessionGuard session;
 
     /** Null if any statement may take the snapshot. */
     private final @Nullable SnapshotCheck snapshot;
@@ -74,6 +75,7 @@ public final class WorkGate {
         this.context = context;
         this.listener = listener;
         this.place = new SessionPlace(connection);
+        this.session = new SessionGuard(listener);
     }
 
     /** Returns a new handle on the connection. */
@@ -126,7 +128,7 @@ public final class WorkGate {
      */
     public boolean keepsSnapshot() {
         try {
-            return run(true, connection::getTransactionIsolation) instanceof Integer level
+            return run(true, this::isolation) instanceof Integer level
                     && level >= Connection.TRANSACTION_REPEATABLE_READ;
         } catch (SQLException broken) {
             return false;
@@ -142,13 +144,55 @@ public final class WorkGate {
         try {
             // At SERIALIZABLE every read of InnoDB locks its rows, and returns their latest version.
             return check != null
-                    && Boolean.TRUE.equals(run(
-                            true,
-                            () -> connection.getTransactionIsolation() == Connection.TRANSACTION_SERIALIZABLE
-                                    || check.allowsLock()));
+                    && Boolean.TRUE.equals(
+                            run(true, () -> isolation() == Connection.TRANSACTION_SERIALIZABLE || check.allowsLock()));
         } catch (SQLException over) {
             return false;
         }
+    }
+
+    /** The callers do not pass an error on to the application, so it has to prevent the commit. */
+    private int isolation() throws SQLException {
+        try {
+            return connection.getTransactionIsolation();
+        } catch (SQLException e) {
+            session.lose(e);
+            throw e;
+        }
+    }
+
+    /** Returns the error that shows that the work's session is gone, or null. Call it when no work is running. */
+    public @Nullable SQLException sessionLoss() {
+        return session.check();
+    }
+
+    /** Throws if there is a {@link #sessionLoss}. */
+    public void requireSession() throws SQLException {
+        session.require();
+    }
+
+    /** Whether a {@link #sessionLoss} has been noticed, so that the connection must not be used again. */
+    public boolean hasLostSession() {
+        return session.isLost();
+    }
+
+    /** Notes the error of a call on the connection that runs no statement of the application. */
+    public void onDriverError(SQLException error) {
+        session.onError(error);
+    }
+
+    /** A driver may reconnect during a validation that fails, and throw nothing then or later. */
+    boolean validate(Work validation) throws SQLException {
+        return !session.isLost()
+                && Boolean.TRUE.equals(run(true, () -> {
+                    Object valid = validation.run();
+                    if (!Boolean.TRUE.equals(valid)) {
+                        SQLException invalid = new SQLException("Connection.isValid() returned false", "08006");
+                        session.lose(invalid);
+                        listener.failed(invalid);
+                    }
+                    return valid;
+                }));
     }
 
     /** Returns why the branch may have read rows as they were before a lock. Call it when no work is running. */
@@ -274,6 +318,7 @@ public final class WorkGate {
     }
 
     private @Nullable Object runInside(SqlText text, Work work) throws SQLException {
+        session.require();
         Optional<String> stale = snapshot == null ? Optional.empty() : snapshot.beforeStatement(text);
         if (stale.isPresent()) {
             SQLException refusal = new SQLException(stale.get(), "25000");
@@ -297,9 +342,19 @@ public final class WorkGate {
 
     /** Tells the listener that work failed. Returns the error for the application. */
     private SQLException failed(SqlText text, SQLException failure) {
+        session.onError(failure);
         listener.failed(failure);
         String ended = listener.endedBy(text);
         return ended == null ? explained(failure) : ended(ended, failure);
+    }
+
+    /** Moves to a statement's next result, with which some drivers first report an error of that statement. */
+    boolean nextResult(Work move) throws SQLException {
+        try {
+            return Boolean.TRUE.equals(move.run());
+        } catch (SQLException e) {
+            throw failed(SqlText.NONE, e);
+        }
     }
 
     /** Counts a result set that is to be moved to another row, for which it may ask the database. */

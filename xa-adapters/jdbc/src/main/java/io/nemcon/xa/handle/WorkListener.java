@@ -42,4 +42,9 @@ public interface WorkListener {
     default @Nullable String endedBy(SqlText text) {
         return null;
     }
+
+    /** Whether the session may have ended with this error, even if the connection still works. */
+    default boolean losesSession(SQLException error) {
+        return ConnectionErrors.isConnectionError(error);
+    }
 }

@@ -1,6 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.xa.handle.ConnectionErrors;
 import java.sql.SQLException;
 import java.util.Set;
 
@@ -49,6 +50,11 @@ final class MariaDbErrors {
         String state = error.getSQLState();
         boolean fromServer = error.getErrorCode() > 0 && state != null && !state.startsWith("08");
         return fromServer && !DOUBTFUL.contains(error.getErrorCode());
+    }
+
+    /** MariaDB's driver reports 25S03 when it has replaced a lost connection during a transaction or its commit. */
+    static boolean losesSession(SQLException error) {
+        return ConnectionErrors.isConnectionError(error) || "25S03".equals(error.getSQLState());
     }
 
     static boolean is(SQLException error, int code) {

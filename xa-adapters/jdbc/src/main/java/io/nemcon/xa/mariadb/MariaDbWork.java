@@ -210,6 +210,11 @@ final class MariaDbWork implements WorkListener, ObservedWork {
                 || (state != null && state.startsWith(ROLLED_BACK_CLASS));
     }
 
+    @Override
+    public boolean losesSession(SQLException error) {
+        return MariaDbErrors.losesSession(error);
+    }
+
     /** Throws if some of the work is known to be beyond the reach of an undo. */
     void requireUndoable() throws SQLException {
         if (uncaptured != null) {

@@ -1,6 +1,7 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.xa.engine.ObservedWork;
+import io.nemcon.xa.handle.ConnectionErrors;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.TextCache;
 import io.nemcon.xa.handle.WorkListener;
@@ -10,6 +11,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.TransactionState;
+import org.postgresql.util.PSQLException;
 
 /**
  * Tracks the work on a branch's connection, and notices if its transaction ends unasked. The driver knows the
@@ -128,6 +130,13 @@ final class PostgresWork implements WorkListener, ObservedWork {
             noteEnd(text.beginning());
         }
         return endedBy;
+    }
+
+    /** A connection error that the server itself reports may be about another server, as with a foreign table. */
+    @Override
+    public boolean losesSession(SQLException error) {
+        return ConnectionErrors.isConnectionError(error)
+                && !(error instanceof PSQLException known && known.getServerErrorMessage() != null);
     }
 
     private boolean isGone() {

@@ -6,6 +6,7 @@ import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
 import java.sql.SQLException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +48,11 @@ final class BranchConnection implements ConnectionLease {
             borrowed.abort();
         }
         borrowed.discard();
+    }
+
+    @Override
+    public @Nullable SQLException sessionLoss() {
+        return gate.sessionLoss();
     }
 
     @Override
@@ -102,7 +108,7 @@ final class BranchConnection implements ConnectionLease {
     }
 
     private void giveBackOrDiscard(boolean free) {
-        if (!usable || !free || gate.isBusy() || borrowed.isBroken()) {
+        if (!usable || !free || gate.isBusy() || gate.hasLostSession() || borrowed.isBroken()) {
             borrowed.discard();
             return;
         }
