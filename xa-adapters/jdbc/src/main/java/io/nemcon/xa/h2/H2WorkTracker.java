@@ -74,6 +74,7 @@ final class H2WorkTracker implements WorkListener, ObservedWork {
     private volatile boolean mayHaveWritten;
     private volatile @Nullable SQLException rollbackCause;
     private volatile @Nullable String implicitEndReason;
+    private volatile @Nullable SQLException failedCheck;
 
     H2WorkTracker(H2Transaction transaction) {
         this.transaction = transaction;
@@ -115,7 +116,12 @@ final class H2WorkTracker implements WorkListener, ObservedWork {
     @Override
     public void starting(SqlText text) throws SQLException {
         if (needsTransactionIdCheck(text) && initialTransactionId == null) {
-            initialTransactionId = transaction.currentId();
+            try {
+                initialTransactionId = transaction.currentId();
+            } catch (SQLException e) {
+                failedCheck = e;
+                throw e;
+            }
         }
     }
 
@@ -160,7 +166,8 @@ final class H2WorkTracker implements WorkListener, ObservedWork {
         try {
             return initial != null && !initial.equals(transaction.currentId());
         } catch (SQLException broken) {
-            return false; // A broken connection commits nothing.
+            failedCheck = broken;
+            return false;
         }
     }
 
@@ -182,11 +189,15 @@ final class H2WorkTracker implements WorkListener, ObservedWork {
 
     @Override
     public @Nullable SQLException failure() {
-        return rollbackCause;
+        return rollbackCause != null ? rollbackCause : failedCheck;
     }
 
     @Override
     public @Nullable String trouble() {
+        SQLException unchecked = failedCheck;
+        if (unchecked != null) {
+            return "H2 did not say whether the transaction is still open: " + unchecked.getMessage();
+        }
         SQLException cause = rollbackCause;
         return cause == null
                 ? implicitEndReason

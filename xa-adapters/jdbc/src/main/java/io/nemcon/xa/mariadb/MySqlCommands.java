@@ -160,7 +160,10 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
         try {
             marker = DriverCalls.answer(() -> markers.leave(connection, id));
         } catch (SQLException e) {
-            if (connection.isClosed() || MariaDbErrors.isRefusal(e) || !connection.isReadOnly()) {
+            if (connection.isClosed()
+                    || e.getErrorCode() != 0
+                    || MariaDbErrors.losesSession(e)
+                    || !connection.isReadOnly()) {
                 throw e;
             }
         }

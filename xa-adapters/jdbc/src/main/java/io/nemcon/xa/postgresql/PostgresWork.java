@@ -55,6 +55,7 @@ final class PostgresWork implements WorkListener, ObservedWork {
     private volatile boolean changed;
 
     private volatile @Nullable SQLException firstFailure;
+    private volatile @Nullable SQLException failedCheck;
 
     /** The id of the branch's transaction, once it was needed. */
     private volatile @Nullable String xid;
@@ -153,7 +154,8 @@ final class PostgresWork implements WorkListener, ObservedWork {
                     && xid != null
                     && !session.xid().equals(xid);
         } catch (SQLException broken) {
-            return false; // a broken connection commits nothing
+            failedCheck = broken;
+            return false;
         }
     }
 
@@ -208,7 +210,7 @@ final class PostgresWork implements WorkListener, ObservedWork {
     /** The error after which the server only accepts a rollback; null if it accepts a commit. */
     @Override
     public @Nullable SQLException failure() {
-        return session.state() == TransactionState.FAILED ? firstFailure : null;
+        return session.state() == TransactionState.FAILED ? firstFailure : failedCheck;
     }
 
     @Override
@@ -221,6 +223,10 @@ final class PostgresWork implements WorkListener, ObservedWork {
         }
         if (endedBy != null) {
             return endedBy;
+        }
+        SQLException unchecked = failedCheck;
+        if (unchecked != null) {
+            return "the server did not say whether the transaction is still open: " + PostgresErrors.message(unchecked);
         }
         if (session.state() == TransactionState.FAILED) {
             SQLException cause = firstFailure;
