@@ -285,6 +285,17 @@ final class EnlistedConnection extends DelegatingConnection {
     }
 
     @Override
+    public <T> T unwrap(Class<T> type) throws SQLException {
+        return type.isInstance(this) ? type.cast(this) : exposed(super.unwrap(type));
+    }
+
+    /** Notes that the application gets this object of the driver, and returns it. */
+    <T> T exposed(T ofDriver) {
+        gate.unwrapped();
+        return ofDriver;
+    }
+
+    @Override
     public String toString() {
         return "handle on " + target;
     }

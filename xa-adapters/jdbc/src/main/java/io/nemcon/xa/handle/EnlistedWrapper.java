@@ -21,7 +21,7 @@ abstract class EnlistedWrapper<T extends Wrapper> implements Wrapper {
 
     @Override
     public final <W> W unwrap(Class<W> type) throws SQLException {
-        return type.isInstance(this) ? type.cast(this) : target.unwrap(type);
+        return type.isInstance(this) ? type.cast(this) : handle.exposed(target.unwrap(type));
     }
 
     @Override

@@ -41,7 +41,7 @@ abstract class HandleProxy<T extends Wrapper> implements InvocationHandler {
     }
 
     private Object unwrap(Object proxy, Class<?> type) throws SQLException {
-        return type.isInstance(proxy) ? proxy : target.unwrap(type);
+        return type.isInstance(proxy) ? proxy : handle.exposed(target.unwrap(type));
     }
 
     /** Forwards the call, and throws what the receiver throws. */

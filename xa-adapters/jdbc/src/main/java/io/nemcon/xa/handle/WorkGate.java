@@ -200,6 +200,10 @@ public final class WorkGate {
         return snapshot == null ? Optional.empty() : snapshot.verify();
     }
 
+    void unwrapped() {
+        listener.unwrapped();
+    }
+
     void setSchema(String schema) throws SQLException {
         if (!listener.setSchemaOfTransaction(schema)) {
             place.setSchema(schema);

@@ -47,4 +47,7 @@ public interface WorkListener {
     default boolean losesSession(SQLException error) {
         return ConnectionErrors.isConnectionError(error);
     }
+
+    /** Called when the application gets an object of the driver, on which it can work unobserved. */
+    default void unwrapped() {}
 }

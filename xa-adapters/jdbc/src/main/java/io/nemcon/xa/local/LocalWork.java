@@ -61,6 +61,12 @@ public final class LocalWork implements WorkListener, ObservedWork {
     }
 
     @Override
+    public void unwrapped() {
+        any = true;
+        mayHaveWritten = true;
+    }
+
+    @Override
     public void failed(SQLException error) {
         any = true;
         if (firstFailure.isEmpty()) {

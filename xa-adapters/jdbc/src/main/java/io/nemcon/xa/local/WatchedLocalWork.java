@@ -61,6 +61,11 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     }
 
     @Override
+    public void unwrapped() {
+        work.unwrapped();
+    }
+
+    @Override
     public void failed(SQLException error) {
         work.failed(error);
         marker.failed(LocalWork.rollsBack(error));

@@ -186,6 +186,11 @@ final class MariaDbWork implements WorkListener, ObservedWork {
     }
 
     @Override
+    public void unwrapped() {
+        worked(false);
+    }
+
+    @Override
     public void failed(SQLException error) {
         plain = false;
         if (firstFailure == null) {
