@@ -6,7 +6,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Set;
 
 /**
  * Snapshot markers of MySQL and MariaDB: the values of a counter in a table with one row. The table is created when the
@@ -20,11 +19,6 @@ public final class SnapshotCounter implements SnapshotMarkers {
 
     public SnapshotCounter(SharedConnection sharedConnection) {
         this.sharedConnection = sharedConnection;
-    }
-
-    /** Whether the connection leads to a server that takes its snapshots as InnoDB does. */
-    public static boolean supportsDatabase(Connection connection) throws SQLException {
-        return Set.of("MySQL", "MariaDB").contains(connection.getMetaData().getDatabaseProductName());
     }
 
     @Override

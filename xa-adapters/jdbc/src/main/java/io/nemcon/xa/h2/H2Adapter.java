@@ -1,6 +1,6 @@
 package io.nemcon.xa.h2;
 
-import io.nemcon.xa.handle.WorkListener;
+import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -13,7 +13,6 @@ import io.nemcon.xa.undo.install.UndoSchema;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** Adapter for H2: embedded, in memory or as a server. */
 public final class H2Adapter implements DatabaseAdapter, RedoDialect.Provider, LocalDialect {
@@ -62,8 +61,8 @@ public final class H2Adapter implements DatabaseAdapter, RedoDialect.Provider, L
     }
 
     @Override
-    public @Nullable WorkListener workListener(Connection connection) throws SQLException {
-        return H2WorkTracker.of(connection);
+    public CommitRules commitRules(Connection connection) {
+        return new H2CommitRules();
     }
 
     @Override

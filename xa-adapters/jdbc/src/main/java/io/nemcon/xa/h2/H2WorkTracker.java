@@ -2,7 +2,7 @@ package io.nemcon.xa.h2;
 
 import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.SqlText;
-import io.nemcon.xa.handle.WorkListener;
+import io.nemcon.xa.local.TransactionWatch;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * is not evident from the SQL text is detected afterwards, because the session is then in a different transaction.
  * Thread-safe.
  */
-final class H2WorkTracker implements WorkListener, ObservedWork {
+final class H2WorkTracker implements TransactionWatch, ObservedWork {
 
     /** The first keywords of statements that implicitly commit the open transaction. */
     private static final Set<String> IMPLICIT_COMMIT_KEYWORDS = Set.of(
@@ -81,7 +81,7 @@ final class H2WorkTracker implements WorkListener, ObservedWork {
     }
 
     /** Returns null if a wrapper hides H2's own connection, or H2's classes are not visible from here. */
-    static @Nullable WorkListener of(Connection connection) throws SQLException {
+    static @Nullable TransactionWatch of(Connection connection) throws SQLException {
         try {
             return connection.isWrapperFor(JdbcConnection.class)
                     ? new H2WorkTracker(new H2Transaction(connection.unwrap(JdbcConnection.class)))
@@ -168,6 +168,14 @@ final class H2WorkTracker implements WorkListener, ObservedWork {
         } catch (SQLException broken) {
             failedCheck = broken;
             return false;
+        }
+    }
+
+    @Override
+    public void requireCommittable() throws SQLException {
+        SQLException failure = failure();
+        if (failure != null) {
+            throw failure;
         }
     }
 

@@ -81,7 +81,7 @@ public record SqlText(String sql, boolean onlyReads, boolean mayEnd) {
     }
 
     /** Whether anything but blanks follows the first semicolon, even if that is quoted. */
-    static boolean hasSeveral(String sql) {
+    public static boolean hasSeveral(String sql) {
         int at = sql.indexOf(';');
         do {
             at++;
@@ -90,7 +90,7 @@ public record SqlText(String sql, boolean onlyReads, boolean mayEnd) {
     }
 
     /** The first word of the statement that begins here, in lower case; empty if there is none. */
-    static String firstWord(String sql, int from) {
+    public static String firstWord(String sql, int from) {
         int start = SqlScript.startOf(sql, from);
         int end = start;
         while (end < sql.length() && Character.isLetter(sql.charAt(end))) {
@@ -111,7 +111,7 @@ public record SqlText(String sql, boolean onlyReads, boolean mayEnd) {
     }
 
     /** Returns the command by which the statement that begins here would end the transaction, or null. */
-    static @Nullable String endOfTransaction(String sql, int from) {
+    public static @Nullable String endOfTransaction(String sql, int from) {
         int start = SqlScript.startOf(sql, from);
         if (start == sql.length() || ENDING_INITIALS.indexOf(sql.charAt(start)) < 0) {
             return null;

@@ -1,30 +1,20 @@
 package io.nemcon.xa.local;
 
-import io.nemcon.xa.handle.MySqlStatements;
-import io.nemcon.xa.handle.PlainReads;
+import io.nemcon.xa.handle.ConnectionErrors;
 import io.nemcon.xa.handle.SqlText;
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
-import java.sql.Savepoint;
 import java.util.Locale;
 import java.util.Set;
 
 /**
- * What is known about the statements that end a local transaction in one database, and how its savepoints work.
- *
- * @param definitionsCommit whether the driver says that schema changes commit
+ * What ends a local transaction in one database, and how its savepoints work. This class relies on JDBC and standard SQL
+ * alone, and a {@link LocalDialect} overrides what it knows better. Immutable.
  */
-record CommitRules(Family family, boolean definitionsCommit, Savepoints savepoints) {
+public class CommitRules {
 
-    enum Family {
-        MYSQL,
-        POSTGRESQL,
-        H2,
-        UNKNOWN
-    }
-
-    enum Savepoints {
+    /** How a savepoint can be shown to exist. */
+    public enum Savepoints {
         NONE,
         /** Only a rollback to a savepoint shows whether it exists. */
         ROLLBACK,
@@ -34,65 +24,58 @@ record CommitRules(Family family, boolean definitionsCommit, Savepoints savepoin
         RELEASE_UNNESTED
     }
 
+    protected static final long NOT_COUNTED = -1;
+
+    private static final int VALIDATION_SECONDS = 5;
+
     private static final Set<String> ORDINARY = Set.of("""
             select with values table insert update delete merge upsert replace show explain savepoint release
             rollback""".split("\\s"));
 
-    /** @param connection in auto-commit mode, and left so */
-    static CommitRules of(Connection connection) throws SQLException {
-        DatabaseMetaData facts = connection.getMetaData();
-        boolean definitions = facts.dataDefinitionCausesTransactionCommit();
-        return switch (String.valueOf(facts.getDatabaseProductName())) {
-            case "MySQL", "MariaDB" -> new CommitRules(Family.MYSQL, definitions, Savepoints.RELEASE);
-            case "PostgreSQL" -> new CommitRules(Family.POSTGRESQL, definitions, Savepoints.RELEASE);
-            case "H2" -> new CommitRules(Family.H2, definitions, Savepoints.ROLLBACK);
-            default ->
-                new CommitRules(
-                        Family.UNKNOWN, definitions, facts.supportsSavepoints() ? probe(connection) : Savepoints.NONE);
-        };
+    private final boolean definitionsCommit;
+    private final Savepoints savepoints;
+    private final boolean savepointsInSql;
+
+    /** Creates the rules of a database that has the standard statements for savepoints. */
+    protected CommitRules(boolean definitionsCommit, Savepoints savepoints) {
+        this(definitionsCommit, savepoints, true);
     }
 
-    /** Some drivers refuse to release a savepoint, and others only pretend to. */
-    private static Savepoints probe(Connection connection) throws SQLException {
-        Savepoints proven = Savepoints.NONE;
-        boolean stale = false;
-        connection.setAutoCommit(false);
-        try {
-            connection.rollback(connection.setSavepoint());
-            proven = Savepoints.ROLLBACK;
-            connection.releaseSavepoint(connection.setSavepoint());
-            Savepoint ended = connection.setSavepoint();
-            connection.rollback();
-            stale = true;
-            connection.releaseSavepoint(ended);
-            return proven;
-        } catch (SQLException refused) {
-            if (!stale) {
-                return proven;
-            }
-            boolean derby = "Apache Derby".equals(connection.getMetaData().getDatabaseProductName());
-            return derby ? Savepoints.RELEASE_UNNESTED : Savepoints.RELEASE;
-        } finally {
-            connection.rollback();
-            connection.setAutoCommit(true);
-        }
+    private CommitRules(boolean definitionsCommit, Savepoints savepoints, boolean savepointsInSql) {
+        this.definitionsCommit = definitionsCommit;
+        this.savepoints = savepoints;
+        this.savepointsInSql = savepointsInSql;
+    }
+
+    /** @param connection in auto-commit mode, and left so */
+    static CommitRules ofUnknownDatabase(Connection connection) throws SQLException {
+        return new CommitRules(
+                connection.getMetaData().dataDefinitionCausesTransactionCommit(),
+                SavepointProbe.run(connection),
+                false);
+    }
+
+    final Savepoints savepoints() {
+        return savepoints;
+    }
+
+    final boolean savepointsInSql() {
+        return savepointsInSql;
+    }
+
+    /** Begins to follow the transaction on this connection. Sends nothing. */
+    protected TransactionWatch watch(Connection connection) throws SQLException {
+        return TransactionWatch.NONE;
     }
 
     /** Returns the command by which this statement is known to end the transaction; empty if there is none. */
-    String endingCommand(String firstWord, String sql) {
-        if (family == Family.MYSQL) {
-            return MySqlStatements.endingCommand(firstWord, sql);
-        }
+    protected String endingCommand(String firstWord, String sql) {
         return definitionsCommit && LocalWork.DEFINITIONS.contains(firstWord) ? firstWord.toUpperCase(Locale.ROOT) : "";
     }
 
     /** Whether statements of this kind can end a transaction, as the call of a procedure can. */
-    boolean isSuspect(String sql) {
-        return switch (family) {
-            case MYSQL -> !MySqlStatements.cannotEnd(sql);
-            case POSTGRESQL -> SqlText.of(sql).mayEnd();
-            case H2, UNKNOWN -> !isOrdinary(SqlText.of(sql));
-        };
+    protected boolean isSuspect(String sql) {
+        return !isOrdinary(SqlText.of(sql));
     }
 
     private boolean isOrdinary(SqlText text) {
@@ -105,13 +88,24 @@ record CommitRules(Family family, boolean definitionsCommit, Savepoints savepoin
                                 && !text.sql().toLowerCase(Locale.ROOT).contains("autocommit"));
     }
 
-    /** Whether a statement that is not suspect could end the transaction through a function or trigger. */
-    boolean mayRunCodeThatEnds(String sql) {
-        if (family == Family.MYSQL || family == Family.POSTGRESQL) {
-            return false;
-        }
-        SqlText text = SqlText.of(sql);
-        // SET TRANSACTION has to come before any savepoint.
-        return !text.firstWord().equals("set") && !PlainReads.onlyReads(sql);
+    /** Whether the error says that the whole transaction was rolled back. Other errors do not prove the opposite. */
+    protected boolean rollsBack(SQLException error) {
+        return LocalWork.rollsBack(error);
+    }
+
+    /** Whether this error of a rollback to a savepoint, or of its release, says that the savepoint does not exist. */
+    protected boolean saysSavepointIsMissing(Connection connection, SQLException error) throws SQLException {
+        // Not every driver reports a lost connection by the standard SQLState, or knows that it is closed.
+        return !ConnectionErrors.isConnectionError(error) && connection.isValid(VALIDATION_SECONDS);
+    }
+
+    /** Returns how often the session has rolled back a statement or a transaction, or {@link #NOT_COUNTED}. */
+    protected long countRollbacks(Connection connection) throws SQLException {
+        return NOT_COUNTED;
+    }
+
+    /** Commits, and throws unless the work is committed. The connection has no earlier warnings. */
+    protected void commit(Connection connection) throws SQLException {
+        connection.commit();
     }
 }

@@ -21,7 +21,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +38,6 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalCommands.class);
     private static final Executor HERE = Runnable::run;
-    private static final String NO_TRANSACTION = "25P01";
 
     /**
      * SQLSTATEs that say that nothing was committed: integrity, serialization, and a transaction that had failed
@@ -105,7 +103,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     public Optional<String> obstacle() {
         if (work.trouble() == null) {
             limitAnswers();
-            work.marker().release();
+            work.verify();
         }
         return Optional.ofNullable(work.trouble());
     }
@@ -132,19 +130,9 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         }
     }
 
-    /**
-     * PostgreSQL's driver silently repeats a COMMIT that a deferred trigger has failed with certain errors. The work is
-     * rolled back then, and only the warning that there is no transaction shows it.
-     */
     private void commit() throws SQLException {
         connection.clearWarnings();
-        connection.commit();
-        for (SQLWarning warning = connection.getWarnings(); warning != null; warning = warning.getNextWarning()) {
-            if (NO_TRANSACTION.equals(warning.getSQLState())) {
-                throw new SQLException(
-                        "the driver has hidden an error of the commit: see the server's log", NO_TRANSACTION, warning);
-            }
-        }
+        work.rules().commit(connection);
     }
 
     // ---- deciding

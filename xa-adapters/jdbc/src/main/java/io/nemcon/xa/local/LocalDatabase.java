@@ -9,10 +9,10 @@ import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.decision.SharedConnection;
-import io.nemcon.xa.decision.SnapshotCounter;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.failover.PrimaryDataSource;
+import io.nemcon.xa.handle.SnapshotMarkers;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.local.ServerSessions.Session;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -40,7 +40,6 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
 
     private final SharedConnection connection;
     private final DecisionTable table;
-    private final LocalDialect dialect;
     private final CommitRules rules;
     private final Finding decidedBy;
 
@@ -54,7 +53,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
     private final @Nullable FailoverDialect failover;
 
     /** Null if any statement may take a snapshot. */
-    private final @Nullable SnapshotCounter snapshots;
+    private final @Nullable SnapshotMarkers snapshots;
 
     private final String limits;
     private final Decisions decisions;
@@ -63,12 +62,11 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
             AdapterSettings settings,
             SharedConnection connection,
             DecisionTable table,
-            LocalDialect dialect,
             CommitRules rules,
             Finding decidedBy,
             @Nullable ServerSessions sessions,
             @Nullable FailoverDialect failover,
-            @Nullable SnapshotCounter snapshots,
+            @Nullable SnapshotMarkers snapshots,
             String ownLimits) {
         this.snapshots = snapshots;
         this.sessions = sessions;
@@ -82,7 +80,6 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
 
         this.connection = connection;
         this.table = table;
-        this.dialect = dialect;
         this.rules = rules;
         this.decisions = new Decisions(settings, table, connection, true);
     }
@@ -106,12 +103,11 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
                         settings,
                         shared,
                         table,
-                        dialect,
-                        CommitRules.of(connection),
+                        dialect.commitRules(connection),
                         DecisionCheck.checkLastResourceUse(table, connection, true),
                         dialect.sessions(connection),
                         failoverOf(dialect, settings, connection),
-                        SnapshotCounter.supportsDatabase(connection) ? new SnapshotCounter(shared) : null,
+                        dialect.snapshotMarkers(shared),
                         dialect.localLimits(settings.url()));
             });
             shared.release();
@@ -169,7 +165,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         Connection own = borrowed.connection();
         Session session = identify(borrowed);
-        WatchedLocalWork work = new WatchedLocalWork(own, rules, dialect.workListener(own));
+        WatchedLocalWork work = new WatchedLocalWork(own, rules);
         WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
         return new TwoPhaseBranch(
                         id,

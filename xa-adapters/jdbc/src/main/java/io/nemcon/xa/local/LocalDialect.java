@@ -1,7 +1,8 @@
 package io.nemcon.xa.local;
 
 import io.nemcon.xa.decision.DecisionTable;
-import io.nemcon.xa.handle.WorkListener;
+import io.nemcon.xa.decision.SharedConnection;
+import io.nemcon.xa.handle.SnapshotMarkers;
 import io.nemcon.xa.spi.Adapters;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -35,11 +36,13 @@ public interface LocalDialect {
         return "";
     }
 
-    /**
-     * Returns a listener that refuses and detects the statements that end a transaction on this connection, in addition
-     * to what local mode does for every database; null if there is none. It hears of the start and failure of work.
-     */
-    default @Nullable WorkListener workListener(Connection connection) throws SQLException {
+    /** @param connection in auto-commit mode, and left so */
+    default CommitRules commitRules(Connection connection) throws SQLException {
+        return CommitRules.ofUnknownDatabase(connection);
+    }
+
+    /** Returns null unless the database takes a snapshot only at the first read without a row lock. */
+    default @Nullable SnapshotMarkers snapshotMarkers(SharedConnection connection) {
         return null;
     }
 

@@ -18,9 +18,6 @@ public final class LocalWork implements WorkListener, ObservedWork {
     static final Set<String> DEFINITIONS =
             Set.of("create", "alter", "drop", "truncate", "rename", "grant", "revoke", "comment");
 
-    /** MariaDB's error code at which it rolls back the whole transaction, though the SQLState does not say so. */
-    private static final int RECORD_CHANGED = 1020;
-
     private final boolean definitionsCommit;
     private volatile String firstFailure = "";
     private volatile boolean any;
@@ -68,18 +65,21 @@ public final class LocalWork implements WorkListener, ObservedWork {
 
     @Override
     public void failed(SQLException error) {
+        failed(error, rollsBack(error));
+    }
+
+    void failed(SQLException error, boolean rolledBack) {
         any = true;
         if (firstFailure.isEmpty()) {
             firstFailure = "; a statement had failed before: " + error.getMessage();
         }
-        if (rollsBack(error)) {
+        if (rolledBack) {
             rolledBackBy = error;
         }
     }
 
     static boolean rollsBack(SQLException error) {
-        String state = String.valueOf(error.getSQLState());
-        return state.startsWith("40") || error.getErrorCode() == RECORD_CHANGED && state.equals("HY000");
+        return String.valueOf(error.getSQLState()).startsWith("40");
     }
 
     @Override

@@ -1,11 +1,10 @@
 package io.nemcon.xa.local;
 
+import io.nemcon.xa.handle.PlainReads;
 import io.nemcon.xa.handle.SqlText;
-import io.nemcon.xa.local.CommitRules.Family;
 import io.nemcon.xa.local.CommitRules.Savepoints;
 import io.nemcon.xa.spi.DriverCalls;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
@@ -26,12 +25,10 @@ import org.jspecify.annotations.Nullable;
 final class TransactionMarker {
 
     private static final String NAME = "nemcon_local";
-    private static final int MYSQL_NO_SUCH_SAVEPOINT = 1305;
-    private static final long NOT_COUNTED = -1;
-    private static final int VALIDATION_SECONDS = 5;
 
     private final Connection connection;
     private final CommitRules rules;
+    private final boolean beforeWrites;
 
     private volatile boolean wanted;
     private volatile boolean isSet;
@@ -52,8 +49,8 @@ final class TransactionMarker {
     /** Whether the database may have rolled back because of an error, which also removes the savepoint. */
     private volatile boolean mayBeRolledBack;
 
-    /** See {@link #countRollbacks}: the count before the first suspect statement since the savepoint was set. */
-    private volatile long rollbacksBefore = NOT_COUNTED;
+    /** The number of rollbacks before the first suspect statement since the savepoint was set. */
+    private volatile long rollbacksBefore = CommitRules.NOT_COUNTED;
 
     /** The latest statement that is known to have committed the work before it. */
     private volatile @Nullable String committedBy;
@@ -61,7 +58,9 @@ final class TransactionMarker {
     private volatile @Nullable String failedCheck;
     private volatile boolean missing;
 
-    TransactionMarker(Connection connection, CommitRules rules) {
+    /** @param beforeWrites see {@link TransactionWatch#needsSavepointForWrites} */
+    TransactionMarker(Connection connection, CommitRules rules, boolean beforeWrites) {
+        this.beforeWrites = beforeWrites;
         this.connection = connection;
         this.rules = rules;
     }
@@ -81,9 +80,14 @@ final class TransactionMarker {
         if (firstWord.equals("savepoint")) {
             applicationHasSavepoints = true;
         }
-        if (!wanted && (isSuspect || applicationHasSavepoints || rules.mayRunCodeThatEnds(sql))) {
+        if (!wanted && (isSuspect || applicationHasSavepoints || needsSavepoint(firstWord, sql))) {
             wanted = true;
         }
+    }
+
+    /** SET TRANSACTION has to come before any savepoint. */
+    private boolean needsSavepoint(String firstWord, String sql) {
+        return beforeWrites && !firstWord.equals("set") && !PlainReads.onlyReads(sql);
     }
 
     private static SQLException undetectable(String firstWord) {
@@ -134,7 +138,7 @@ final class TransactionMarker {
     }
 
     private void set() throws SQLException {
-        if (rules.family() == Family.UNKNOWN) {
+        if (!rules.savepointsInSql()) {
             ofDriver = DriverCalls.answer(connection::setSavepoint);
         } else {
             execute("SAVEPOINT " + NAME);
@@ -173,28 +177,21 @@ final class TransactionMarker {
      * goes on, because committing the rest is the only way to make it whole.
      */
     private boolean wasCommitted(SQLException ofRelease) {
-        if (ofRelease.getErrorCode() != MYSQL_NO_SUCH_SAVEPOINT || suspect == null || rollbacksBefore == NOT_COUNTED) {
+        if (suspect == null || rollbacksBefore == CommitRules.NOT_COUNTED) {
             return false;
         }
         try {
-            return !mayBeRolledBack && countRollbacks() == rollbacksBefore;
+            return !mayBeRolledBack
+                    && rules.saysSavepointIsMissing(connection, ofRelease)
+                    && countRollbacks() == rollbacksBefore;
         } catch (SQLException unknown) {
             ofRelease.addSuppressed(unknown);
             return false;
         }
     }
 
-    /** Returns how often the session's storage engines have rolled back a statement or a transaction. */
     private long countRollbacks() throws SQLException {
-        if (rules.family() != Family.MYSQL) {
-            return NOT_COUNTED;
-        }
-        return DriverCalls.answer(() -> {
-            try (Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery("SHOW SESSION STATUS LIKE 'Handler_rollback'")) {
-                return row.next() ? row.getLong(2) : NOT_COUNTED;
-            }
-        });
+        return DriverCalls.answer(() -> rules.countRollbacks(connection));
     }
 
     /** Finds out whether the transaction has ended before. Called directly before its rollback. */
@@ -211,18 +208,11 @@ final class TransactionMarker {
                 DriverCalls.run(() -> connection.rollback(savepoint));
             }
         } catch (SQLException e) {
-            if (!saysMissing(e)) {
+            if (!rules.saysSavepointIsMissing(connection, e)) {
                 throw e;
             }
             missing = true;
         }
-    }
-
-    /** Not every driver reports a lost connection by the standard SQLState, or knows that it is closed. */
-    private boolean saysMissing(SQLException error) throws SQLException {
-        return rules.family() == Family.MYSQL
-                ? error.getErrorCode() == MYSQL_NO_SUCH_SAVEPOINT
-                : !String.valueOf(error.getSQLState()).startsWith("08") && connection.isValid(VALIDATION_SECONDS);
     }
 
     /** Returns why the transaction cannot go on; null if no check has failed. */

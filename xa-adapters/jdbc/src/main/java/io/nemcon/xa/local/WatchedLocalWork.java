@@ -3,6 +3,7 @@ package io.nemcon.xa.local;
 import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
+import io.nemcon.xa.spi.DriverCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -18,16 +19,29 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
 
     private final CommitRules rules;
     private final TransactionMarker marker;
-    private final @Nullable WorkListener ofDialect;
+    private final TransactionWatch watch;
 
-    /** What the dialect's listener has said about an end of the transaction. */
+    /** What the watch has said about an end of the transaction. */
     private volatile @Nullable String ended;
 
-    /** @param ofDialect see {@link LocalDialect#workListener} */
-    WatchedLocalWork(Connection connection, CommitRules rules, @Nullable WorkListener ofDialect) {
+    WatchedLocalWork(Connection connection, CommitRules rules) throws SQLException {
         this.rules = rules;
-        this.marker = new TransactionMarker(connection, rules);
-        this.ofDialect = ofDialect;
+        this.watch = rules.watch(connection);
+        this.marker = new TransactionMarker(connection, rules, watch.needsSavepointForWrites());
+    }
+
+    CommitRules rules() {
+        return rules;
+    }
+
+    /** Makes sure that the open transaction is the one that did the work. If not, {@link #trouble} says so. */
+    void verify() {
+        try {
+            DriverCalls.run(watch::requireCommittable);
+            marker.release();
+        } catch (SQLException e) {
+            work.failed(e, true);
+        }
     }
 
     TransactionMarker marker() {
@@ -40,9 +54,7 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
         if (!command.isEmpty()) {
             throw LocalWork.refusal(command);
         }
-        if (ofDialect != null) {
-            ofDialect.requireAllowed(firstWord, sql);
-        }
+        watch.requireAllowed(firstWord, sql);
         marker.accept(firstWord, sql);
     }
 
@@ -50,9 +62,7 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     public void starting(SqlText text) throws SQLException {
         work.starting(text);
         marker.starting(text);
-        if (ofDialect != null) {
-            ofDialect.starting(text);
-        }
+        watch.starting(text);
     }
 
     @Override
@@ -63,22 +73,25 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     @Override
     public void unwrapped() {
         work.unwrapped();
+        watch.unwrapped();
+    }
+
+    @Override
+    public boolean losesSession(SQLException error) {
+        return watch.losesSession(error);
     }
 
     @Override
     public void failed(SQLException error) {
-        work.failed(error);
-        marker.failed(LocalWork.rollsBack(error));
-        if (ofDialect != null) {
-            ofDialect.failed(error);
-        }
+        boolean rolledBack = rules.rollsBack(error);
+        work.failed(error, rolledBack);
+        marker.failed(rolledBack);
+        watch.failed(error);
     }
 
     @Override
     public @Nullable String endedBy(SqlText text) {
-        if (ofDialect != null) {
-            ended = ofDialect.endedBy(text);
-        }
+        ended = watch.endedBy(text);
         return endOrFailedCheck();
     }
 

@@ -1,7 +1,11 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.decision.SharedConnection;
+import io.nemcon.xa.decision.SnapshotCounter;
 import io.nemcon.xa.failover.FailoverDialect;
+import io.nemcon.xa.handle.SnapshotMarkers;
+import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.local.ServerSessions;
 import io.nemcon.xa.mariadb.undo.BranchNumbers;
@@ -89,5 +93,15 @@ public final class MariaDbAdapter
     @Override
     public DecisionTable decisionTable(Connection connection) throws SQLException {
         return new MariaDbDecisionTable(String.valueOf(connection.getCatalog()));
+    }
+
+    @Override
+    public CommitRules commitRules(Connection connection) throws SQLException {
+        return new InnoDbCommitRules(connection);
+    }
+
+    @Override
+    public SnapshotMarkers snapshotMarkers(SharedConnection connection) {
+        return new SnapshotCounter(connection);
     }
 }

@@ -1,7 +1,6 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.engine.ObservedWork;
-import io.nemcon.xa.handle.MySqlStatements;
 import io.nemcon.xa.handle.PlainReads;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
@@ -206,7 +205,7 @@ final class MariaDbWork implements WorkListener, ObservedWork {
      * Whether the error rolled back the whole branch. A lock wait that timed out has rolled back its own statement
      * alone, whatever the SQLState says.
      */
-    private static boolean rollsBack(SQLException error) {
+    static boolean rollsBack(SQLException error) {
         if (MariaDbErrors.is(error, MariaDbErrors.WAITED_TOO_LONG)) {
             return false;
         }

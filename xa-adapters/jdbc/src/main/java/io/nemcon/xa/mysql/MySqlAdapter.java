@@ -2,8 +2,11 @@ package io.nemcon.xa.mysql;
 
 import io.nemcon.agent.internal.DriverObjects;
 import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.failover.FailoverDialect;
+import io.nemcon.xa.handle.SnapshotMarkers;
+import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.local.ServerSessions;
 import io.nemcon.xa.mariadb.MariaDbAdapter;
@@ -174,5 +177,15 @@ public final class MySqlAdapter
     @Override
     public DecisionTable decisionTable(Connection connection) throws SQLException {
         return new MySqlDecisionTable(connection);
+    }
+
+    @Override
+    public CommitRules commitRules(Connection connection) throws SQLException {
+        return shared.commitRules(connection);
+    }
+
+    @Override
+    public SnapshotMarkers snapshotMarkers(SharedConnection connection) {
+        return shared.snapshotMarkers(connection);
     }
 }

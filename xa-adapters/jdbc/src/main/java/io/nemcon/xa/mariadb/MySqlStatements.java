@@ -1,5 +1,6 @@
-package io.nemcon.xa.handle;
+package io.nemcon.xa.mariadb;
 
+import io.nemcon.xa.handle.SqlText;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -9,7 +10,7 @@ import java.util.regex.Pattern;
  * Classifies statements of MySQL and MariaDB by what they do to a transaction. Some are known to end it, and some are
  * known not to. All others, such as {@code CALL} and {@code EXECUTE}, may end it, and the caller has to allow for that.
  */
-public final class MySqlStatements {
+final class MySqlStatements {
 
     /** Triggers and stored functions cannot end a transaction, so these statements cannot either. */
     private static final Set<String> HARMLESS = Set.of("""
@@ -39,7 +40,7 @@ public final class MySqlStatements {
     private MySqlStatements() {}
 
     /** Returns the command by which this statement is known to end the transaction; empty if there is none. */
-    public static String endingCommand(String firstWord, String sql) {
+    static String endingCommand(String firstWord, String sql) {
         int start = startOf(sql);
         if (sql.startsWith("/*", start)) {
             Matcher versioned = VERSIONED.matcher(sql).region(start, sql.length());
@@ -73,7 +74,7 @@ public final class MySqlStatements {
     }
 
     /** Whether the text proves that it leaves the transaction open, unless it fails with a deadlock. */
-    public static boolean cannotEnd(String sql) {
+    static boolean cannotEnd(String sql) {
         int start = startOf(sql);
         if (SqlText.hasSeveral(sql) || start == sql.length() || !Character.isLetter(sql.charAt(start))) {
             return false;

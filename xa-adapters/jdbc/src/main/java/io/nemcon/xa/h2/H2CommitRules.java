@@ -1,0 +1,20 @@
+package io.nemcon.xa.h2;
+
+import io.nemcon.xa.local.CommitRules;
+import io.nemcon.xa.local.TransactionWatch;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** What ends a local transaction in H2. */
+final class H2CommitRules extends CommitRules {
+
+    H2CommitRules() {
+        super(true, Savepoints.ROLLBACK);
+    }
+
+    @Override
+    protected TransactionWatch watch(Connection connection) throws SQLException {
+        TransactionWatch tracker = H2WorkTracker.of(connection);
+        return tracker == null ? TransactionWatch.NONE : tracker;
+    }
+}

@@ -1,0 +1,40 @@
+package io.nemcon.xa.postgresql;
+
+import io.nemcon.xa.handle.SqlText;
+import io.nemcon.xa.local.CommitRules;
+import io.nemcon.xa.local.TransactionWatch;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+
+/** What ends a local transaction in a PostgreSQL that is reached with plain JDBC. Uses no class of its driver. */
+final class PostgresCommitRules extends CommitRules {
+
+    PostgresCommitRules(Connection connection) throws SQLException {
+        super(connection.getMetaData().dataDefinitionCausesTransactionCommit(), Savepoints.RELEASE);
+    }
+
+    @Override
+    protected TransactionWatch watch(Connection connection) {
+        return new PostgresTransactionWatch();
+    }
+
+    @Override
+    protected boolean isSuspect(String sql) {
+        return SqlText.of(sql).mayEnd();
+    }
+
+    /** Only a warning shows that the driver has repeated a failed COMMIT: see {@link DriverRetry}. */
+    @Override
+    protected void commit(Connection connection) throws SQLException {
+        connection.commit();
+        for (SQLWarning warning = connection.getWarnings(); warning != null; warning = warning.getNextWarning()) {
+            if (DriverRetry.NO_TRANSACTION.equals(warning.getSQLState())) {
+                throw new SQLException(
+                        "the driver has hidden an error of the commit: see the server's log",
+                        DriverRetry.NO_TRANSACTION,
+                        warning);
+            }
+        }
+    }
+}
